@@ -1,5 +1,7 @@
 package io.github.multipaxos.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A ballot number, which orders the attempts to become leader; Raft calls it a term. Ballots are
  * totally ordered. Each belongs to one node, whose id is part of it, so two nodes never use the
@@ -70,6 +72,17 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
   public int compareTo(Ballot other) {
     int byCounter = Long.compare(counter, other.counter);
     return byCounter != 0 ? byCounter : node.compareTo(other.node);
+  }
+
+  // Each step calls this. A record's own is slow in a new JVM, and costly to compile.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Ballot that && counter == that.counter && node.equals(that.node);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(counter) + node.hashCode();
   }
 
   /**

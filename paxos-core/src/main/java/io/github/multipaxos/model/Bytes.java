@@ -63,6 +63,19 @@ public final class Bytes {
     target.put(array, offset, size);
   }
 
+  /** Reads four bytes, big-endian. Until it is compiled, a buffer takes a dozen calls for that. */
+  int intAt(int index) {
+    int at = offset + index;
+    return array[at] << 24
+        | (array[at + 1] & 0xFF) << 16
+        | (array[at + 2] & 0xFF) << 8
+        | (array[at + 3] & 0xFF);
+  }
+
+  long longAt(int index) {
+    return (long) intAt(index) << Integer.SIZE | Integer.toUnsignedLong(intAt(index + 4));
+  }
+
   /** Returns a view of {@code length} bytes from {@code start} on, which the caller has checked. */
   Bytes slice(int start, int length) {
     return new Bytes(array, offset + start, length);

@@ -34,8 +34,8 @@ final class FlatCommands {
     require(encoded.size() >= HEADER_BYTES, "that is cut short");
     this.encoded = encoded;
     this.view = encoded.buffer();
-    this.size = view.getInt(0);
-    int runs = view.getInt(Integer.BYTES);
+    this.size = encoded.intAt(0);
+    int runs = encoded.intAt(Integer.BYTES);
     require(runs >= 0 && size >= runs, "with impossible numbers of runs and commands");
     require(lengthOf(size, runs, 0) <= encoded.size(), "that is cut short");
     this.endsAt = HEADER_BYTES + runs * RUN_BYTES;
@@ -70,8 +70,9 @@ final class FlatCommands {
     for (int i = 0; i < runs.length; i++) {
       int at = HEADER_BYTES + i * RUN_BYTES;
       CommandId first =
-          new CommandId(NodeId.of(view.getInt(at)), view.getLong(at + 4), view.getLong(at + 12));
-      int count = view.getInt(at + 20);
+          new CommandId(
+              NodeId.of(encoded.intAt(at)), encoded.longAt(at + 4), encoded.longAt(at + 12));
+      int count = encoded.intAt(at + 20);
       require(count >= 1 && count <= size - index, "with a run of an impossible length");
       require(first.sequence() <= Long.MAX_VALUE - (count - 1), "with too high a sequence number");
       require(
@@ -101,7 +102,7 @@ final class FlatCommands {
 
   /** Returns the total length of the payloads of the first {@code commands} commands. */
   int payloadBytes(int commands) {
-    return commands == 0 ? 0 : view.getInt(endsAt + (commands - 1) * Integer.BYTES);
+    return commands == 0 ? 0 : encoded.intAt(endsAt + (commands - 1) * Integer.BYTES);
   }
 
   ByteBuffer view(int index) {

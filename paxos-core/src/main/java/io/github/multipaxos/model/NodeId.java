@@ -1,5 +1,7 @@
 package io.github.multipaxos.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The id of a member. An id must never be given to a second node, not even after the first has left
  * the cluster: ballots contain it, and two nodes with the same id could use the same ballot.
@@ -26,6 +28,17 @@ public record NodeId(int value) implements Comparable<NodeId> {
   @Override
   public int compareTo(NodeId other) {
     return Integer.compare(value, other.value);
+  }
+
+  // Each step calls this. A record's own is slow in a new JVM, and costly to compile.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NodeId that && value == that.value;
+  }
+
+  @Override
+  public int hashCode() {
+    return value;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.github.multipaxos.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The id of a snapshot. Snapshots with equal slot, length and checksum contain the same bytes on
  * every node.
@@ -24,6 +26,20 @@ public record SnapshotId(long slot, long bytes, int checksum) {
   /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return slot == 0;
+  }
+
+  // Each slot calls this. A record's own is slow in a new JVM, and costly to compile.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof SnapshotId that
+        && slot == that.slot
+        && bytes == that.bytes
+        && checksum == that.checksum;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * (31 * Long.hashCode(slot) + Long.hashCode(bytes)) + checksum;
   }
 
   @Override

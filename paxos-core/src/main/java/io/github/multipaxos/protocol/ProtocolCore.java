@@ -3,6 +3,7 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
@@ -215,6 +216,11 @@ public final class ProtocolCore {
   /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration configuration() {
     return epoch.configuration();
+  }
+
+  /** Returns the voters and quorums of that configuration, without computing them. */
+  public Membership membership() {
+    return epoch.membership();
   }
 
   /** Returns whether this node knows that the current voters have committed an entry. */

@@ -117,7 +117,7 @@ final class GroupEffects implements EffectHandler {
    */
   @Override
   public void append(LogWrite write) {
-    boolean isAlone = core.configuration().membership().voters().size() == 1;
+    boolean isAlone = core.membership().voters().size() == 1;
     if (isAlone && (inbox.isEmpty() || !inlineApply.isLarge(bytesOf(write)))) {
       log.appendNow(write.records(), stopwatch.timed(write));
     } else {

@@ -206,8 +206,10 @@ final class Host<C, R> implements StepLoop.Steps {
     RelayTransport relays = links.relays();
     links.founding().afterStep(stepper.configuration(), stepper.tick());
     relays.onTick(stepper.tick());
-    if (!relays.isolated().equals(isolated)) {
-      isolated = relays.isolated();
+    SortedSet<NodeId> now = relays.isolated();
+    boolean isSame = now.isEmpty() ? isolated.isEmpty() : now.equals(isolated);
+    if (!isSame) {
+      isolated = now;
       group.put(new Event.LinksChanged(isolated));
     }
   }

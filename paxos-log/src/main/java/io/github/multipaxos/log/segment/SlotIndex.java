@@ -192,7 +192,7 @@ public final class SlotIndex {
     }
 
     boolean takes(SegmentOffset next, int more) {
-      return at.plus(bytes).equals(next) && bytes + more <= EXTENT_BYTES;
+      return at.plus(bytes).compareTo(next) == 0 && bytes + more <= EXTENT_BYTES;
     }
   }
 }

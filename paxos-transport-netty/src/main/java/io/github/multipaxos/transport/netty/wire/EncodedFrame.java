@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.io.IOException;
+import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -13,10 +14,14 @@ import java.util.zip.CRC32C;
  */
 public final class EncodedFrame {
 
-  private final Wire.Frame content;
+  private final Content content;
   private final int bodyBytes;
 
-  private EncodedFrame(Wire.Frame content, int bodyBytes) {
+  private interface Content {
+    void writeTo(ByteBuffer target) throws IOException;
+  }
+
+  private EncodedFrame(Content content, int bodyBytes) {
     this.content = content;
     this.bodyBytes = bodyBytes;
   }
@@ -28,12 +33,22 @@ public final class EncodedFrame {
     boolean isHuge =
         frame instanceof Frame.MessageFrame carrier
             && carrier.message().bytes() >= Integer.MAX_VALUE;
-    return new EncodedFrame(content, isHuge ? Integer.MAX_VALUE : content.getSerializedSize());
+    return new EncodedFrame(
+        target -> write(content, target), isHuge ? Integer.MAX_VALUE : content.getSerializedSize());
   }
 
   /** Returns the encoded form of a frame that contains {@code message}. */
   public static EncodedFrame of(Message message) {
-    return of(new Frame.MessageFrame(message));
+    CommonFrames.Body body = CommonFrames.encode(message);
+    return body == null
+        ? of(new Frame.MessageFrame(message))
+        : new EncodedFrame(body::writeTo, body.bytes());
+  }
+
+  private static void write(Wire.Frame content, ByteBuffer target) throws IOException {
+    CodedOutputStream out = CodedOutputStream.newInstance(target);
+    content.writeTo(out);
+    out.flush();
   }
 
   /** Returns the size of the body in bytes. Frame size limits apply to the body only. */
@@ -52,11 +67,9 @@ public final class EncodedFrame {
     int bodyStart = start + FrameReader.HEADER_BYTES;
     target.putInt(bodyBytes);
     target.putInt(checksumOf(target, start, start + Integer.BYTES));
-    CodedOutputStream out = CodedOutputStream.newInstance(target.position(bodyStart));
     try {
-      content.writeTo(out);
-      out.flush();
-    } catch (IOException e) {
+      content.writeTo(target.position(bodyStart));
+    } catch (IOException | BufferOverflowException e) {
       throw new IllegalArgumentException("no space for a frame of " + bytes() + " bytes", e);
     }
     int end = target.position();

@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.io.IOException;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ public final class FrameDecoder {
    * classes, or finds that they are missing.
    */
   public static void loadClasses() throws MalformedFrameException {
-    byte[] frame = EncodedFrame.of(new Message.Accepted(Ballot.NONE, 0)).toArray();
+    byte[] frame = EncodedFrame.of(new Message.TimeoutNow(Ballot.NONE)).toArray();
     new FrameDecoder(0).decode(Arrays.copyOfRange(frame, FrameReader.HEADER_BYTES, frame.length));
   }
 
@@ -50,6 +51,19 @@ public final class FrameDecoder {
    */
   public Frame decode(byte[] body) throws MalformedFrameException {
     PartLimit parts = new PartLimit(maxParts);
+    Message common = CommonFrames.decode(body);
+    if (common == null) {
+      return decodeAny(body, parts);
+    }
+    if (common instanceof Message.Accept accept
+        && accept.decree() instanceof Decree.CommandBatch batch) {
+      parts.count(batch.commandList().size());
+    }
+    return new Frame.MessageFrame(common);
+  }
+
+  /** Decodes with the generated classes. */
+  static Frame decodeAny(byte[] body, PartLimit parts) throws MalformedFrameException {
     Wire.Frame frame = parse(body, parts);
     try {
       return new FromProtobuf(parts).frame(frame);
