@@ -3,6 +3,7 @@ package io.github.multipaxos;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -49,6 +50,32 @@ public interface Codec<T> {
    */
   default Optional<ByteBuffer> retryKey(ByteBuffer bytes) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the names of all that this codec can decode, such as its kinds of commands and their
+   * fields. Each member announces them. While those of another member differ, a node asks {@link
+   * #checkAgainst} before it proposes a command. A release that only adds should keep all names.
+   *
+   * <p>The default is none: the node checks nothing, and the others assume that it reads all. A
+   * codec that wraps another should pass on both calls.
+   *
+   * @since 0.1.0
+   */
+  default Set<String> names() {
+    return Set.of();
+  }
+
+  /**
+   * Returns the check of encoded commands for a member that has other {@link #names}. Its result is
+   * what that member cannot read, such as "the field Order.note", or empty if it can read the
+   * command. The node rejects the command then, with {@link ErrorCodes#UNREADABLE_COMMAND}. The
+   * check must be quick and must not call the node, and it may run on any thread.
+   *
+   * @since 0.1.0
+   */
+  default Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+    return command -> Optional.empty();
   }
 
   /** Returns a codec that calls the two given functions. */

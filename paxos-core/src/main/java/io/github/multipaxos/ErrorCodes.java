@@ -32,5 +32,11 @@ public final class ErrorCodes {
    */
   public static final String COMMAND_SKIPPED = "COMMAND_SKIPPED";
 
+  /**
+   * The command uses something that the {@linkplain Codec#names codec} of a member cannot read. It
+   * passes once all members can. The reason is {@code MEMBERS_UNCHANGED}.
+   */
+  public static final String UNREADABLE_COMMAND = "UNREADABLE_COMMAND";
+
   private ErrorCodes() {}
 }

@@ -50,4 +50,9 @@ record ArrayType(Class<?> component, StoredType element) implements StoredType {
     System.arraycopy(array, 0, copy, 0, Array.getLength(array));
     return copy;
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.list(element);
+  }
 }

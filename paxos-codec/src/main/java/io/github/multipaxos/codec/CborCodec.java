@@ -2,6 +2,9 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Encodes commands that are records, without code for each command:
@@ -53,8 +56,9 @@ import java.nio.ByteBuffer;
  *       type {@code T} by {@code Optional<T>}
  * </ul>
  *
- * <p>Upgrade all nodes before one of them proposes something new. Default and empty values are not
- * stored, so nodes without a new component can read all commands that do not use it yet.
+ * <p>While the members run different releases, a node rejects each command that one of them cannot
+ * read, with the code {@link io.github.multipaxos.ErrorCodes#UNREADABLE_COMMAND}. Default and empty
+ * values are not stored, so a command that does not use a new component passes.
  *
  * <p>A record or enum that is no longer used must stay while there may be commands of that type in
  * the log. Bytes that do not fit the classes are never interpreted in part, because nodes would
@@ -140,5 +144,16 @@ public final class CborCodec<T> implements Codec<T> {
     in.finish();
     bytes.position(bytes.limit());
     return type.cast(command);
+  }
+
+  /** Returns the stored names and the types of all records, components and constants. */
+  @Override
+  public Set<String> names() {
+    return TypeNames.of(stored);
+  }
+
+  @Override
+  public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+    return new ForeignTypes(type, names)::unreadable;
   }
 }

@@ -91,6 +91,11 @@ public final class Converter<T> {
       public Object read(CborReader in) {
         return convert(fromStored, stored.read(in), in.path());
       }
+
+      @Override
+      public String describe(TypeNames names) {
+        return stored.describe(names);
+      }
     };
   }
 

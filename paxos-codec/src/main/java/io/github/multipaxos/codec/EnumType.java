@@ -65,4 +65,14 @@ final class EnumType implements StoredType {
     }
     return constant;
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.declare(
+        this,
+        "enum",
+        typeName,
+        label ->
+            constantByName.keySet().forEach(it -> names.add("constant", label, TypeNames.ANY, it)));
+  }
 }

@@ -73,4 +73,9 @@ record ListType(StoredType element, Function<List<Object>, Object> create) imple
   public Object empty() {
     return create.apply(List.of());
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.list(element);
+  }
 }

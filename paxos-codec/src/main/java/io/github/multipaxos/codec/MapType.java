@@ -84,4 +84,9 @@ record MapType(
   public Object empty() {
     return isReadOnly ? Map.of() : create.get();
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.map(key, value);
+  }
 }

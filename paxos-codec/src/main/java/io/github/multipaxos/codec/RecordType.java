@@ -149,4 +149,24 @@ final class RecordType implements StoredType {
       throw new IllegalStateException("the constructor was checked when the codec was created", e);
     }
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.declare(
+        this,
+        "record",
+        typeName(),
+        label -> {
+          for (RecordField field : fields) {
+            String kind = field.whenMissing() == null ? "required" : "optional";
+            names.add(kind, label, field.type().describe(names), field.name());
+          }
+          positionByName.forEach(
+              (name, position) -> {
+                if (position == REMOVED) {
+                  names.add("optional", label, TypeNames.ANY, name);
+                }
+              });
+        });
+  }
 }

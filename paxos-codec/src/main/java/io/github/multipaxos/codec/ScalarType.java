@@ -54,4 +54,13 @@ record ScalarType<T>(
       throw new IllegalArgumentException("not a valid " + type.getSimpleName(), e);
     }
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return label();
+  }
+
+  String label() {
+    return TypeNames.SCALAR + type.getSimpleName();
+  }
 }

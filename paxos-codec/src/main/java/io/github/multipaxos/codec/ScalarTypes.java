@@ -41,6 +41,8 @@ final class ScalarTypes {
 
   private static final Map<Class<?>, ScalarType<?>> ALL = new HashMap<>();
 
+  private static final Map<String, ScalarType<?>> BY_LABEL = new HashMap<>();
+
   private static final int UUID_BYTES = 16;
 
   static {
@@ -130,6 +132,7 @@ final class ScalarTypes {
         ScalarTypes::readUri,
         URI::create);
     add(Locale.class, ScalarTypes::writeLocale, in -> Locale.forLanguageTag(in.readText()), null);
+    ALL.values().forEach(type -> BY_LABEL.put(type.label(), type));
   }
 
   private ScalarTypes() {}
@@ -137,6 +140,11 @@ final class ScalarTypes {
   /** Returns the scalar type for a class, primitive or not, or null if there is none. */
   static @Nullable ScalarType<?> of(Class<?> type) {
     return ALL.get(MethodType.methodType(type).wrap().returnType());
+  }
+
+  /** Returns the scalar type that has a label of {@link TypeNames}, or null if there is none. */
+  static @Nullable ScalarType<?> labelled(String label) {
+    return BY_LABEL.get(label);
   }
 
   private static <T> void add(

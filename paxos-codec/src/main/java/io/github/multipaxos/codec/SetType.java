@@ -59,4 +59,9 @@ record SetType(StoredType element, KeyOrder order, Supplier<Set<Object>> create,
   public Object empty() {
     return isReadOnly ? Set.of() : create.get();
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.list(element);
+  }
 }

@@ -17,6 +17,11 @@ interface StoredType {
   /** Reads a value of this type. */
   Object read(CborReader in);
 
+  /** Adds what this type can read to the names, and returns its label. */
+  default String describe(TypeNames names) {
+    return TypeNames.ANY;
+  }
+
   /**
    * Returns the value of a component in commands that are older than the component, or null if it
    * needs a {@link DefaultValue}.

@@ -32,4 +32,9 @@ record TimersType(StoredType deadlines) implements StoredType {
   public Object empty() {
     return new Timers<>();
   }
+
+  @Override
+  public String describe(TypeNames names) {
+    return deadlines.describe(names);
+  }
 }

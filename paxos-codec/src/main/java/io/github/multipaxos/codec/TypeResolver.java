@@ -53,6 +53,11 @@ final class TypeResolver {
     public Object read(CborReader in) {
       return target().read(in);
     }
+
+    @Override
+    public String describe(TypeNames names) {
+      return target().describe(names);
+    }
   }
 
   private TypeResolver(boolean isReadOnly) {

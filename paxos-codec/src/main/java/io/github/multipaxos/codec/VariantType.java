@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -86,5 +87,16 @@ final class VariantType implements StoredType {
         + new TreeSet<>(typeByName.keySet())
         + "; if a newer release added it, upgrade this node; if the class was renamed or removed,"
         + " restore it or put @StoredName on the new class";
+  }
+
+  @Override
+  public String describe(TypeNames names) {
+    return names.declare(
+        this,
+        "sealed",
+        type.getSimpleName(),
+        label ->
+            new TreeMap<>(typeByName)
+                .forEach((name, it) -> names.add("variant", label, it.describe(names), name)));
   }
 }

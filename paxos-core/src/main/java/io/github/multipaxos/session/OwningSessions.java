@@ -191,7 +191,7 @@ public final class OwningSessions<C, R>
 
   @Override
   public int digestVersion() {
-    return machine.digestVersion();
+    return sessions.digestVersion();
   }
 
   @Override

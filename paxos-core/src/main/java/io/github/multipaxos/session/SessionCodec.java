@@ -9,6 +9,8 @@ import io.github.multipaxos.session.SessionCommand.Plain;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Encodes session commands: one byte for the version of the format, one byte for the kind of
@@ -108,6 +110,23 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
     return in.remaining() >= 2 + ID_BYTES + Long.BYTES && in.get() == VERSION && in.get() == EXEC
         ? Optional.of(in.slice(in.position(), ID_BYTES + Long.BYTES))
         : Optional.empty();
+  }
+
+  @Override
+  public Set<String> names() {
+    return commands.names();
+  }
+
+  @Override
+  public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+    Function<ByteBuffer, Optional<String>> check = commands.checkAgainst(names);
+    return in ->
+        switch (in.get(in.position() + 1)) {
+          case PLAIN -> check.apply(in.position(in.position() + 2).slice());
+          case EXEC ->
+              check.apply(in.position(in.position() + 2 + ID_BYTES + 2 * Long.BYTES).slice());
+          default -> Optional.empty();
+        };
   }
 
   private static SessionId id(ByteBuffer in) {

@@ -41,6 +41,7 @@ public final class SessionMachine<C, R>
 
   private final StateMachine<C, R> machine;
   private final Codec<R> resultCodec;
+  private final int resultNames;
   private final SessionLimits limits;
   private final transient BiFunction<Exec<C>, Moment, R> withoutSession;
   private SessionTable table;
@@ -56,6 +57,7 @@ public final class SessionMachine<C, R>
   public SessionMachine(StateMachine<C, R> machine, Codec<R> resultCodec, SessionLimits limits) {
     this.machine = machine;
     this.resultCodec = resultCodec;
+    this.resultNames = resultCodec.names().stream().mapToInt(String::hashCode).sum();
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);
@@ -142,6 +144,9 @@ public final class SessionMachine<C, R>
           ? new SessionReply.ResultDropped<>()
           : new SessionReply.Applied<>(resultCodec.decode(Bytes.wrap(bytes).buffer()));
     } catch (RuntimeException | Error e) {
+      if (resultNames != 0 && e instanceof IllegalArgumentException) {
+        return new SessionReply.ResultDropped<>(); // from the snapshot of another release
+      }
       throw UpkeepFailure.in("decode() of a stored result", e);
     }
   }
@@ -232,9 +237,14 @@ public final class SessionMachine<C, R>
         : new HashMixer().add(own).add(table.countersDigest()).value();
   }
 
+  /**
+   * Returns the application's version, plus a hash of the {@linkplain Codec#names names} of the
+   * results, if their codec has any. A new component changes the hash of a result even while it is
+   * empty, so replicas with different result types must not be compared.
+   */
   @Override
   public int digestVersion() {
-    return machine.digestVersion();
+    return machine.digestVersion() + resultNames;
   }
 
   @Override

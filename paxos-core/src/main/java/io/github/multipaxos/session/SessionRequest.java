@@ -4,6 +4,8 @@ import io.github.multipaxos.Codec;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,20 @@ public final class SessionRequest<C> {
       @Override
       public String describe(SessionRequest<C> request) {
         return request.command().map(inner::describe).orElseGet(request::toString);
+      }
+
+      @Override
+      public Set<String> names() {
+        return inner.names();
+      }
+
+      @Override
+      public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+        Function<ByteBuffer, Optional<String>> check = inner.checkAgainst(names);
+        return in ->
+            in.get() == -COMMAND
+                ? check.apply(in.position(in.position() + Long.BYTES))
+                : Optional.empty();
       }
 
       @Override

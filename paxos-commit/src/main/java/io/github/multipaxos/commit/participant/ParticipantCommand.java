@@ -8,6 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +83,21 @@ public final class ParticipantCommand<C> {
       @Override
       public ParticipantCommand<C> decode(ByteBuffer bytes) {
         return Fields.decode("command", FORMAT, bytes, in -> read(in, commands));
+      }
+
+      @Override
+      public Set<String> names() {
+        return commands.names();
+      }
+
+      @Override
+      public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+        Function<ByteBuffer, Optional<String>> check = commands.checkAgainst(names);
+        // Decodes each command of the application to what the other member cannot read of it.
+        Codec<ParticipantCommand<Optional<String>>> checking =
+            codec(Codec.of(unused -> new byte[0], check));
+        return bytes ->
+            checking.decode(bytes).commands.stream().flatMap(Optional::stream).findFirst();
       }
 
       @Override

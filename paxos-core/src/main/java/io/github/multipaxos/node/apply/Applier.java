@@ -503,6 +503,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     }
   }
 
+  @Override
+  public void dropped(CommandRun run, int index) {
+    if (isOwn(run)) {
+      clientOperations.proposeAgain(run.firstSequence() + index, run.payload(index));
+    }
+  }
+
   private boolean isOwn(CommandRun run) {
     return run.origin().equals(self.node()) && run.boot() == self.boot();
   }

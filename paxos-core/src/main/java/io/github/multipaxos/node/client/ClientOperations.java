@@ -22,6 +22,7 @@ import io.github.multipaxos.node.observe.Stopwatch;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Outcome;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public final class ClientOperations<C, R> {
   private final Ticks ticks;
   private final Inbox inbox;
   private final ProposalQueue<R> queue;
+  private final ProposalScreen<R> screen;
   private final Supplier<SortedSet<NodeId>> awaited;
   private final UserCode userCode;
   private final EndListener proposalEnds;
@@ -98,6 +100,11 @@ public final class ClientOperations<C, R> {
     this.proposals = new PendingOperations<>(limiter);
     this.reads = new PendingOperations<>(limiter);
     this.queue = new ProposalQueue<>(self, config.batchBytes(), proposals, inbox);
+    this.screen =
+        new ProposalScreen<>(
+            queue,
+            proposals,
+            () -> failureOf(new Outcome.Rejected(0, Outcome.RejectedCode.DEADLINE)));
   }
 
   /**
@@ -138,6 +145,32 @@ public final class ClientOperations<C, R> {
     PendingOperation<R> operation =
         new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
     queue.add(operation, payload, ticks.at(now) + ticks.of(timeout));
+    return operation.future();
+  }
+
+  public ProposalScreen<R> screen() {
+    return screen;
+  }
+
+  /** Has a command that the replicas have dropped checked and proposed again (rule M14). */
+  public void proposeAgain(long sequence, ByteBuffer payload) {
+    PendingOperation<R> operation = proposals.get(sequence);
+    if (operation != null) {
+      Duration left = Duration.ofNanos(operation.remainingNanos(ticks.nanos()));
+      screen.keep(sequence, Codec.bytes().decode(payload), deadlineTick(bounded(left)));
+    }
+  }
+
+  /**
+   * Completes when this node has applied all that is chosen now. It is a read that no statistic
+   * counts, and that no limit rejects, because the commands that wait for it may have reached one.
+   */
+  public CompletableFuture<?> catchUp() {
+    Duration timeout = bounded(config.operationTimeout());
+    ReadOperation<Moment> operation =
+        new ReadOperation<>(at -> at, ticks.nanos(), timeout, userCode, (began, failure) -> {});
+    limiter.acquire();
+    inbox.put(new Event.ReadRequested(reads.add(operation), deadlineTick(timeout)));
     return operation.future();
   }
 
@@ -328,6 +361,7 @@ public final class ClientOperations<C, R> {
   /** Empties the inbox at shutdown, and rejects the proposals in it. */
   public void rejectWaiting(String why) {
     queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, why));
+    screen.rejectAll(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 
   /** Fails all operations in flight, and rejects all later ones. */

@@ -65,6 +65,11 @@ public final class OperationLimiter {
         retryAfter);
   }
 
+  /** Counts an operation of the node itself, which has no bytes, whatever the limits are. */
+  void acquire() {
+    operations.incrementAndGet();
+  }
+
   /**
    * Returns the exception with which to reject an operation if the node is closed, or null if it is
    * still open.

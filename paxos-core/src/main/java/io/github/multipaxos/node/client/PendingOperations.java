@@ -105,6 +105,16 @@ public final class PendingOperations<O extends PendingOperation<?>> {
     return operation;
   }
 
+  /** Removes an operation that is added again, and so keeps its share of the limits. */
+  @Nullable O detach(long number) {
+    O operation = get(number);
+    return operation != null && tryRemove(operation) ? operation : null;
+  }
+
+  long lastNumber() {
+    return lastNumber.get();
+  }
+
   /**
    * Removes an operation. If several threads race to remove it, returns true for exactly one of
    * them.

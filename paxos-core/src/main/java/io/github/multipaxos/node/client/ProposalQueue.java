@@ -26,6 +26,7 @@ final class ProposalQueue<R> {
   private final Inbox inbox;
 
   private @Nullable OpenRun open; // guarded by this
+  private @Nullable ProposalScreen<R> screen; // guarded by this
 
   ProposalQueue(
       Identity self,
@@ -57,6 +58,11 @@ final class ProposalQueue<R> {
     }
   }
 
+  /** Sets what decides on each further command; null if all are queued. */
+  synchronized void screenWith(@Nullable ProposalScreen<R> next) {
+    screen = next;
+  }
+
   /** Makes an operation pending, and queues its command. Called by any thread. */
   void add(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
     if (addToRun(operation, payload, deadlineTick)) {
@@ -70,6 +76,9 @@ final class ProposalQueue<R> {
    */
   private synchronized boolean addToRun(
       PendingOperation<R> operation, byte[] payload, long deadlineTick) {
+    if (screen != null && !screen.passes(operation, payload, deadlineTick)) {
+      return false;
+    }
     long sequence = proposals.add(operation);
     long bytes = Command.bytes(1, payload.length);
     OpenRun run = open;

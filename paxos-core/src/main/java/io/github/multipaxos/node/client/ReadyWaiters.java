@@ -1,28 +1,27 @@
 package io.github.multipaxos.node.client;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The callers that wait until a node is ready. Thread-safe. */
 public final class ReadyWaiters {
 
-  private final Supplier<NodeStatus> status;
+  private final BooleanSupplier isReady;
   private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
   private volatile @Nullable String stopped;
 
-  public ReadyWaiters(Supplier<NodeStatus> status) {
-    this.status = status;
+  public ReadyWaiters(BooleanSupplier isReady) {
+    this.isReady = isReady;
   }
 
   /** Completes {@code future} once the node is ready, and returns it. */
   public CompletableFuture<Void> add(CompletableFuture<Void> future) {
-    if (status.get().health().isReady()) {
+    if (isReady.getAsBoolean()) {
       future.complete(null);
       return future;
     }
@@ -37,7 +36,7 @@ public final class ReadyWaiters {
   /** Completes the waiting futures if the node is ready. Called periodically. */
   public void check() {
     waiting.removeIf(CompletableFuture::isDone); // cancelled, or timed out by the caller
-    if (!waiting.isEmpty() && status.get().health().isReady()) {
+    if (!waiting.isEmpty() && isReady.getAsBoolean()) {
       for (var next = waiting.poll(); next != null; next = waiting.poll()) {
         next.complete(null);
       }

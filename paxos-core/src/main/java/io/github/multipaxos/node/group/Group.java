@@ -79,9 +79,10 @@ public final class Group<C, R> {
   private final SlotObservers observers;
   private final LeaderTerms terms;
   private final FileVerification verification;
+  private final NameAgreement names;
   private final Stepper stepper;
   private final GroupStatus status;
-  private final ReadyWaiters ready = new ReadyWaiters(this::status);
+  private final ReadyWaiters ready = new ReadyWaiters(this::isReady);
 
   /**
    * Recovers a group, and connects its components.
@@ -173,6 +174,7 @@ public final class Group<C, R> {
     inlineApply =
         new InlineApply(applier, inbox, scheduler, host.failStop(), settings, host.stopwatch());
     ProtocolCore core = new ProtocolCore(protocol, recovered);
+    names = new NameAgreement(settings, host, state, operations, inbox);
     GroupEffects effects =
         new GroupEffects(
             host,
@@ -185,7 +187,8 @@ public final class Group<C, R> {
             snapshots,
             schedule,
             applier,
-            inlineApply);
+            inlineApply,
+            names);
     terms = new LeaderTerms(applier::appliedThrough);
     WakeUps<C> wakeUps =
         new WakeUps<>(
@@ -205,6 +208,7 @@ public final class Group<C, R> {
             epochs,
             terms,
             wakeUps,
+            names,
             applier::appliedThrough);
     status =
         new GroupStatus(
@@ -289,6 +293,10 @@ public final class Group<C, R> {
 
   public NodeDetails details() {
     return status.details();
+  }
+
+  private boolean isReady() {
+    return names.isSettled() && status().health().isReady();
   }
 
   public CompletableFuture<Void> whenReady() {

@@ -60,7 +60,8 @@ final class GroupEffects implements EffectHandler {
       Snapshots snapshots,
       SnapshotSchedule schedule,
       Applier<?, ?> applier,
-      InlineApply inlineApply) {
+      InlineApply inlineApply,
+      NameAgreement names) {
     this.core = core;
     this.log = host.log();
     this.relays = host.links().relays();
@@ -89,7 +90,7 @@ final class GroupEffects implements EffectHandler {
             readable,
             state::prefixes,
             inbox::put);
-    this.promotion = new PromotionGate(host.identity().node());
+    this.promotion = new PromotionGate(host.identity().node(), names::isSettled);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
+import java.util.function.BooleanSupplier;
 
 /**
  * Withholds the heartbeat acknowledgements of a joining member while its state machine is behind
@@ -16,9 +17,11 @@ final class PromotionGate {
   private static final long NOT_JOINING = -1;
 
   private final NodeId self;
+  private final BooleanSupplier hasAnnounced;
   private long dueSlot = NOT_JOINING;
 
-  PromotionGate(NodeId self) {
+  PromotionGate(NodeId self, BooleanSupplier hasAnnounced) {
+    this.hasAnnounced = hasAnnounced;
     this.self = self;
   }
 
@@ -37,6 +40,6 @@ final class PromotionGate {
     if (hasApplied || dueSlot == NOT_JOINING) {
       dueSlot = ack.chosenThrough();
     }
-    return hasApplied;
+    return hasApplied && hasAnnounced.getAsBoolean(); // rule M13
   }
 }

@@ -46,6 +46,7 @@ public final class Stepper {
   private final EpochTracker epochs;
   private final LeaderTerms terms;
   private final WakeUps<?> wakeUps;
+  private final NameAgreement names;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
@@ -64,6 +65,7 @@ public final class Stepper {
       EpochTracker epochs,
       LeaderTerms terms,
       WakeUps<?> wakeUps,
+      NameAgreement names,
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
@@ -80,6 +82,7 @@ public final class Stepper {
     this.epochs = epochs;
     this.terms = terms;
     this.wakeUps = wakeUps;
+    this.names = names;
   }
 
   /**
@@ -121,6 +124,7 @@ public final class Stepper {
     statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough);
     epochs.afterStep(core, effects, tick);
     terms.afterStep(core, effects);
+    names.afterStep(core, tick);
     wakeUps.afterStep(core, tick);
   }
 

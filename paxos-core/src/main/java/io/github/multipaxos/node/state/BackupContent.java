@@ -60,6 +60,7 @@ public final class BackupContent {
             state.results(),
             state.applied(),
             state.skips(),
+            MemberNames.NONE, // the new cluster has other members
             application::transferTo)
         .writeTo(new DataOutputStream(out));
   }

@@ -19,6 +19,7 @@ import java.io.IOException;
  * @param results the hash over the results of recently applied commands
  * @param applied which commands have been applied
  * @param skips which commands have been skipped
+ * @param names what the members can read
  * @param application the application's state
  */
 public record Checkpoint(
@@ -30,11 +31,12 @@ public record Checkpoint(
     AppliedResults.Mark results,
     AppliedCommands applied,
     Skips skips,
+    MemberNames names,
     Snapshot application) {
 
   public void writeTo(DataOutputStream out) throws IOException {
-    boolean hasSkips = skips.lastSlot() > 0;
-    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasSkips), out);
+    boolean hasFacts = skips.lastSlot() > 0 || !names.isEmpty();
+    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasFacts), out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -43,9 +45,9 @@ public record Checkpoint(
     out.writeBoolean(results.isComplete());
     out.writeLong(results.hash());
     applied.writeTo(out);
-    if (hasSkips) {
+    if (hasFacts) {
       skips.writeTo(out);
-      out.writeInt(0);
+      names.writeTo(out);
     }
     application.writeTo(out);
     out.flush();
@@ -65,15 +67,10 @@ public record Checkpoint(
         PrefixHashes.readFrom(in),
         new AppliedResults.Mark(in.readLong(), in.readBoolean(), in.readLong()),
         AppliedCommands.readFrom(in),
-        header.hasSkips() ? readSkips(in) : Skips.NONE,
+        header.hasFacts() ? Skips.readFrom(in) : Skips.NONE,
+        header.hasFacts() ? MemberNames.readFrom(in) : MemberNames.NONE,
         out -> {
           throw new IOException("a checkpoint that was read from a snapshot cannot be written");
         });
-  }
-
-  private static Skips readSkips(DataInputStream in) throws IOException {
-    Skips skips = Skips.readFrom(in);
-    in.readInt(); // the size of a section that is empty
-    return skips;
   }
 }

@@ -54,6 +54,7 @@ public final class ReplicatedState<C, R> {
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
   private volatile Skips skips = Skips.NONE;
+  private volatile MemberNames names = MemberNames.NONE;
   private volatile long storedThrough;
   private long timeMillis;
   private volatile long slot;
@@ -106,6 +107,9 @@ public final class ReplicatedState<C, R> {
 
     /** Called for a command that an operator has had the cluster skip, and for its retries. */
     default void refused(CommandRun run, int index) {}
+
+    /** Called for a command that is never applied, and must be checked again (rule M14). */
+    default void dropped(CommandRun run, int index) {}
   }
 
   /** Returns the last slot applied. Called by any thread. */
@@ -121,6 +125,11 @@ public final class ReplicatedState<C, R> {
   /** Returns the commands that operators have had the cluster skip. Called by any thread. */
   public Skips skips() {
     return skips;
+  }
+
+  /** Returns what the members can read. Called by any thread. */
+  public MemberNames names() {
+    return names;
   }
 
   /** Returns whether a restart would reach a skipped command again. Called by any thread. */
@@ -202,11 +211,16 @@ public final class ReplicatedState<C, R> {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       Moment at = at(next);
       for (CommandRun run : batch.commandList().runs()) {
-        apply(run, at, outcomes);
+        if (Announcement.isIn(run) || names.hasFences()) {
+          applyWithNames(run, at, outcomes);
+        } else {
+          apply(run, at, outcomes);
+        }
       }
     } else if (decree instanceof Decree.StopSign sign) {
       requireSupport(sign.next());
       configuration = sign.next();
+      names = names.within(configuration);
     }
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
@@ -217,6 +231,32 @@ public final class ReplicatedState<C, R> {
       bad.onReached(next, skips);
     }
     slot = next;
+  }
+
+  /** Applies announcements (rule M13), or the commands that no fence drops (rule M14). */
+  private void applyWithNames(CommandRun run, Moment at, Outcomes<R> outcomes)
+      throws StateMachineFailure {
+    int index = 0;
+    if (Announcement.isIn(run)) {
+      for (; index < run.size(); index++) {
+        Announcement said = Announcement.decode(run.payload(index));
+        names = names.after(run.id(index), said, at.slot(), configuration);
+      }
+      return;
+    }
+    for (;
+        index < run.size() && names.drops(run.origin(), run.boot(), run.firstSequence() + index);
+        index++) {
+      if (applied.contains(run.id(index))) {
+        outcomes.skipped(run, index);
+      } else {
+        names = names.afterDropping(run.id(index));
+        outcomes.dropped(run, index);
+      }
+    }
+    if (index < run.size()) {
+      apply(run.slice(index, run.size()), at, outcomes);
+    }
   }
 
   private void apply(CommandRun run, Moment at, Outcomes<R> outcomes) throws StateMachineFailure {
@@ -372,6 +412,7 @@ public final class ReplicatedState<C, R> {
         results.mark(),
         applied.copy(),
         skips,
+        names,
         application);
   }
 
@@ -547,6 +588,7 @@ public final class ReplicatedState<C, R> {
       prefixes = from.prefixes();
       results.reset(from.results());
       skips = from.skips();
+      names = from.names();
       onStored(from.slot());
       bad.onReached(from.slot(), skips);
       if (store != null && !store.isSpared()) {

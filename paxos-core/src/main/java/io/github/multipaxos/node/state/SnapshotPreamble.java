@@ -17,7 +17,10 @@ public final class SnapshotPreamble {
   private static final int MAGIC = 0x4D50584E; // "MPXN"
   private static final int VERSION = 4;
 
-  /** Has {@link Skips}. A release that would forget them must not read the snapshot. */
+  /**
+   * Has {@link Skips} and {@link MemberNames}. A release that would forget them must not read the
+   * snapshot.
+   */
   private static final int WITH_SKIPS = 5;
 
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
@@ -25,7 +28,7 @@ public final class SnapshotPreamble {
   private SnapshotPreamble() {}
 
   /** The content of a header. */
-  record Header(ClusterConfiguration configuration, boolean hasSkips) {}
+  record Header(ClusterConfiguration configuration, boolean hasFacts) {}
 
   /** Writes the header of a snapshot. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
@@ -35,7 +38,7 @@ public final class SnapshotPreamble {
 
   static void write(Header header, DataOutputStream out) throws IOException {
     out.writeInt(MAGIC);
-    out.writeInt(header.hasSkips ? WITH_SKIPS : VERSION);
+    out.writeInt(header.hasFacts ? WITH_SKIPS : VERSION);
     byte[] members = header.configuration.toBytes().toArray();
     out.writeInt(members.length);
     out.write(members);

@@ -95,7 +95,7 @@ final class CommandPolicy implements RetryPolicy {
   private boolean isFinal(RejectionReason reason) {
     return switch (reason) {
       // A retry runs on the timer's thread, where a call from the state machine is not detected.
-      case TOO_LARGE, INSIDE_STATE_MACHINE -> true;
+      case TOO_LARGE, INSIDE_STATE_MACHINE, MEMBERS_UNCHANGED -> true;
       case STOPPED, REMOVED, WITNESS -> !cluster.hasOtherNodes();
       default -> false;
     };

@@ -22,6 +22,7 @@ import io.github.multipaxos.node.state.AppliedCommands;
 import io.github.multipaxos.node.state.AppliedResults;
 import io.github.multipaxos.node.state.Checkpoint;
 import io.github.multipaxos.node.state.CheckpointTest;
+import io.github.multipaxos.node.state.MemberNames;
 import io.github.multipaxos.node.state.Pages;
 import io.github.multipaxos.node.state.PrefixHashes;
 import io.github.multipaxos.node.state.ReplicatedState;
@@ -336,6 +337,7 @@ class SnapshotsTest {
             new AppliedResults.Mark(0, true, 0),
             new AppliedCommands(),
             Skips.NONE,
+            MemberNames.NONE,
             pages.snapshot());
     applyThrough(5);
     schedule.begin(state, snapshots);

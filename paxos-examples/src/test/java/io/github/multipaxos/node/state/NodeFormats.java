@@ -34,6 +34,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -66,7 +67,14 @@ public final class NodeFormats {
   public static List<Format> all() {
     List<Format> all = new ArrayList<>(configurations());
     all.addAll(
-        List.of(checkpoint(), checkpointWithSkips(), backup(), logHash(), stateHash(), slotMark()));
+        List.of(
+            checkpoint(),
+            checkpointWithSkips(),
+            backup(),
+            logHash(),
+            stateHash(),
+            slotMark(),
+            names()));
     return all;
   }
 
@@ -155,6 +163,7 @@ public final class NodeFormats {
                       plain.results(),
                       plain.applied(),
                       Skips.NONE.with(skip),
+                      plain.names(),
                       plain.application());
               return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
             },
@@ -164,6 +173,33 @@ public final class NodeFormats {
               assertThat(state.skips().commands()).containsExactly(command);
               assertThat(state.skips().contains(name)).isTrue();
               assertThat(state.skips().containsRetryKey(Bytes.utf8("key").buffer())).isTrue();
+            });
+  }
+
+  /** An announcement, and the part of a checkpoint that has its effect and a fence. */
+  private static Format names() {
+    Announcement wide = new Announcement(0, 0, Set.of("Order", "Refund"));
+    Announcement narrow = new Announcement(7, 900, Set.of("Order"));
+    MemberNames names =
+        MemberNames.NONE
+            .after(new CommandId(NodeId.of(1), -11, 1), wide, 40, PLAIN)
+            .after(new CommandId(NodeId.of(2), -3, 2), narrow, 41, PLAIN)
+            .afterDropping(new CommandId(NodeId.of(1), 11, 77));
+    return new Format("names", Format.number(Announcement.class, "FORMAT"))
+        .example(
+            "announcement",
+            narrow::encode,
+            it -> assertThat(Announcement.decode(ByteBuffer.wrap(it))).isEqualTo(narrow))
+        .example(
+            "members",
+            () -> bytesOf(out -> names.writeTo(new DataOutputStream(out))),
+            it -> {
+              MemberNames read =
+                  MemberNames.readFrom(new DataInputStream(new ByteArrayInputStream(it)));
+              assertThat(read.all())
+                  .isEqualTo(Map.of(NodeId.of(1), wide.names(), NodeId.of(2), narrow.names()));
+              assertThat(read.fenceSlot(NodeId.of(1))).isEqualTo(41);
+              assertThat(bytesOf(out -> read.writeTo(new DataOutputStream(out)))).isEqualTo(it);
             });
   }
 

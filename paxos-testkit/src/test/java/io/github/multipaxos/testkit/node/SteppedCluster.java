@@ -50,6 +50,7 @@ final class SteppedCluster {
   private final List<MemoryDisk> disks = new ArrayList<>();
   private final List<Running> running = new ArrayList<>();
   private final Map<Integer, UnaryOperator<Transport>> transports = new HashMap<>();
+  private final Map<Integer, Codec<Long>> codecs = new HashMap<>();
   private final Set<Integer> held = new HashSet<>();
   private final Set<Integer> existing = new HashSet<>();
 
@@ -145,7 +146,7 @@ final class SteppedCluster {
                 listed,
                 isJoining,
                 machine,
-                Codec.longs(),
+                codecs.getOrDefault(id, Codec.longs()),
                 log,
                 transport,
                 config,
@@ -189,6 +190,11 @@ final class SteppedCluster {
   /** Wraps the transport of a node from its next start on. */
   void wrapTransport(int id, UnaryOperator<Transport> around) {
     transports.put(id, around);
+  }
+
+  /** Gives a node another codec from its next start on. */
+  void useCodec(int id, Codec<Long> codec) {
+    codecs.put(id, codec);
   }
 
   /** Makes a node refuse an empty log from its next start on. */

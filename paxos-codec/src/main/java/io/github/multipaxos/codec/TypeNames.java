@@ -1,0 +1,79 @@
+package io.github.multipaxos.codec;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Describes the types of a codec as its {@linkplain CborCodec#names names}, which {@link
+ * ForeignTypes} reads on other members. Each name is one fact, so a release that only adds has all
+ * names of the one before:
+ *
+ * <pre>
+ * root TYPE
+ * sealed TYPE    variant TYPE ITS-TYPE NAME
+ * record TYPE    required TYPE ITS-TYPE NAME    optional TYPE ITS-TYPE NAME
+ * enum TYPE      constant TYPE - NAME
+ * list TYPE ELEMENT
+ * map TYPE KEY VALUE
+ * </pre>
+ *
+ * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
+ * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
+ * texts, so they must keep their meaning.
+ */
+final class TypeNames {
+
+  static final String ANY = "-";
+  static final String SCALAR = "java:";
+
+  private final Set<String> facts = new TreeSet<>();
+  private final IdentityHashMap<StoredType, String> labels = new IdentityHashMap<>();
+  private final Set<String> taken = new HashSet<>();
+
+  private TypeNames() {}
+
+  static Set<String> of(StoredType root) {
+    TypeNames names = new TypeNames();
+    names.add("root", root.describe(names));
+    return Collections.unmodifiableSet(names.facts);
+  }
+
+  void add(String... words) {
+    facts.add(String.join(" ", words));
+  }
+
+  /** Returns the label of a class. At the first call, {@code content} adds its facts. */
+  String declare(StoredType type, String kind, String simpleName, Consumer<String> content) {
+    String label = labels.get(type);
+    if (label == null) {
+      String base = simpleName.replace(' ', '_');
+      label = base;
+      for (int number = 2; !taken.add(label); number++) {
+        label = base + "#" + number;
+      }
+      labels.put(type, label);
+      add(kind, label);
+      content.accept(label);
+    }
+    return label;
+  }
+
+  String list(StoredType element) {
+    String elements = element.describe(this);
+    String label = "[" + elements + "]";
+    add("list", label, elements);
+    return label;
+  }
+
+  String map(StoredType key, StoredType value) {
+    String keys = key.describe(this);
+    String values = value.describe(this);
+    String label = "{" + keys + "=" + values + "}";
+    add("map", label, keys, values);
+    return label;
+  }
+}

@@ -1,0 +1,194 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.message.Forward;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.client.ClientOperations;
+import io.github.multipaxos.node.client.ProposalScreen;
+import io.github.multipaxos.node.client.ReadableCheck;
+import io.github.multipaxos.node.peers.RelayTransport;
+import io.github.multipaxos.node.state.Announcement;
+import io.github.multipaxos.node.state.MemberNames;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.step.Event;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * This node's part in rules M13 and M14: announces the names of its codec when the replicated state
+ * has others, and tells the {@link ProposalScreen} what to hold and what to reject. Called by the
+ * protocol thread.
+ */
+final class NameAgreement {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private final Identity self;
+  private final Codec<?> codec;
+  private final Set<String> own;
+  private final ReplicatedState<?, ?> state;
+  private final ClientOperations<?, ?> operations;
+  private final ProposalScreen<?> screen;
+  private final RelayTransport relays;
+  private final Inbox inbox;
+  private final int repeatTicks;
+
+  private @Nullable MemberNames seen;
+  private @Nullable ClusterConfiguration seenMembers;
+  private Set<NodeId> differing = Set.of();
+  private @Nullable CompletableFuture<?> catchUp;
+  private volatile boolean isSettled;
+  private long checkedTick = -1;
+  private long announcements;
+  private long announcedTick;
+  private long announcedFence;
+  private Ballot announcedTo = Ballot.NONE;
+
+  NameAgreement(
+      NodeSettings<?, ?> settings,
+      HostResources host,
+      ReplicatedState<?, ?> state,
+      ClientOperations<?, ?> operations,
+      Inbox inbox) {
+    this.self = host.identity();
+    this.codec = settings.codec();
+    this.own = settings.isWitness() ? Set.of() : announceable(codec, settings.config());
+    this.state = state;
+    this.operations = operations;
+    this.screen = operations.screen();
+    this.relays = host.links().relays();
+    this.inbox = inbox;
+    this.repeatTicks = host.ticks().of(settings.config().electionTimeout());
+    this.isSettled = own.isEmpty();
+    if (!isSettled) {
+      screen.hold();
+    }
+  }
+
+  /** Returns the names as the log will have them, or none if they do not fit into a slot. */
+  private static Set<String> announceable(Codec<?> codec, PaxosConfig config) {
+    Set<String> names = codec.names();
+    if (names.isEmpty()) {
+      return Set.of();
+    }
+    int bytes = new Announcement(0, 0, names).encode().length;
+    if (bytes > Math.max(config.maxCommandBytes(), config.batchBytes())) {
+      LOG.warn(
+          "the names of the codec are too large to announce, so a command of another release may"
+              + " stop a member bytes={} action=raise maxCommandBytes on every node",
+          bytes);
+      return Set.of();
+    }
+    return names.stream()
+        .map(it -> new String(it.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns whether the cluster knows what this node can read. Called by any thread. */
+  boolean isSettled() {
+    return isSettled;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // both are immutable, and replaced when they change
+  void afterStep(ProtocolCore core, long tick) {
+    MemberNames names = state.names();
+    ClusterConfiguration members = core.configuration();
+    boolean isChanged = names != seen || members != seenMembers;
+    if (isChanged || (isSettled ? screen.hasHeld() : tick != checkedTick || hasCaughtUp())) {
+      seen = names;
+      seenMembers = members;
+      update(core, tick);
+      checkedTick = tick;
+    }
+  }
+
+  private void update(ProtocolCore core, long tick) {
+    boolean hasCaughtUp = hasCaughtUp(); // first, so that the names are at least as recent
+    MemberNames names = state.names();
+    ClusterConfiguration members = core.configuration();
+    long fence = names.fenceSlot(self.node());
+    boolean isDue =
+        members.versions().hasNames()
+            && members.members().containsKey(self.node())
+            && (fence > 0 || !names.of(self.node()).equals(own));
+    if (!isDue && (hasCaughtUp || own.isEmpty())) {
+      release(names.all());
+      return;
+    }
+    isSettled = false;
+    long lastSequence = screen.hold();
+    if (tick != checkedTick) {
+      screen.expire(tick);
+    }
+    Ballot leader = core.leader();
+    if (leader.equals(Ballot.NONE)) {
+      return;
+    }
+    if (hasCaughtUp) {
+      announce(new Announcement(fence, lastSequence, own), leader, tick);
+    } else if (catchUp == null || catchUp.isCompletedExceptionally()) {
+      catchUp = operations.catchUp();
+    }
+  }
+
+  /**
+   * A node announces only after it has applied the log. One that is too old for that stops, and
+   * must not keep the others from using what they already use.
+   */
+  private boolean hasCaughtUp() {
+    return catchUp != null && catchUp.isDone() && !catchUp.isCompletedExceptionally();
+  }
+
+  private void release(SortedMap<NodeId, Set<String>> others) {
+    others.values().removeIf(names -> own.isEmpty() || names.equals(own));
+    if (!others.keySet().equals(differing)) {
+      differing = others.keySet();
+      if (others.isEmpty()) {
+        LOG.info("all members can read the commands of this node");
+      } else {
+        LOG.info("accepts only commands that the codecs of members={} can read", differing);
+      }
+    }
+    screen.release(others.isEmpty() ? null : new ReadableCheck(codec, others));
+    announcedTo = Ballot.NONE;
+    isSettled = true;
+  }
+
+  /** Bypasses the pending proposals: it is simply repeated until the state shows its effect. */
+  private void announce(Announcement announcement, Ballot leader, long tick) {
+    if (leader.equals(announcedTo)
+        && announcement.fenceSlot() == announcedFence
+        && tick - announcedTick < repeatTicks) {
+      return;
+    }
+    announcedTo = leader;
+    announcedFence = announcement.fenceSlot();
+    announcedTick = tick;
+    Forward forward =
+        new Forward(
+            leader,
+            CommandList.numbered(
+                Announcement.id(self, ++announcements), List.of(announcement.encode())));
+    if (leader.node().equals(self.node())) {
+      inbox.put(new Event.Received(self.node(), forward));
+    } else {
+      relays.send(leader.node(), forward);
+      relays.flush();
+    }
+  }
+}

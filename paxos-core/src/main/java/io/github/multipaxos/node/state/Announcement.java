@@ -1,0 +1,89 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.model.Identity;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The command in which a member announces the {@linkplain Codec#names names} of its codec (rule
+ * M13). Its id has the negative of the member's boot count, which no command of an application has.
+ *
+ * @param fenceSlot the fence of the member that it has seen; 0 if none
+ * @param lastSequence the member has checked no command beyond this number, and holds back all new
+ *     ones until the announcement is applied
+ * @param names empty if the codec announces none
+ */
+public record Announcement(long fenceSlot, long lastSequence, Set<String> names) {
+
+  private static final byte FORMAT = 1;
+
+  /** Returns the id of an announcement, whose sequence numbers start at 1 in each boot. */
+  public static CommandId id(Identity member, long sequence) {
+    return new CommandId(member.node(), -member.boot(), sequence);
+  }
+
+  /** Returns whether the commands are announcements. */
+  public static boolean isIn(CommandRun run) {
+    return run.boot() < 0;
+  }
+
+  public byte[] encode() {
+    byte[] texts = encode(names);
+    return ByteBuffer.allocate(1 + 2 * Long.BYTES + texts.length)
+        .put(FORMAT)
+        .putLong(fenceSlot)
+        .putLong(lastSequence)
+        .put(texts)
+        .array();
+  }
+
+  static Announcement decode(ByteBuffer in) {
+    byte format = in.get();
+    if (format != FORMAT) {
+      throw new IllegalArgumentException(
+          "an announcement of names has format " + format + "; run the release that wrote it");
+    }
+    return new Announcement(in.getLong(), in.getLong(), decodeNames(in));
+  }
+
+  /** Writes names with their total length, for {@link #decodeNames}. */
+  static void write(Set<String> names, DataOutputStream out) throws IOException {
+    byte[] texts = encode(names);
+    out.writeInt(texts.length);
+    out.write(texts);
+  }
+
+  /** Sorted, so that equal sets have equal bytes. */
+  private static byte[] encode(Set<String> names) {
+    List<byte[]> texts = new ArrayList<>();
+    int bytes = 0;
+    for (String name : new TreeSet<>(names)) {
+      byte[] text = name.getBytes(StandardCharsets.UTF_8);
+      texts.add(text);
+      bytes += Integer.BYTES + text.length;
+    }
+    ByteBuffer out = ByteBuffer.allocate(bytes);
+    texts.forEach(text -> out.putInt(text.length).put(text));
+    return out.array();
+  }
+
+  static Set<String> decodeNames(ByteBuffer in) {
+    Set<String> names = new TreeSet<>();
+    while (in.hasRemaining()) {
+      int length = in.getInt();
+      names.add(StandardCharsets.UTF_8.decode(in.slice(in.position(), length)).toString());
+      in.position(in.position() + length);
+    }
+    return Collections.unmodifiableSet(names);
+  }
+}

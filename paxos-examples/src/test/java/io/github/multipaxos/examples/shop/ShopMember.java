@@ -1,0 +1,48 @@
+package io.github.multipaxos.examples.shop;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.transport.netty.NettyTransport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** A process of the shop. Its arguments: release, id, members, directory and client port. */
+public final class ShopMember {
+
+  static final String READY = "the member is ready";
+
+  private ShopMember() {}
+
+  public static void main(String[] args) throws Exception {
+    PaxosConfig config =
+        PaxosConfig.builder()
+            .electionTimeout(Duration.ofMillis(600))
+            .upgradeDelay(Duration.ofMillis(500))
+            .snapshotBytes(64 << 10)
+            .build();
+    Consumer<PaxosNode.Builder<?, ?>> options =
+        node ->
+            node.self(Integer.parseInt(args[1]))
+                .members(args[2])
+                .config(config)
+                .log(FileLog.in(Path.of(args[3])))
+                .transport(NettyTransport.create());
+    Endpoint<?, ?, ?> endpoint =
+        args[0].equals("old")
+            ? Endpoint.start(OldShop.SERVICE, new OldShop(), options)
+            : Endpoint.start(NewShop.SERVICE, new NewShop(), options);
+    ClientServer.builder(endpoint).bind("127.0.0.1").port(Integer.parseInt(args[4])).start();
+    while (!endpoint.node().status().members().versions().hasNames()) {
+      LockSupport.parkNanos(10_000_000); // no event announces the level
+    }
+    endpoint.node().whenReady().get();
+    System.out.println(READY);
+    endpoint.node().awaitStop();
+    System.exit(1);
+  }
+}

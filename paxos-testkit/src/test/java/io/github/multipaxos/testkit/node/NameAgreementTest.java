@@ -1,0 +1,373 @@
+package io.github.multipaxos.testkit.node;
+
+import static io.github.multipaxos.testkit.node.Release.NEW;
+import static io.github.multipaxos.testkit.node.Release.OLD;
+import static io.github.multipaxos.testkit.node.Release.SILENT;
+import static io.github.multipaxos.testkit.node.Release.TOLERANT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.NodeId;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Rules M13 and M14. Only the new release can read negative numbers. */
+class NameAgreementTest {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration SETTLING = Duration.ofSeconds(6);
+
+  private SteppedCluster cluster;
+  private History newest;
+
+  private static final class History implements StateMachine<Long, Long> {
+    final List<Long> applied = new ArrayList<>();
+
+    @Override
+    public Long apply(Long command, Moment at) {
+      applied.add(command);
+      return command;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      List<Long> copy = List.copyOf(applied);
+      return out -> {
+        DataOutputStream data = new DataOutputStream(out);
+        data.writeInt(copy.size());
+        for (long command : copy) {
+          data.writeLong(command);
+        }
+      };
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      DataInputStream data = new DataInputStream(in);
+      applied.clear();
+      for (int left = data.readInt(); left > 0; left--) {
+        applied.add(data.readLong());
+      }
+    }
+  }
+
+  private void start(Duration upgradeDelay, Release... releases) throws IOException {
+    PaxosConfig config =
+        PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(upgradeDelay).build();
+    cluster = new SteppedCluster(releases.length, config, () -> newest = new History());
+    cluster.pass(SETTLING);
+    for (int id = 1; id <= releases.length; id++) {
+      deploy(id, releases[id - 1]);
+    }
+  }
+
+  private void start(Release... releases) throws IOException {
+    start(Duration.ofMillis(500), releases);
+  }
+
+  private void restart(int id, Release release) throws IOException {
+    cluster.kill(id);
+    cluster.useCodec(id, release);
+    cluster.start(id);
+  }
+
+  private void deploy(int id, Release release) throws IOException {
+    restart(id, release);
+    cluster.pass(SETTLING);
+  }
+
+  private void join(int id, Release release) throws IOException {
+    cluster.useCodec(id, release);
+    cluster.start(id, SteppedCluster.members(id), true);
+  }
+
+  private CompletableFuture<?> change(int at, UnaryOperator<MembershipEdit> edit) {
+    var changed =
+        cluster.node(at).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
+    cluster.pass(SETTLING);
+    return changed;
+  }
+
+  private CompletableFuture<Long> propose(int at, long command) {
+    CompletableFuture<Long> result = cluster.propose(at, command, TIMEOUT);
+    for (int tick = 0; tick < 200 && !result.isDone(); tick++) {
+      cluster.pass(Duration.ofMillis(50));
+    }
+    return result;
+  }
+
+  private static Throwable failureOf(CompletableFuture<?> result) {
+    return result.handle((value, failure) -> failure).getNow(null);
+  }
+
+  private static void assertUnreadable(CompletableFuture<?> result, String members) {
+    assertThat(failureOf(result))
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            it -> assertThat(it.code()).isEqualTo(ErrorCodes.UNREADABLE_COMMAND))
+        .hasMessageContaining("because " + members + " cannot read negative");
+  }
+
+  private void assertRunning(int... ids) {
+    cluster.pass(Duration.ofSeconds(1));
+    for (int id : ids) {
+      assertThat(cluster.node(id).failure()).isEmpty();
+    }
+  }
+
+  private void isolate(int id) {
+    cluster.network().isolate(NodeId.of(id), SteppedCluster.members(4).ids());
+  }
+
+  @Test
+  void rejectsANewNameUntilTheLastMemberIsUpgraded() throws IOException {
+    start(OLD, OLD, NEW);
+    long chosen = cluster.node(3).status().chosenSlot();
+
+    assertUnreadable(propose(3, -1), "member 1 and member 2");
+    assertRunning(1, 2, 3);
+    assertThat(cluster.node(3).status().chosenSlot()).isEqualTo(chosen);
+    assertThat(propose(3, 2)).isCompletedWithValue(2L);
+    deploy(2, NEW);
+    assertUnreadable(propose(2, -3), "member 1");
+    deploy(1, NEW);
+
+    for (int id = 1; id <= 3; id++) {
+      assertThat(propose(id, -id)).isCompletedWithValue((long) -id);
+      assertThat(cluster.node(id).status().pendingOperations()).isZero();
+    }
+  }
+
+  @Test
+  void remembersAMemberThatIsDownAcrossSnapshotsAndRestartsUntilItIsRemoved() throws IOException {
+    start(OLD, OLD, OLD);
+    cluster.kill(1);
+    deploy(2, NEW);
+    deploy(3, NEW);
+    var snapshot = cluster.node(3).snapshot();
+    cluster.pass(SETTLING);
+    assertThat(snapshot).isCompleted();
+
+    restart(3, NEW);
+
+    assertUnreadable(propose(3, -1), "member 1");
+    assertThat(change(3, to -> to.remove(1))).isCompleted();
+    assertThat(propose(3, -1)).isCompletedWithValue(-1L);
+  }
+
+  @Test
+  void doesNotWaitForAnUpgradedMemberThatIsDown() throws IOException {
+    start(NEW, NEW, NEW);
+
+    cluster.kill(1);
+
+    assertThat(propose(3, -1)).isCompletedWithValue(-1L);
+  }
+
+  @Test
+  void checksWhatIsProposedBeforeTheNodeHasCaughtUp() throws IOException {
+    start(OLD, OLD, OLD);
+
+    restart(3, NEW);
+    var first = cluster.propose(3, 1, TIMEOUT);
+    var unreadable = cluster.propose(3, -2, TIMEOUT);
+    var last = propose(3, 3);
+
+    assertUnreadable(unreadable, "member 1 and member 2");
+    assertThat(List.of(first, last)).allSatisfy(it -> assertThat(it).isCompleted());
+    assertThat(newest.applied).containsExactly(1L, 3L);
+  }
+
+  @Test
+  void rejectsAHeldCommandAtItsDeadline() throws IOException {
+    start(OLD, OLD, OLD);
+    isolate(3);
+    restart(3, NEW);
+
+    var result = cluster.propose(3, 1, Duration.ofSeconds(1));
+    cluster.pass(Duration.ofSeconds(2));
+
+    assertThat(failureOf(result))
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            it -> assertThat(it.reason()).isEqualTo(RejectionReason.DEADLINE));
+  }
+
+  @Test
+  void protectsAMemberThatIsRolledBackBeforeTheNameIsUsed() throws IOException {
+    start(NEW, NEW, NEW);
+
+    deploy(1, OLD);
+
+    assertUnreadable(propose(3, -1), "member 1");
+    assertThat(propose(1, 2)).isCompletedWithValue(2L);
+    assertThat(propose(3, 3)).isCompletedWithValue(3L);
+  }
+
+  @Test
+  void keepsUsingANameThatAnOlderJoinerCannotReplay() throws IOException {
+    start(NEW, NEW, NEW);
+    assertThat(propose(3, -1)).isCompleted();
+
+    join(4, OLD);
+    var unused = change(3, to -> to.add(4, "memory:4"));
+
+    assertThat(cluster.node(4).failure()).get().asString().contains("need the new release");
+    assertThat(cluster.node(3).status().members().membership().voters()).hasSize(3);
+    assertThat(propose(3, -2)).isCompletedWithValue(-2L);
+  }
+
+  @Test
+  void protectsAnOlderLearnerAndIgnoresAWitness() throws IOException {
+    start(NEW, NEW, NEW);
+    cluster.startWitness(4);
+    assertThat(change(3, to -> to.addWitness(4, "memory:4"))).isCompleted();
+    join(5, OLD);
+    assertThat(change(3, to -> to.addLearner(5, "memory:5"))).isCompleted();
+
+    assertUnreadable(propose(3, -1), "member 5");
+    assertThat(change(3, to -> to.remove(5))).isCompleted();
+    assertThat(propose(3, -1)).isCompletedWithValue(-1L);
+    assertRunning(1, 2, 3, 4);
+  }
+
+  @Test
+  void presumesThatAMemberWhichNeverSpokeRunsTheEarlierRelease() throws IOException {
+    start(OLD, OLD, OLD);
+    assertThat(change(3, to -> to.addLearner(4, "memory:4"))).isCompleted();
+    assertThat(propose(3, 1)).isCompleted();
+
+    for (int id = 1; id <= 3; id++) {
+      deploy(id, NEW);
+    }
+
+    assertUnreadable(propose(3, -1), "member 4");
+    join(4, NEW);
+    cluster.pass(SETTLING);
+    assertThat(propose(3, -1)).isCompletedWithValue(-1L);
+  }
+
+  @Test
+  void dropsACommandThatWasCheckedBeforeAnOlderMemberJoined() throws IOException {
+    start(NEW, NEW, NEW);
+    int leader = cluster.leader();
+    int follower = leader % 3 + 1;
+    cluster.holdStateMachine(follower, true);
+    join(4, OLD);
+    assertThat(change(leader, to -> to.add(4, "memory:4"))).isCompleted();
+
+    var unreadable = cluster.propose(follower, -1, TIMEOUT);
+    var readable = cluster.propose(follower, 2, TIMEOUT);
+    cluster.pass(SETTLING);
+    assertThat(unreadable).isNotDone();
+    cluster.holdStateMachine(follower, false);
+    cluster.pass(SETTLING);
+
+    assertUnreadable(unreadable, "member 4");
+    assertThat(readable).isCompletedWithValue(2L);
+    assertThat(newest.applied).containsExactly(2L);
+    assertRunning(1, 2, 3, 4);
+  }
+
+  @Test
+  void forgetsTheNamesOfAMemberWhoseCodecHasNoneAfterARestart() throws IOException {
+    start(OLD, NEW, NEW);
+    assertUnreadable(propose(3, -1), "member 1");
+
+    deploy(1, SILENT);
+
+    assertThat(propose(1, 1)).isCompleted();
+    assertThat(propose(3, -2)).isCompletedWithValue(-2L);
+  }
+
+  @Test
+  void announcesNothingAtALevelThatEarlierReleasesSupport() throws IOException {
+    start(Duration.ZERO, SILENT, NEW, NEW);
+
+    assertThat(propose(3, 1)).isCompletedWithValue(1L);
+
+    assertRunning(1, 2, 3);
+    assertThat(newest.applied).containsExactly(1L);
+  }
+
+  static IntStream seeds() {
+    return IntStream.range(0, Boolean.getBoolean("tests.full") ? 30 : 6);
+  }
+
+  /** Node 1 changes its release again and again, while the others lag, restart and lose links. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void appliesEachCommandOnceAndNoneThatASettledMemberCannotRead(int seed) throws IOException {
+    start(NEW, NEW, NEW);
+    Random random = new Random(seed);
+    Map<Long, CompletableFuture<Long>> results = new LinkedHashMap<>();
+    long number = 0;
+
+    for (int round = 0; round < 8; round++) {
+      boolean isOld = round % 2 == 0;
+      restart(1, isOld ? TOLERANT : NEW);
+      History first = newest;
+      long own = ++number;
+      results.put(own, cluster.propose(1, own, TIMEOUT));
+      for (int step = 0; step < 30; step++) {
+        int node = 2 + random.nextInt(2);
+        switch (random.nextInt(14)) {
+          case 0 -> isolate(node);
+          case 1, 2, 3 -> cluster.network().healAll();
+          case 4, 5, 6 -> cluster.holdStateMachine(node, random.nextBoolean());
+          case 7 -> cluster.node(node).handOverLeadership();
+          case 8 -> restart(node, NEW);
+          case 9 -> assertThat(cluster.node(node).snapshot()).isNotCancelled();
+          default -> {}
+        }
+        long command = ++number * (random.nextBoolean() ? 1 : -1);
+        results.put(command, cluster.propose(node, command, TIMEOUT));
+        cluster.pass(Duration.ofMillis(50L * random.nextInt(8)));
+      }
+      if (isOld && first.applied.contains(own)) {
+        assertThat(first.applied.subList(first.applied.indexOf(own), first.applied.size()))
+            .allMatch(it -> it > 0);
+      }
+    }
+    cluster.network().healAll();
+    cluster.holdStateMachine(2, false);
+    cluster.holdStateMachine(3, false);
+    deploy(1, NEW);
+
+    for (int id = 3; id >= 1; id--) {
+      assertThat(propose(id, -number - id)).isCompleted();
+    }
+    assertThat(newest.applied).doesNotHaveDuplicates();
+    results.forEach(
+        (command, result) -> {
+          if (failureOf(result) instanceof RejectedException rejected) {
+            assertThat(newest.applied).doesNotContain(command);
+            assertThat(command < 0 || !rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND))
+                .isTrue();
+          } else if (result.isDone() && !result.isCompletedExceptionally()) {
+            assertThat(newest.applied).contains(command);
+          }
+        });
+  }
+}
