@@ -173,6 +173,11 @@ public final class NodeFormats {
               assertThat(state.skips().commands()).containsExactly(command);
               assertThat(state.skips().contains(name)).isTrue();
               assertThat(state.skips().containsRetryKey(Bytes.utf8("key").buffer())).isTrue();
+              advance(state, SLOTS);
+              assertThat(
+                      state.hashed().orElseThrow().contradicts(after(SLOTS).hashed().orElseThrow()))
+                  .as("a replica without the skip differs, although its results are the same")
+                  .isTrue();
             });
   }
 
