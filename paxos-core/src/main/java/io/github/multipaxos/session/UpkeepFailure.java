@@ -27,9 +27,4 @@ final class UpkeepFailure extends IllegalStateException implements Coded {
   public String code() {
     return "NOT_SKIPPABLE";
   }
-
-  @Override
-  public String toString() {
-    return String.valueOf(getMessage());
-  }
 }
