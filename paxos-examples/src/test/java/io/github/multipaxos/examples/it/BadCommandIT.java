@@ -98,7 +98,7 @@ class BadCommandIT {
           endpoint.node(),
           OperationsOptions.onPort(
               settings
-                  .get("status.listen", it -> Integer.valueOf(it.split(":")[1]))
+                  .get("status.listen", it -> Integer.valueOf(it.split(":", -1)[1]))
                   .orElseThrow()));
       System.err.println(failure.join());
       System.exit(1);
