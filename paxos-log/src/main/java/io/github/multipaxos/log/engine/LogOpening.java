@@ -113,9 +113,11 @@ final class LogOpening {
       throws IOException {
     LinkingSnapshotStore snapshots =
         LinkingSnapshotStore.in(directory, identity.owner().cluster(), directory.list());
+    resources.push(snapshots::dropReserve);
     LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
     SegmentAllocator allocator =
         new SegmentAllocator(directory, options.segmentBytes(), setup.scheduler(), listener);
+    allocator.makeRoomWith(snapshots::dropReserve);
     resources.push(setup.scheduler()::stop);
     resources.push(allocator::close);
 

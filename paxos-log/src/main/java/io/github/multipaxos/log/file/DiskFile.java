@@ -117,6 +117,15 @@ final class DiskFile implements StorageFile {
   }
 
   @Override
+  public void truncate(long bytes) throws IOException {
+    try {
+      channel.truncate(bytes);
+    } catch (IOException e) {
+      throw withPath(e);
+    }
+  }
+
+  @Override
   public void force(boolean metadata) throws IOException {
     try {
       channel.force(metadata);

@@ -39,6 +39,9 @@ public interface StorageFile extends Closeable {
    */
   void allocate(long bytes) throws IOException;
 
+  /** Shortens the file to {@code bytes}. The length is durable after the next {@link #force}. */
+  void truncate(long bytes) throws IOException;
+
   /**
    * Syncs the file: everything written so far survives a power cut.
    *

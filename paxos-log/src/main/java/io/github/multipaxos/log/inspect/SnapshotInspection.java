@@ -37,10 +37,13 @@ final class SnapshotInspection {
           + " renamed it to .damaged, and start the node, which uses another snapshot or a peer's."
           + " With neither, keep all files and restore a backup";
 
+  private static final int MAX_ROUNDS = 3;
+
   private final Set<FileEntry> intactFiles = new HashSet<>();
   private final StorageDirectory directory;
   private final @Nullable ClusterId cluster;
   private final LogVisitor visitor;
+  private boolean hasMissedOne;
 
   /**
    * Creates an inspection.
@@ -54,7 +57,19 @@ final class SnapshotInspection {
   }
 
   void walk() throws IOException {
-    for (String name : directory.list()) {
+    List<String> names = directory.list();
+    inspectAll(names);
+    // A running node may have replaced them, and the log then needs one of the new snapshots.
+    for (int round = 1; round < MAX_ROUNDS && hasMissedOne; round++) {
+      hasMissedOne = false;
+      List<String> before = names;
+      names = directory.list();
+      inspectAll(names.stream().filter(it -> !before.contains(it)).toList());
+    }
+  }
+
+  private void inspectAll(List<String> names) throws IOException {
+    for (String name : names) {
       OptionalLong slot = LogFormat.snapshotOf(name);
       if (slot.isPresent()) {
         inspect(name, slot.getAsLong());
@@ -79,9 +94,10 @@ final class SnapshotInspection {
         id = linked.get().whole();
         bytes = id.bytes();
         damagedFiles = problemsOf(linked.get());
-        if (!damagedFiles.isEmpty() && !directory.list().contains(name)) {
-          return; // the running node has deleted it meanwhile
-        }
+      }
+      if (!directory.list().contains(name)) {
+        hasMissedOne = true;
+        return; // the running node has deleted or reused it meanwhile
       }
       visitor.snapshot(
           new SnapshotFileInfo(
@@ -101,11 +117,15 @@ final class SnapshotInspection {
                         + cluster));
       }
     } catch (NoSuchFileException e) {
-      // deleted after it had been listed, so it is not needed any more
+      hasMissedOne = true; // deleted after it had been listed, so it is not needed any more
     } catch (UnsupportedFormatException e) {
       visitor.finding(LogFinding.unreadable(path, 0, SnapshotHeader.BYTES, e.problem()));
     } catch (IOException e) {
-      report(path, "the snapshot of slot " + slot + " cannot be read (" + e.getMessage() + ")");
+      if (directory.list().contains(name)) {
+        report(path, "the snapshot of slot " + slot + " cannot be read (" + e.getMessage() + ")");
+      } else {
+        hasMissedOne = true;
+      }
     }
   }
 

@@ -105,6 +105,13 @@ final class SimulatedFile implements StorageFile {
   }
 
   @Override
+  public void truncate(long bytes) throws IOException {
+    operate("truncate");
+    inode.resize((int) Math.min(bytes, inode.size()));
+    faults.requirePower();
+  }
+
+  @Override
   public void force(boolean metadata) throws IOException {
     boolean isLast = operate("force");
     if (faults.takeFailure()) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -53,6 +54,7 @@ public final class SegmentAllocator {
   private boolean isAllocating; // guarded by lock
   private boolean closed; // guarded by lock
   private final AtomicLong fills = new AtomicLong();
+  private volatile BooleanSupplier makeRoom = () -> false;
 
   /** A preallocated or recycled file that is ready to become a segment. */
   private record Reserve(String name, StorageFile file, long bytes) {}
@@ -76,6 +78,11 @@ public final class SegmentAllocator {
     this.threads = threads;
     this.listener = listener;
     this.backoff = new AllocationBackoff(listener);
+  }
+
+  /** Sets what frees disk space before a shortage is reported, and returns whether it has. */
+  public void makeRoomWith(BooleanSupplier action) {
+    makeRoom = action;
   }
 
   /**
@@ -227,6 +234,9 @@ public final class SegmentAllocator {
     try {
       return new Reserve(name, filler.fill(name, bytes), bytes);
     } catch (IOException e) {
+      if (makeRoom.getAsBoolean()) {
+        return fill(bytes);
+      }
       throw new ShortageException(
           "cannot prepare the next "
               + bytes

@@ -43,11 +43,13 @@ public final class FileSnapshotStore implements SnapshotStore {
   private final ClusterId cluster;
   private final TreeMap<Long, SnapshotId> bySlot = new TreeMap<>();
   private final IncomingSnapshot incoming;
+  private final ReserveFile reserve;
 
   private FileSnapshotStore(StorageDirectory directory, ClusterId cluster) {
     this.directory = directory;
     this.cluster = cluster;
     this.incoming = new IncomingSnapshot(directory, cluster);
+    this.reserve = new ReserveFile(directory);
   }
 
   /** Opens the store and lists its snapshots. Deletes snapshot files without a valid header. */
@@ -109,7 +111,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     if (directory.list().contains(name)) {
       directory.delete(name); // left over from a failed attempt
     }
-    return new FileDraft(slot, directory.createFile(name));
+    return new FileDraft(slot, reserve.create(name));
   }
 
   /**
@@ -136,15 +138,24 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
   }
 
+  /**
+   * Keeps a snapshot's file from being reused until the result is run. Call before opening it.
+   * Waits for a {@link #remove} that has already found the file unused.
+   */
+  synchronized Runnable protect(SnapshotId snapshot) {
+    return reserve.protect(LogFormat.snapshotName(snapshot.slot()));
+  }
+
   @Override
   public synchronized Optional<InputStream> open(SnapshotId snapshot) throws IOException {
     if (!snapshot.equals(bySlot.get(snapshot.slot()))) {
       return Optional.empty();
     }
     StorageFile file = openFile(LogFormat.snapshotName(snapshot.slot()));
+    Runnable release = protect(snapshot); // never run for a damaged file, which is not to be reused
     try {
       if (SnapshotHeader.hasContentOf(snapshot, file)) {
-        return Optional.of(new SnapshotInputStream(file, snapshot.bytes()));
+        return Optional.of(new SnapshotInputStream(file, snapshot.bytes(), release));
       }
     } catch (IOException e) {
       file.close();
@@ -174,6 +185,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     if (snapshot.equals(bySlot.get(snapshot.slot()))) {
       return snapshot.bytes();
     }
+    reserve.free(); // the fetched snapshot takes its room
     long bytes = incoming.add(snapshot, offset, part);
     if (bytes < snapshot.bytes()) {
       return bytes;
@@ -195,8 +207,16 @@ public final class FileSnapshotStore implements SnapshotStore {
   @Override
   public synchronized void remove(SnapshotId snapshot) throws IOException {
     if (bySlot.remove(snapshot.slot(), snapshot)) {
-      directory.delete(LogFormat.snapshotName(snapshot.slot()));
+      reserve.retire(LogFormat.snapshotName(snapshot.slot()));
     }
+  }
+
+  void freeReserve() throws IOException {
+    reserve.free();
+  }
+
+  boolean dropReserve() {
+    return reserve.drop();
   }
 
   /** Writes a snapshot of this node to a file. */
@@ -241,6 +261,7 @@ public final class FileSnapshotStore implements SnapshotStore {
         throw new IOException(failedSync.getMessage(), failedSync);
       }
       SnapshotId snapshot = new SnapshotId(slot, bytes, (int) crc.getValue());
+      ReserveFile.shorten(file, SnapshotHeader.BYTES + bytes);
       file.write(new SnapshotHeader(cluster, snapshot).encode(), 0);
       file.force(true);
       list(LogFormat.snapshotName(slot) + LogFormat.UNFINISHED, snapshot);
@@ -252,7 +273,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     public void close() throws IOException {
       file.close();
       if (!isFinished) {
-        directory.delete(LogFormat.snapshotName(slot) + LogFormat.UNFINISHED);
+        reserve.delete(LogFormat.snapshotName(slot) + LogFormat.UNFINISHED);
       }
     }
   }

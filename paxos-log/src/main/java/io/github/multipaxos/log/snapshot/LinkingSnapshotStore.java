@@ -282,6 +282,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   /** Opens the snapshot's file first: newer snapshots may replace it while its files are read. */
   private @Nullable InputStream openVerified(LinkedSnapshot snapshot, FilePool.Hold hold)
       throws IOException {
+    Runnable release = plain.protect(snapshot.stored());
     StorageFile file = plain.openFile(LogFormat.snapshotName(snapshot.whole().slot()));
     boolean isIntact = false;
     try {
@@ -296,7 +297,13 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         }
       }
       isIntact = true;
-      return snapshot.stream(directory, file, hold::close);
+      return snapshot.stream(
+          directory,
+          file,
+          () -> {
+            hold.close();
+            release.run();
+          });
     } finally {
       if (!isIntact) {
         file.close();
@@ -450,6 +457,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
       }
       transfer = new IncomingFiles(directory, pool, plain, snapshot);
     }
+    plain.freeReserve(); // the fetched snapshot takes its room
     boolean hadManifest = transfer.linked().isPresent();
     long bytes;
     try {
@@ -483,6 +491,11 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         .isEmpty()) { // otherwise the files of the lost snapshot shorten the next transfer
       deleteUnneededFiles();
     }
+  }
+
+  /** Deletes the file that is kept for the next snapshot to overwrite; false if there is none. */
+  public boolean dropReserve() {
+    return plain.dropReserve();
   }
 
   /** Cleans up after an attempt to take a snapshot, whether it has succeeded or not. */

@@ -29,7 +29,18 @@ public final class SnapshotInputStream extends InputStream {
    * @param bytes the length of the content
    */
   public SnapshotInputStream(StorageFile file, long bytes) {
-    this((target, offset) -> file.read(target, SnapshotHeader.BYTES + offset), bytes, file);
+    this(file, bytes, () -> {});
+  }
+
+  SnapshotInputStream(StorageFile file, long bytes, Runnable onClose) {
+    this(
+        (target, offset) -> file.read(target, SnapshotHeader.BYTES + offset),
+        bytes,
+        () -> {
+          try (file) {
+            onClose.run();
+          }
+        });
   }
 
   SnapshotInputStream(Source source, long bytes, Closeable file) {
