@@ -177,6 +177,7 @@ public final class HandshakeRules {
    * without an id hears nothing: it could not store one before the peer's next message, and would
    * stop taking the state with which it has begun.
    */
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the map is concurrent
   void presentLaterIds() {
     for (NodeId peer : laterIds.keySet()) {
       long id = node.clusterId();
