@@ -2,6 +2,7 @@ package io.github.multipaxos.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,11 +24,17 @@ public record FileEntry(String name, long bytes, int checksum, String hash) {
 
   /** Reads a file. */
   public static FileEntry of(String name, Path file) throws IOException {
+    return of(name, file, OutputStream.nullOutputStream());
+  }
+
+  /** Reads a file, and writes its content to {@code copy}. */
+  public static FileEntry of(String name, Path file, OutputStream copy) throws IOException {
     Hasher hasher = new Hasher();
     byte[] window = new byte[1 << 16];
     try (InputStream in = Files.newInputStream(file)) {
       for (int count = in.read(window); count >= 0; count = in.read(window)) {
         hasher.add(ByteBuffer.wrap(window, 0, count));
+        copy.write(window, 0, count);
       }
     }
     return hasher.finish(name);

@@ -4,6 +4,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
@@ -31,6 +32,11 @@ public interface FileSnapshots {
   /** Checks new files after their checksums are taken, so that no damage falls between the two. */
   interface Verifier {
     void verify(Set<String> names) throws IOException;
+
+    /** Returns a stream that is given what is read for hashing, and may slow the reading. */
+    default OutputStream pace() {
+      return OutputStream.nullOutputStream();
+    }
   }
 
   /** Opens a snapshot like {@link SnapshotStore#open}, but in any {@link Manifest.Form}. */

@@ -137,6 +137,7 @@ final class SnapshotStart {
     long now = nanos.getAsLong();
     if (!isObstructed) {
       isObstructed = true;
+      schedule.onPostponed();
       obstructedNanos = now;
     } else if (now - obstructedNanos >= PATIENCE_NANOS) {
       schedule.reject(

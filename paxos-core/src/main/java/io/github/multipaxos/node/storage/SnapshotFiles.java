@@ -6,7 +6,10 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.state.AttachedStore;
 import io.github.multipaxos.node.state.ReplicatedState;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -27,14 +30,32 @@ record SnapshotFiles(@Nullable Path path, FileSnapshots.Verifier verifier)
     this(path, names -> {});
   }
 
-  /** Creates an empty directory for a new snapshot, if the state needs one. */
-  static SnapshotFiles of(ReplicatedState<?, ?> state, FileSnapshots store) throws IOException {
+  /**
+   * Creates an empty directory for a new snapshot, if the state needs one.
+   *
+   * @param pace slows the reading of its files
+   */
+  static SnapshotFiles of(
+      ReplicatedState<?, ?> state, FileSnapshots store, UnaryOperator<OutputStream> pace)
+      throws IOException {
     AttachedStore attached = state.store().orElse(null);
     if (attached == null) {
       return NONE;
     }
     Path path = store.newWorkDirectory();
-    return new SnapshotFiles(path, names -> attached.verify(path, names));
+    return new SnapshotFiles(
+        path,
+        new FileSnapshots.Verifier() {
+          @Override
+          public void verify(Set<String> names) throws IOException {
+            attached.verify(path, names);
+          }
+
+          @Override
+          public OutputStream pace() {
+            return pace.apply(OutputStream.nullOutputStream());
+          }
+        });
   }
 
   @Override

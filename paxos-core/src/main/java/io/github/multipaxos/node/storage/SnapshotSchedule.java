@@ -18,9 +18,10 @@ import org.slf4j.Logger;
  * Decides when to take a snapshot: when a caller requests one, or when the log has grown since the
  * last snapshot by {@code snapshotBytes} and by the size of that snapshot. The second condition
  * keeps a large state from being written again and again for a little log. Members that apply the
- * same log would all reach that point in the same slot, so each takes its snapshots early by a
- * random part of the interval. At most one snapshot is written at a time. Any thread may request a
- * snapshot; everything else is done by the thread that applies decrees.
+ * same log would all reach that point in the same slot, so each runs ahead by a random part of the
+ * interval: one snapshot comes early, and the later ones keep that distance. It is drawn again
+ * after whatever may bring members into step. At most one snapshot is written at a time. Any thread
+ * may request a snapshot; everything else is done by the thread that applies decrees.
  */
 public final class SnapshotSchedule {
 
@@ -45,7 +46,9 @@ public final class SnapshotSchedule {
   private final LongBinaryOperator storedBytes;
   private final LongSupplier newestBytes;
   private final DoubleSupplier stagger;
-  private double advance; // the part of the interval by which the next snapshot comes early
+  private double advance; // the part of the interval by which this member is to run ahead
+  private long advancedBytes; // how far it does already; a growing interval needs more
+  private boolean isPostponed;
   private volatile boolean isOverdue; // the next snapshot waits for the one being written
   private volatile boolean isClosing;
   private volatile boolean isForced;
@@ -67,7 +70,7 @@ public final class SnapshotSchedule {
    * @param storedBytes returns the size of a range of slots in the log; see {@link
    *     io.github.multipaxos.spi.DurableLog#storedBytes}
    * @param newestBytes returns how many bytes of the newest snapshot the next one writes again
-   * @param stagger returns a number from 0 to 1 for each snapshot, which says how early it comes
+   * @param stagger returns a number from 0 to 1, which says how far this member runs ahead
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */
   public SnapshotSchedule(
@@ -150,7 +153,18 @@ public final class SnapshotSchedule {
   /** Returns the log growth at which the next snapshot is due. */
   private long dueBytes() {
     long interval = interval();
-    return Math.max(interval - (long) (advance * interval), retryBytes);
+    long early = Math.max(0, (long) (advance * interval) - advancedBytes);
+    return Math.max(interval - early, retryBytes);
+  }
+
+  private void drawAdvance() {
+    advance = MAX_ADVANCE * stagger.getAsDouble();
+    advancedBytes = 0;
+  }
+
+  /** Notes that a due snapshot has to wait, perhaps for the same event as those of all members. */
+  public void onPostponed() {
+    isPostponed = true;
   }
 
   private long sizeCheckInterval() {
@@ -166,6 +180,7 @@ public final class SnapshotSchedule {
     bytes = 0;
     bytesBefore = 0;
     retryBytes = 0;
+    drawAdvance();
   }
 
   /** Makes a snapshot due. Unlike a request, it stays due until it can begin. */
@@ -190,13 +205,8 @@ public final class SnapshotSchedule {
    * peers instead.
    */
   public void begin(ReplicatedState<?, ?> state, Snapshots snapshots) {
-    slotBefore = lastSlot;
-    bytesBefore = bytes;
-    lastSlot = state.slot();
-    bytes = 0;
-    retryBytes = 0;
-    advance = MAX_ADVANCE * stagger.getAsDouble();
-    isOverdue = false;
+    boolean isAwaited = requested != null || isForced;
+    onBegun(state.slot());
     CompletableFuture<Long> written = take();
     writing = written;
     isForced = false;
@@ -208,7 +218,11 @@ public final class SnapshotSchedule {
       return;
     }
     try {
-      snapshots.take(state, written, () -> isOverdue || isClosing);
+      snapshots.take(
+          state,
+          written,
+          () -> isOverdue || isClosing,
+          () -> isAwaited || requested != null || isForced);
     } catch (IOException | RuntimeException | Error e) { // the state is unchanged
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(
@@ -219,6 +233,22 @@ public final class SnapshotSchedule {
         throw (Error) e;
       }
     }
+  }
+
+  /** Begins the next interval. */
+  void onBegun(long slot) {
+    slotBefore = lastSlot;
+    bytesBefore = bytes;
+    lastSlot = slot;
+    bytes = 0;
+    retryBytes = 0;
+    if (requested != null || isForced || isPostponed) { // all members may begin one now
+      drawAdvance();
+    } else {
+      advancedBytes = Math.max(advancedBytes, (long) (advance * interval()));
+    }
+    isPostponed = false;
+    isOverdue = false;
   }
 
   /** Fails the pending snapshot requests. */

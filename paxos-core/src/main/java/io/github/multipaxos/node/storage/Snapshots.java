@@ -164,12 +164,23 @@ public final class Snapshots {
    * last slot that the snapshot covers. Called by the apply thread.
    *
    * @param isUrgent whether to write at full speed although commands are being applied
+   * @param isAwaited whether somebody waits for a snapshot, so that files are read at full speed
    */
-  void take(ReplicatedState<?, ?> state, CompletableFuture<Long> written, BooleanSupplier isUrgent)
+  void take(
+      ReplicatedState<?, ?> state,
+      CompletableFuture<Long> written,
+      BooleanSupplier isUrgent,
+      BooleanSupplier isAwaited)
       throws IOException {
     UnaryOperator<OutputStream> pace =
         out -> new PacedStream(out, state::slot, isUrgent, ticks::nanos, LockSupport::parkNanos);
-    SnapshotFiles work = SnapshotFiles.of(state, files);
+    BooleanSupplier readsFast = () -> isUrgent.getAsBoolean() || isAwaited.getAsBoolean();
+    SnapshotFiles work =
+        SnapshotFiles.of(
+            state,
+            files,
+            out ->
+                new PacedStream(out, state::slot, readsFast, ticks::nanos, LockSupport::parkNanos));
     boolean isHandedOver = false;
     try {
       Path path = work.path();

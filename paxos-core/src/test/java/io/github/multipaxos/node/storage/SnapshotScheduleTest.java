@@ -65,6 +65,43 @@ class SnapshotScheduleTest {
   }
 
   @Test
+  void keepsItsDistanceFromOtherMembersWithoutMoreSnapshots() {
+    SnapshotSchedule early =
+        new SnapshotSchedule(100, (a, b) -> 0, () -> snapshotBytes, () -> 1, 0);
+
+    assertThat(intervalsOf(early)).containsExactly(75, 100, 100);
+    snapshotBytes = 400;
+    assertThat(intervalsOf(early)).containsExactly(325, 400, 400);
+  }
+
+  @Test
+  void comesEarlyOnceMoreAfterWhatBringsMembersIntoStep() {
+    SnapshotSchedule early = new SnapshotSchedule(100, (a, b) -> 0, () -> 0, () -> 1, 0);
+    intervalsOf(early);
+
+    early.onInstalled(1);
+    assertThat(intervalsOf(early)).containsExactly(75, 100, 100);
+    early.onPostponed();
+    assertThat(intervalsOf(early)).containsExactly(100, 75, 100);
+    var unused = early.request();
+    early.onBegun(1);
+    early.reject(new RejectedException(RejectionReason.STOPPED, "the request is over"));
+    assertThat(intervalsOf(early)).containsExactly(75, 100, 100);
+  }
+
+  /** Returns the growth of the log before each of the next three snapshots. */
+  private static int[] intervalsOf(SnapshotSchedule schedule) {
+    int[] bytes = new int[3];
+    for (int i = 0; i < bytes.length; i++) {
+      for (; !schedule.isDue(); bytes[i]++) {
+        schedule.onApplied(1, 1);
+      }
+      schedule.onBegun(1);
+    }
+    return bytes;
+  }
+
+  @Test
   void waitsForAsMuchLogAsALargeSnapshotHasBytes() {
     snapshotBytes = 4 * EVERY_BYTES;
 

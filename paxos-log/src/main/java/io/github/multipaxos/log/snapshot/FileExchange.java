@@ -14,6 +14,7 @@ import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,8 +108,9 @@ final class FileExchange {
       isLink.put(file.getKey(), FileTrees.isShared(file.getValue()));
     }
     long copied = 0;
+    OutputStream pace = verifier.pace();
     for (Map.Entry<String, Path> file : left.entrySet()) {
-      FileEntry entry = FileEntry.of(file.getKey(), file.getValue());
+      FileEntry entry = FileEntry.of(file.getKey(), file.getValue(), pace);
       if (disk == null
           || !isLink.getOrDefault(file.getKey(), Optional.empty()).orElse(!old.contains(entry))) {
         copied += entry.bytes();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.files.FileEntry;
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.log.file.DiskDirectory;
@@ -19,8 +20,10 @@ import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +90,45 @@ class LinkingSnapshotStoreTest {
       }
     } finally {
       FileTrees.delete(work);
+    }
+  }
+
+  @Test
+  void hashesNewFilesAtThePaceItIsGiven() throws IOException {
+    Path work = store.newWorkDirectory();
+    Files.createLink(work.resolve("a"), live.resolve("a"));
+    ByteArrayOutputStream paced = new ByteArrayOutputStream();
+    FileSnapshots.Verifier verifier =
+        new FileSnapshots.Verifier() {
+          @Override
+          public void verify(Set<String> names) {}
+
+          @Override
+          public OutputStream pace() {
+            return paced;
+          }
+        };
+
+    store.begin(1, work, verifier).close();
+
+    assertThat(paced.size()).isEqualTo(3000);
+  }
+
+  @Test
+  void leavesALargeRemovedSnapshotToTheBackupThatReadsIt() throws IOException {
+    Path work = store.newWorkDirectory();
+    Files.createLink(work.resolve("a"), live.resolve("a"));
+    SnapshotId old;
+    try (SnapshotStore.Draft draft = store.begin(1, work, verified::add)) {
+      draft.stream().write(content((int) ReserveFile.STEP_BYTES, 1));
+      old = draft.finish();
+    }
+
+    try (InputStream backup = store.open(old).orElseThrow()) {
+      store.remove(old);
+      take(store, 2);
+
+      assertThat(idOf(1, backup.readAllBytes())).isEqualTo(old);
     }
   }
 
