@@ -43,6 +43,7 @@ public final class SnapshotSchedule {
   private static final double MAX_ADVANCE = 0.25;
 
   private final long everyBytes;
+  private final long leastDueBytes; // spares most slots the question of the snapshot's size
   private final LongBinaryOperator storedBytes;
   private final LongSupplier newestBytes;
   private final DoubleSupplier stagger;
@@ -80,6 +81,7 @@ public final class SnapshotSchedule {
       DoubleSupplier stagger,
       long lastSlot) {
     this.everyBytes = everyBytes;
+    this.leastDueBytes = everyBytes - (long) (MAX_ADVANCE * everyBytes);
     this.storedBytes = storedBytes;
     this.newestBytes = newestBytes;
     this.stagger = stagger;
@@ -116,13 +118,15 @@ public final class SnapshotSchedule {
       onFailed();
     }
     bytes += decreeBytes;
-    if (everyBytes > 0 && slot - sizeCheckSlot >= sizeCheckInterval()) {
+    if (everyBytes > 0
+        && slot - sizeCheckSlot >= sizeCheckInterval(leastDueBytes)
+        && slot - sizeCheckSlot >= sizeCheckInterval(dueBytes())) {
       sizeCheckSlot = slot;
       long stored = storedBytes.applyAsLong(lastSlot + 1, slot);
       bytes = stored > 0 ? stored : bytes;
     }
     if (everyBytes > 0 && !writing.isDone()) {
-      isOverdue = bytes >= interval();
+      isOverdue = bytes >= everyBytes && bytes >= interval();
     }
   }
 
@@ -167,8 +171,8 @@ public final class SnapshotSchedule {
     isPostponed = true;
   }
 
-  private long sizeCheckInterval() {
-    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes() - bytes) / SLOT_OVERHEAD_BYTES);
+  private long sizeCheckInterval(long dueBytes) {
+    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes - bytes) / SLOT_OVERHEAD_BYTES);
   }
 
   /**
@@ -197,7 +201,9 @@ public final class SnapshotSchedule {
   public boolean isDue() {
     // The size of a snapshot is known only when it has been written.
     return writing.isDone()
-        && (requested != null || isForced || (everyBytes > 0 && bytes >= dueBytes()));
+        && (requested != null
+            || isForced
+            || (everyBytes > 0 && bytes >= leastDueBytes && bytes >= dueBytes()));
   }
 
   /**

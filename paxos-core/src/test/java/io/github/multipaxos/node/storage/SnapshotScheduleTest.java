@@ -128,6 +128,19 @@ class SnapshotScheduleTest {
   }
 
   @Test
+  void doesNotAskForTheSizeOfTheSnapshotWhileTheLimitIsFar() {
+    SnapshotSchedule far =
+        new SnapshotSchedule(EVERY_BYTES, (a, b) -> 0, () -> questions++, () -> 1, 0);
+
+    for (int slot = 1; slot <= 1000; slot++) {
+      far.onApplied(slot, 100);
+      assertThat(far.isDue()).isFalse();
+    }
+
+    assertThat(questions).isZero();
+  }
+
+  @Test
   void countsTheDecreesThemselvesWhereTheLogAddsNothing() {
     bytesOfASlot = 0;
 
