@@ -14,6 +14,9 @@ import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.ThreadedNode;
+import io.github.multipaxos.node.observe.EventLogger;
+import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Settings;
@@ -32,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +58,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   private final ThreadedNode<C, R> node;
   private final Duration timeout;
+  private final List<String> startWarnings;
 
-  private PaxosNode(ThreadedNode<C, R> node, Duration timeout) {
+  private PaxosNode(ThreadedNode<C, R> node, Duration timeout, List<String> startWarnings) {
+    this.startWarnings = startWarnings;
     this.node = node;
     this.timeout = timeout;
   }
@@ -288,10 +294,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Returns what an operator should change in the options of this node, as sentences; empty if
    * nothing. A warning affects neither liveness nor readiness: {@link #details} has it among the
    * reasons of its health. There is one if the cluster has gained members, and this node was
-   * started with neither {@link Builder#existing} nor {@link Builder#joins}. Never blocks.
+   * started with neither {@link Builder#existing} nor {@link Builder#joins}; and one if the node
+   * cannot call {@link OwningStateMachine#onTime}. Never blocks.
    */
   public List<String> warnings() {
-    return node.warnings();
+    return Stream.concat(startWarnings.stream(), node.warnings().stream()).toList();
   }
 
   /**
@@ -583,7 +590,29 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               Versions.NEWEST_LEVEL,
               isExisting || !(mayFound || isJoining),
               new Attachments<>(wakeUps, feeds, diskState, skipped));
-      return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout());
+      List<String> warnings = missedCalls();
+      warnings.forEach(EventLogger::warn);
+      return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout(), warnings);
+    }
+
+    /** Only warns: to make the calls would change what the commands in existing logs do. */
+    private List<String> missedCalls() {
+      if (!(machine.innermost() instanceof OwningStateMachine)) {
+        return List.of();
+      }
+      String name = machine.innermost().getClass().getName();
+      if (machine instanceof OwningStateMachine || machine instanceof SessionMachine) {
+        return List.of(
+            "this node never calls onTime or onSessionEnd of "
+                + name
+                + ". If it needs them, run it in an Endpoint or in OwningSessions, on a new cluster");
+      }
+      return wakeUps.isEmpty()
+          ? List.of(
+              "while the cluster is idle, this node calls neither onTime nor onSessionEnd of "
+                  + name
+                  + ". Add wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick()) to its builder")
+          : List.of();
     }
   }
 }

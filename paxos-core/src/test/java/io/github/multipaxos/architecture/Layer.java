@@ -43,7 +43,7 @@ enum Layer {
       "files",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
-  DOOR("PaxosNode", "model", "spi", "", "node", "text", "watch"),
+  DOOR("PaxosNode", "model", "spi", "", "node", "session", "text", "watch"),
   /** Repeats calls of the API. */
   RETRY("retry", ""),
   /** Built on the API, like any application. */

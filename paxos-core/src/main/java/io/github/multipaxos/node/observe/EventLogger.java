@@ -25,6 +25,10 @@ public final class EventLogger {
     LOG.atLevel(levelOf(notice)).log("{}", notice);
   }
 
+  public static void warn(String sentence) {
+    LOG.warn("{}", sentence);
+  }
+
   static Level levelOf(Notice notice) {
     if (notice instanceof MachineNotice.StatesDiffer) {
       return Level.ERROR;
