@@ -1,6 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.spring.integration.PaxosLockRegistry;
 import io.github.multipaxos.spring.shedlock.PaxosLockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -44,7 +45,7 @@ final class AdapterBeans {
   static final class Web {
     @Bean
     HttpAnswers paxosHttpAnswers() {
-      return new HttpAnswers();
+      return new HttpAnswers(AsyncLogger.of(HttpAnswers.class)::warn);
     }
   }
 }

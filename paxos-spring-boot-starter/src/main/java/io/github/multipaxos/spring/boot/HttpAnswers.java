@@ -9,8 +9,11 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.NotHeldException;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
@@ -30,6 +33,15 @@ final class HttpAnswers {
 
   private static final String ELSEWHERE =
       "This instance cannot serve the request. Use another one.";
+
+  private static final int MAX_LOGGED = 100;
+
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private final Consumer<String> log;
+
+  HttpAnswers(Consumer<String> log) {
+    this.log = log;
+  }
 
   @ExceptionHandler({PaxosException.class, RefusedException.class, NotHeldException.class})
   ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
@@ -67,7 +79,16 @@ final class HttpAnswers {
         || origin.equals("jakarta.transaction");
   }
 
-  private static ResponseEntity<ProblemDetail> rejected(RejectedException rejected) {
+  private ResponseEntity<ProblemDetail> rejected(RejectedException rejected) {
+    if (rejected.code().equals(ErrorCodes.UNREADABLE_COMMAND)) {
+      // Only the message names the member that the deployment waits for.
+      String message = String.valueOf(rejected.getMessage());
+      if (logged.size() < MAX_LOGGED && logged.add(message)) {
+        log.accept(message);
+      }
+      String detail = "The request has changed nothing. Repeat it when all instances are upgraded.";
+      return problem(HttpStatus.CONFLICT, detail, rejected).build();
+    }
     if (rejected.code().equals(ErrorCodes.COMMAND_SKIPPED)) {
       String detail = "The request cannot be processed, and has changed nothing. Do not repeat it.";
       return problem(HttpStatus.valueOf(422), detail, rejected).build();
