@@ -7,12 +7,14 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -64,6 +66,19 @@ class TestMemberTest {
 
     assertThat(directories).hasSize(2).allSatisfy(it -> assertThat(it).doesNotExist());
     assertThat(parent).isEmptyDirectory();
+  }
+
+  @Test
+  void keepsTheDirectoryWhileTheBeansOfTheApplicationClose() {
+    List<Path> directories = new ArrayList<>();
+    List<Boolean> existed = new ArrayList<>();
+
+    test.withBean(
+            "job", DisposableBean.class, () -> () -> existed.add(Files.exists(directories.get(0))))
+        .run(it -> directories.add(directoryOf(it)));
+
+    assertThat(existed).containsExactly(true);
+    assertThat(directories.get(0)).doesNotExist();
   }
 
   @Test

@@ -55,6 +55,7 @@ final class ClosingOrder implements DisposableBean {
           Transport.class,
           Authorizer.class,
           NodeCustomizer.class,
+          TestMember.class,
           ClosingOrder.class);
 
   private final ConfigurableListableBeanFactory beans;
