@@ -129,8 +129,9 @@ final class BadCommands<C> {
             .collect(Collectors.joining(","));
     boolean isMistaken = !named.stream().allMatch(skips::contains);
     return (isMistaken ? "The present setting does not name it. " : "")
-        + "If no member gets past this command, skip it: restart all members, also witnesses, with"
-        + " the setting skip-commands="
+        + "After a rollback, run the newer release again: a skip would lose what it has applied. If"
+        + " no member has ever got past this command, skip it: restart all members, also witnesses,"
+        + " with the setting skip-commands="
         + value
         + " (after --set for a server, PAXOS_SKIP_COMMANDS in the environment, paxos.skip-commands"
         + " in Spring, skipCommands(…) of the builder).";

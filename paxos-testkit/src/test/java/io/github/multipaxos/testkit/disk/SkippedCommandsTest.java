@@ -421,7 +421,8 @@ class SkippedCommandsTest {
         .contains("sequence 1 of session", "!login:***", "/ by zero")
         .doesNotContain("hunter2");
     assertThat(cluster.stopWith(List.of("!\r\n skip-commands=1-" + "0".repeat(100_000))))
-        .hasSizeLessThan(1200)
+        .hasSizeLessThan(1300)
+        .containsSubsequence("After a rollback, run the newer release", "skip-commands=")
         .containsOnlyOnce("skip-commands=")
         .doesNotContain("\n", "\r");
   }
