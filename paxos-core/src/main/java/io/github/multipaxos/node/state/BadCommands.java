@@ -5,6 +5,7 @@ import io.github.multipaxos.Coded;
 import io.github.multipaxos.SkippedCommand;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -33,13 +34,19 @@ final class BadCommands<C> {
   private final Codec<C> codec;
   private final boolean isWitness;
   private final List<CommandName> named;
+  private final List<Attachments.WakeUp<C>> wakeUps;
   private int passed;
   private long nextSlot;
 
-  BadCommands(Codec<C> codec, boolean isWitness, List<CommandName> named) {
+  BadCommands(Codec<C> codec, boolean isWitness, Attachments<C> attachments) {
     this.codec = codec;
     this.isWitness = isWitness;
-    this.named = named.stream().distinct().sorted(Comparator.comparing(CommandName::slot)).toList();
+    this.wakeUps = attachments.wakeUps();
+    this.named =
+        attachments.skipped().stream()
+            .distinct()
+            .sorted(Comparator.comparing(CommandName::slot))
+            .toList();
     onReached(0, Skips.NONE);
   }
 
@@ -111,12 +118,27 @@ final class BadCommands<C> {
       return new StateMachineFailure(
           summary + ". No setting helps, because the command is not the cause; " + repair, thrown);
     }
-    String advice = ". The command: " + describe(bytes) + ". " + howToSkip(name, skips);
+    String warning =
+        isWakeUp(bytes)
+            ? "It is the command of wakeUp(…). If a timer has thrown, no skip helps, because the"
+                + " timer fires again at the next command: deploy a correction. "
+            : "";
+    String advice = ". The command: " + describe(bytes) + ". " + warning + howToSkip(name, skips);
     if (thrown instanceof Error error && FailStop.isFatal(error)) {
       LOG.error("{}{}", summary, advice); // a command can ask for more memory than any heap has
       throw error;
     }
     return new StateMachineFailure(summary, advice + " Otherwise " + repair, thrown);
+  }
+
+  /** A client may have sent the same command, so the error still has the setting. */
+  private boolean isWakeUp(ByteBuffer bytes) {
+    try {
+      return wakeUps.stream()
+          .anyMatch(it -> bytes.equals(ByteBuffer.wrap(codec.encode(it.command().get()))));
+    } catch (Throwable e) { // the way out must not depend on the codec
+      return false;
+    }
   }
 
   /** Keeps the names that this node, or another one, may still need. */

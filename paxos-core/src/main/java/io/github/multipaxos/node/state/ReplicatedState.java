@@ -88,7 +88,7 @@ public final class ReplicatedState<C, R> {
     this.results = new AppliedResults(ResultHash.VERSION, machine.digestVersion());
     this.first = first;
     this.configuration = first;
-    this.bad = new BadCommands<>(codec, isWitness, settings.attachments().skipped());
+    this.bad = new BadCommands<>(codec, isWitness, settings.attachments());
     if (store != null) {
       store.keepOnlyFrom(bad.lastSlot());
     }

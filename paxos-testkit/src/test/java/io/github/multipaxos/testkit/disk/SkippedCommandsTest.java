@@ -169,6 +169,7 @@ class SkippedCommandsTest {
     final SteppedNodes<C, R> nodes;
     final IntFunction<StateMachine<C, R>> machines;
     final int[] founders;
+    List<Attachments.WakeUp<C>> wakeUps = List.of();
 
     Cluster(int size, Codec<C> codec, IntFunction<StateMachine<C, R>> machines) {
       this.nodes = new SteppedNodes<>(size, codec, 0);
@@ -194,7 +195,7 @@ class SkippedCommandsTest {
         StateMachine<C, R> machine = machines.apply(id);
         DiskState store = machine instanceof DiskState it ? it : null;
         Attachments<C> parts =
-            new Attachments<>(List.of(), List.of(), store, CommandName.parseAll(setting));
+            new Attachments<>(wakeUps, List.of(), store, CommandName.parseAll(setting));
         try {
           nodes.start(id, machine, parts, () -> true);
         } catch (IOException e) {
@@ -410,6 +411,18 @@ class SkippedCommandsTest {
     assertThat(service.stopWith(List.of(exec(session, 1, 0, "timer"))))
         .contains("onTime() threw", "no such job", "No setting helps")
         .doesNotContain("skip-commands");
+  }
+
+  @Test
+  void areSaidNotToHelpIfTheCommandOfAWakeUpThrows() {
+    cluster.wakeUps = List.of(new Attachments.WakeUp<>(() -> Long.MAX_VALUE, () -> "!tick"));
+    cluster.found();
+
+    String ofClient = cluster.stopWith(List.of("!", "!tick"));
+    cluster.restart(settingIn(ofClient), 1, 2, 3);
+
+    assertThat(ofClient).doesNotContain("no skip helps");
+    assertThat(cluster.failure(1)).contains("!tick", "If a timer has thrown, no skip helps");
   }
 
   @Test
