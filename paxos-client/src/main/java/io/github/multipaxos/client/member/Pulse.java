@@ -2,6 +2,7 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
@@ -80,13 +81,14 @@ final class Pulse {
     return node.status().appliedSlot();
   }
 
+  /** Leaves out why the node has failed, because that may show the command of another client. */
   RejectedException whyNot() {
-    return new RejectedException(
-        RejectionReason.NO_QUORUM,
-        "the member cannot serve: "
-            + node.details().health().reasons().stream()
-                .findFirst()
-                .orElse("it reaches no quorum"));
+    NodeDetails details = node.details();
+    String why =
+        details.status().failure().isPresent()
+            ? "the node has stopped, and its log says why"
+            : details.health().reasons().stream().findFirst().orElse("it reaches no quorum");
+    return new RejectedException(RejectionReason.NO_QUORUM, "the member cannot serve: " + why);
   }
 
   private Wire.Cluster cluster(NodeStatus status, int port) {

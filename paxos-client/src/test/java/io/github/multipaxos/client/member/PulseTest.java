@@ -1,0 +1,58 @@
+package io.github.multipaxos.client.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PulseTest {
+
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  private static final class Throwing implements StateMachine<String, String> {
+    @Override
+    public String apply(String command, Moment at) {
+      throw new ArithmeticException("/ by zero");
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return out -> {};
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+  }
+
+  @Test
+  void showsNoClientTheCommandThatHasStoppedTheMember() throws IOException {
+    try (PaxosNode<String, String> node =
+        PaxosNode.builder(new Throwing(), Codec.strings())
+            .cluster("shop")
+            .self(1)
+            .members("1=memory:1")
+            .log(MemoryLog.threaded(new MemoryDisk()))
+            .transport(MemoryNetwork.threaded().newTransport())
+            .start()) {
+      var unused = node.propose("card 4711", MINUTE);
+      await().atMost(MINUTE).until(() -> node.status().failure().isPresent());
+
+      assertThat(node.status().failure().orElseThrow()).contains("card 4711");
+      assertThat(new Pulse(node, Map.of()).whyNot())
+          .hasMessageContaining("has stopped")
+          .hasMessageNotContaining("card 4711");
+    }
+  }
+}
