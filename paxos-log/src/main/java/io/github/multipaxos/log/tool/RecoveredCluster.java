@@ -81,15 +81,25 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
     return decree;
   }
 
+  /**
+   * Returns the survivor with the newest snapshot. That of the longest log may be older than a
+   * skipped command, which only snapshots record (rule L18).
+   */
+  private Survivor snapshotSource() {
+    return history.survivors().stream()
+        .reduce(history.base(), (best, it) -> it.snapshotSlot() > best.snapshotSlot() ? it : best);
+  }
+
   private void copySnapshot(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {
-    long slot = history.base().snapshotSlot();
+    Survivor source = snapshotSource();
+    long slot = source.snapshotSlot();
     if (slot == 0) {
       return;
     }
     try (SnapshotStore.Draft to = snapshots.begin(slot)) {
-      Progress copied = Progress.ofBytes("copied", history.base().snapshotBytes(), progress);
+      Progress copied = Progress.ofBytes("copied", source.snapshotBytes(), progress);
       OutputStream out = new BufferedOutputStream(copied.count(to.stream()));
-      history.base().copySnapshot(out);
+      source.copySnapshot(out);
       out.flush();
       to.finish();
     }
@@ -103,7 +113,8 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
   private void copyRecords(Consumer<LogRecord> log) throws IOException {
     Survivor base = history.base();
     long chosen = base.state().chosenThrough();
-    LongPredicate isKept = slot -> slot > base.snapshotSlot() && slot <= chosen;
+    long covered = snapshotSource().snapshotSlot();
+    LongPredicate isKept = slot -> slot > covered && slot <= chosen;
     LogVisitor copy =
         new LogVisitor() {
           @Override

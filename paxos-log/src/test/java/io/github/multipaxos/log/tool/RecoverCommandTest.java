@@ -268,6 +268,28 @@ class RecoverCommandTest {
     assertThat(state.chosenThrough()).isEqualTo(5);
   }
 
+  /** Only a snapshot records that a command was skipped, and a witness may have none. */
+  @Test
+  void takesTheNewestSnapshotAlsoIfAnotherLogIsLonger() throws IOException {
+    Path skipping = survivor(2, voted(1, 1, "bad"), new LogRecord.ChosenThrough(1));
+    try (FileLog log = FileLog.in(skipping, CheckedLog.SMALL)) {
+      log.open(new ClusterId("shop"), NodeId.of(2), VOTERS, record -> {}, (reason, cause) -> {});
+      try (SnapshotStore.Draft draft = log.snapshots().begin(1)) {
+        SnapshotPreamble.write(
+            ClusterConfiguration.first(VOTERS), new DataOutputStream(draft.stream()));
+        draft.finish();
+      }
+    }
+    Path witness =
+        survivor(4, voted(1, 1, "bad"), voted(2, 1, "two"), new LogRecord.ChosenThrough(2));
+    List<Decree> replayed = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), skipping, witness)).as(err.toString()).isZero();
+
+    assertThat(open(directory.resolve("new"), replayed).snapshotSlot()).isEqualTo(1);
+    assertThat(replayed).containsExactly(decree("two"));
+  }
+
   @Test
   void repeatsARecoveryThatDied() throws IOException {
     Path left = survivor(2, learnt(1, "one"));
