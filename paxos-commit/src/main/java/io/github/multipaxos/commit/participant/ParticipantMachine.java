@@ -1,6 +1,7 @@
 package io.github.multipaxos.commit.participant;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
@@ -67,9 +68,34 @@ public final class ParticipantMachine<C, R>
       case PLAIN -> new Replies.Plain<>(machine.apply(command.commands().get(0), at));
       case LIST -> listing();
       case PREPARE, PREPARE_AND_COMMIT -> prepare(command, at);
-      case COMMIT -> step(commit(command.branch(), at), "");
-      case ROLLBACK -> step(rollback(command.branch(), at), "");
+      case COMMIT, ROLLBACK -> step(decide(command, at), "");
     };
+  }
+
+  private Outcome decide(ParticipantCommand<C> decision, Moment at) {
+    BranchId branch = decision.branch();
+    try {
+      return decision.kind() == Kind.COMMIT ? commit(branch, at) : rollback(branch, at);
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      throw new DecisionFailure(decision.kind() + " of branch " + branch + " threw " + e, e);
+    }
+  }
+
+  /**
+   * Keeps the node from offering to skip a decision: the branch would stay prepared, and a resolver
+   * would send the decision again.
+   */
+  private static final class DecisionFailure extends IllegalStateException implements Coded {
+    private static final long serialVersionUID = 1L;
+
+    DecisionFailure(String message, Throwable cause) {
+      super(message, cause);
+    }
+
+    @Override
+    public String code() {
+      return "NOT_SKIPPABLE";
+    }
   }
 
   @Override

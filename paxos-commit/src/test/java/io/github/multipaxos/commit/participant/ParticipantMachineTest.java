@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
@@ -101,6 +102,33 @@ class ParticipantMachineTest {
     BranchId branch = open(work);
     assertThat(resource.prepare(branch)).isEqualTo(XAResource.XA_OK);
     return branch;
+  }
+
+  /** A resolver would send the decision again, and other resources have carried it out. */
+  @Test
+  void offersNoSkipOfADecision() throws XAException {
+    Accounts failing =
+        new Accounts() {
+          @Override
+          public void commit(Change change, Moment at) {
+            throw new ArithmeticException("overflow");
+          }
+
+          @Override
+          public void rollback(Change change, Moment at) {
+            commit(change, at);
+          }
+        };
+    machine = new ParticipantMachine<>(failing, Change.CODEC);
+
+    for (Kind kind : List.of(Kind.COMMIT, Kind.ROLLBACK)) {
+      BranchId branch = prepared(new Change("ann", 1));
+
+      assertThatThrownBy(() -> apply(ParticipantCommand.end(kind, branch)))
+          .hasMessageContaining("overflow")
+          .isInstanceOfSatisfying(
+              Coded.class, it -> assertThat(it.code()).isEqualTo("NOT_SKIPPABLE"));
+    }
   }
 
   private void endOthers(int count) {
