@@ -173,7 +173,7 @@ final class BadCommands<C> {
   }
 
   /** A client chooses the text, and must not be able to forge lines of the log. */
-  private static String bounded(String text) {
+  static String bounded(String text) {
     String head = text.substring(0, Math.min(text.length(), MAX_CHARS));
     return head.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", " ")
             .replace("skip-commands=", "skip-commands ")

@@ -26,6 +26,7 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,13 +86,26 @@ public final class ReplicatedState<C, R> {
     this.supported = settings.supported();
     this.machine = new WatchedMachine<>(settings.machine(), userCode);
     this.codec = settings.codec();
-    this.results = new AppliedResults(ResultHash.VERSION, machine.digestVersion());
+    this.results = new AppliedResults(ResultHash.VERSION, digestVersion(settings));
     this.first = first;
     this.configuration = first;
     this.bad = new BadCommands<>(codec, isWitness, settings.attachments());
     if (store != null) {
       store.keepOnlyFrom(bad.lastSlot());
     }
+  }
+
+  /**
+   * A result may contain a record of a command, whose hash changes when it gains a component. So
+   * replicas whose codecs have other names are not compared, unless sessions have already added the
+   * names of the results themselves.
+   */
+  private int digestVersion(NodeSettings<C, R> settings) {
+    int version = machine.digestVersion();
+    Set<String> own = settings.codec().names();
+    return own.isEmpty() || version != settings.machine().innermost().digestVersion()
+        ? version
+        : version + own.stream().mapToInt(String::hashCode).sum();
   }
 
   /** Receives the outcome of each command. */
@@ -310,6 +324,17 @@ public final class ReplicatedState<C, R> {
     try {
       return codec.decode(run.payload(index));
     } catch (Throwable e) {
+      if (e instanceof RuntimeException && isOfAnotherRelease(run, index)) {
+        throw new StateMachineFailure(
+            "the codec could not decode the command at slot "
+                + next
+                + ", which member "
+                + run.origin()
+                + " has proposed with another release of the application. Do not skip it: restart"
+                + " this node with that release, or a later one: "
+                + BadCommands.bounded(e.toString()),
+            e);
+      }
       throw bad.failure(
           "the codec could not decode the command at slot " + next + ", command " + run.id(index),
           "change decode() to accept what encode() returned, then restart the node",
@@ -317,6 +342,18 @@ public final class ReplicatedState<C, R> {
           nameOf(run, index, next),
           run.payload(index),
           skips);
+    }
+  }
+
+  /** Returns whether the names that its origin has announced explain an undecodable command. */
+  private boolean isOfAnotherRelease(CommandRun run, int index) {
+    Set<String> origin = names.of(run.origin());
+    try {
+      return !origin.isEmpty()
+          && codec.checkAgainst(codec.names()).apply(run.payload(index)).isPresent()
+          && codec.checkAgainst(origin).apply(run.payload(index)).isEmpty();
+    } catch (RuntimeException e) { // a malformed command, which the caller reports
+      return false;
     }
   }
 

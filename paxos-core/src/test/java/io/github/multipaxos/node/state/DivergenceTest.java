@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
@@ -18,7 +19,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests which differences between replicas their state hashes reveal (rule L10). */
@@ -85,6 +88,24 @@ class DivergenceTest {
     }
   }
 
+  private record Named(Set<String> names) implements Codec<String> {
+    @Override
+    public byte[] encode(String command) {
+      return Codec.strings().encode(command);
+    }
+
+    @Override
+    public String decode(ByteBuffer bytes) {
+      return Codec.strings().decode(bytes);
+    }
+  }
+
+  private static StateHash firstHash(StateMachine<String, Object> machine, String... names)
+      throws StateMachineFailure {
+    return applyThrough(
+        64, Pages.stateOf(Pages.settings("1=a:1", machine, new Named(Set.of(names)))));
+  }
+
   private static ReplicatedState<String, Object> state(StateMachine<String, Object> machine) {
     return Pages.stateOf(Pages.settings("1=a:1", machine));
   }
@@ -129,6 +150,14 @@ class DivergenceTest {
 
     assertThat(same).isEqualTo(one);
     assertThat(other.contradicts(one)).isTrue();
+  }
+
+  @Test
+  void showsOnlyBetweenReplicasWhoseCodecsHaveTheSameNames() throws Exception {
+    StateHash upgraded = firstHash(new Total(1), "order", "note");
+
+    assertThat(upgraded.contradicts(firstHash(new Total(0), "order"))).isFalse();
+    assertThat(upgraded.contradicts(firstHash(new Total(0), "order", "note"))).isTrue();
   }
 
   /** The hash of the results starts over after that slot, but not before it was compared. */

@@ -64,13 +64,18 @@ public final class Pages implements StateMachine<String, String> {
 
   /** Returns the settings of a node of these members that runs the given state machine. */
   static <R> NodeSettings<String, R> settings(String members, StateMachine<String, R> machine) {
+    return settings(members, machine, Codec.strings());
+  }
+
+  static <R> NodeSettings<String, R> settings(
+      String members, StateMachine<String, R> machine, Codec<String> codec) {
     return new NodeSettings<>(
         new ClusterId("pages"),
         NodeId.of(1),
         Members.parse(members),
         false,
         machine,
-        Codec.strings(),
+        codec,
         new HeldLog(),
         new DeafTransport(),
         PaxosConfig.defaults(),

@@ -233,7 +233,11 @@ class NameAgreementTest {
     join(4, OLD);
     var unused = change(3, to -> to.add(4, "memory:4"));
 
-    assertThat(cluster.node(4).failure()).get().asString().contains("need the new release");
+    assertThat(cluster.node(4).failure())
+        .get()
+        .asString()
+        .contains("need the new release", "member 3 has proposed with another release")
+        .doesNotContain("skip-commands");
     assertThat(cluster.node(3).status().members().membership().voters()).hasSize(3);
     assertThat(propose(3, -2)).isCompletedWithValue(-2L);
   }
