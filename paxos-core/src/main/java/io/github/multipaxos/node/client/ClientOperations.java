@@ -152,7 +152,7 @@ public final class ClientOperations<C, R> {
     return screen;
   }
 
-  /** Has a command that the replicas have dropped checked and proposed again (rule M14). */
+  /** Has a command that the replicas have dropped checked and proposed again (rule C8). */
   public void proposeAgain(long sequence, ByteBuffer payload) {
     PendingOperation<R> operation = proposals.get(sequence);
     if (operation != null) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stands before the {@link ProposalQueue} unless all members are known to have the same codec:
  * holds commands back while this node does not know what the members can read, and then rejects
- * those that one of them cannot (rule M13). It shares the lock of the queue, so no command is
+ * those that one of them cannot (rule C7). It shares the lock of the queue, so no command is
  * numbered after a check that has become outdated.
  *
  * @param <R> the result type

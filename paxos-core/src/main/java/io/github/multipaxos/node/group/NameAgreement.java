@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * This node's part in rules M13 and M14: announces the names of its codec when the replicated state
+ * This node's part in rules C7 and C8: announces the names of its codec when the replicated state
  * has others, and tells the {@link ProposalScreen} what to hold and what to reject. Called by the
  * protocol thread.
  */

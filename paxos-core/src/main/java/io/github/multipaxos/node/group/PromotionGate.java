@@ -40,6 +40,6 @@ final class PromotionGate {
     if (hasApplied || dueSlot == NOT_JOINING) {
       dueSlot = ack.chosenThrough();
     }
-    return hasApplied && hasAnnounced.getAsBoolean(); // rule M13
+    return hasApplied && hasAnnounced.getAsBoolean(); // rule C7
   }
 }

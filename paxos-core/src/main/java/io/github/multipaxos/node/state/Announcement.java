@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /**
  * The command in which a member announces the {@linkplain Codec#names names} of its codec (rule
- * M13). Its id has the negative of the member's boot count, which no command of an application has.
+ * C7). Its id has the negative of the member's boot count, which no command of an application has.
  *
  * @param fenceSlot the fence of the member that it has seen; 0 if none
  * @param lastSequence the member has checked no command beyond this number, and holds back all new

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * The names that the members have {@linkplain Announcement announced}, and the fences against
- * commands that were checked before a member announced less (rules M13 and M14). Part of the
+ * commands that were checked before a member announced less (rules C7 and C8). Part of the
  * replicated state: it depends on the log alone, and never on a codec. Immutable.
  */
 public final class MemberNames {

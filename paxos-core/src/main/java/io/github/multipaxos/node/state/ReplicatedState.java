@@ -122,7 +122,7 @@ public final class ReplicatedState<C, R> {
     /** Called for a command that an operator has had the cluster skip, and for its retries. */
     default void refused(CommandRun run, int index) {}
 
-    /** Called for a command that is never applied, and must be checked again (rule M14). */
+    /** Called for a command that is never applied, and must be checked again (rule C8). */
     default void dropped(CommandRun run, int index) {}
   }
 
@@ -247,7 +247,7 @@ public final class ReplicatedState<C, R> {
     slot = next;
   }
 
-  /** Applies announcements (rule M13), or the commands that no fence drops (rule M14). */
+  /** Applies announcements (rule C7), or the commands that no fence drops (rule C8). */
   private void applyWithNames(CommandRun run, Moment at, Outcomes<R> outcomes)
       throws StateMachineFailure {
     int index = 0;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rules M13 and M14. Only the new release can read negative numbers. */
+/** Rules C7 and C8. Only the new release can read negative numbers. */
 class NameAgreementTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
