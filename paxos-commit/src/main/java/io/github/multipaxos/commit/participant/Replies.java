@@ -4,8 +4,10 @@ import io.github.multipaxos.Codec;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The kinds of {@link ParticipantReply}, and their format. They are records so that replicas
@@ -28,9 +30,23 @@ final class Replies {
   record Listing<R>(List<BranchId> prepared) implements ParticipantReply<R> {}
 
   static <R> Codec<ParticipantReply<R>> codec(Codec<R> results) {
-    return Codec.of(
-        reply -> Fields.encode(FORMAT, out -> write(reply, out, results)),
-        bytes -> Fields.decode("reply", FORMAT, bytes, in -> read(in, results)));
+    return new Codec<>() {
+      @Override
+      public byte[] encode(ParticipantReply<R> reply) {
+        return Fields.encode(FORMAT, out -> write(reply, out, results));
+      }
+
+      @Override
+      public ParticipantReply<R> decode(ByteBuffer bytes) {
+        return Fields.decode("reply", FORMAT, bytes, in -> read(in, results));
+      }
+
+      /** Sessions derive their digest version from these. */
+      @Override
+      public Set<String> names() {
+        return results.names();
+      }
+    };
   }
 
   private static <R> void write(ParticipantReply<R> reply, DataOutputStream out, Codec<R> results)

@@ -17,9 +17,13 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import io.github.multipaxos.watch.Feed;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,29 @@ class ParticipantServiceTest {
     }
   }
 
+  /** Has one name, and takes each text for a name. */
+  private record Named(String name) implements Codec<String> {
+    @Override
+    public byte[] encode(String text) {
+      return Codec.strings().encode(text);
+    }
+
+    @Override
+    public String decode(ByteBuffer bytes) {
+      return Codec.strings().decode(bytes);
+    }
+
+    @Override
+    public Set<String> names() {
+      return Set.of(name);
+    }
+
+    @Override
+    public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+      return bytes -> Optional.of(decode(bytes)).filter(it -> !names.contains(it));
+    }
+  }
+
   private static BranchId open(ClusterResource<Change> resource, String name, Change change)
       throws XAException {
     BranchId branch = new BranchId(7, Bytes.utf8(name), Bytes.EMPTY);
@@ -144,5 +171,28 @@ class ParticipantServiceTest {
     assertThat(machine.newestCommandVersion()).isEqualTo(2);
     assertThat(machine.feed()).isSameAs(served.feed());
     assertThat(machine.innermost()).isSameAs(served);
+  }
+
+  @Test
+  void passesOnTheNamesOfRequestsAndReplies() {
+    var service =
+        ParticipantService.of(
+            Service.of("named", new Named("request"), new Named("reply"), Codec.strings()));
+    Function<ParticipantCommand<String>, Optional<String>> unreadable =
+        it ->
+            service
+                .requests()
+                .checkAgainst(Set.of("old"))
+                .apply(ByteBuffer.wrap(service.requests().encode(it)));
+
+    assertThat(service.requests().names()).containsExactly("request");
+    assertThat(service.replies().names()).containsExactly("reply");
+    assertThat(unreadable.apply(ParticipantCommand.of("old"))).isEmpty();
+    assertThat(unreadable.apply(ParticipantCommand.of("new"))).contains("new");
+    BranchId branch = new BranchId(1, Bytes.utf8("transaction"), Bytes.EMPTY);
+    assertThat(
+            unreadable.apply(
+                ParticipantCommand.prepare(Kind.PREPARE, branch, 0, List.of("old", "new"))))
+        .contains("new");
   }
 }
