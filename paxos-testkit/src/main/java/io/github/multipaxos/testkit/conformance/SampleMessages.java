@@ -75,6 +75,7 @@ final class SampleMessages {
         List.of(
             new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.utf8("größer")),
             new Command(new CommandId(NodeId.of(1), 1, 2), Bytes.EMPTY),
+            new Command(SampleRecords.ANNOUNCEMENT, Bytes.utf8("names")),
             new Command(
                 new CommandId(NodeId.of(Integer.MAX_VALUE), HUGE, HUGE),
                 Bytes.wrap(new byte[] {-1, 0})));
@@ -171,7 +172,8 @@ final class SampleMessages {
                 new Command(largest, Bytes.utf8("größer")),
                 new Command(smallest, Bytes.wrap(new byte[] {9, -1, 0, 127, -128, 9}, 1, 4)))));
     for (Refused.Cause reason : Refused.Cause.values()) {
-      messages.add(new Refused(HIGH, List.of(smallest, largest), reason));
+      messages.add(
+          new Refused(HIGH, List.of(smallest, SampleRecords.ANNOUNCEMENT, largest), reason));
     }
     messages.add(new MembershipRequest(HIGH, SampleRecords.configuration()));
     messages.add(new MembershipRefused(smallest, ""));

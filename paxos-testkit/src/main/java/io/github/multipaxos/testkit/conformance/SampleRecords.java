@@ -23,6 +23,9 @@ final class SampleRecords {
 
   private static final long HUGE = 1L << 62;
 
+  /** The library's own commands have negative boot counts (rule M13). */
+  static final CommandId ANNOUNCEMENT = new CommandId(NodeId.of(1), -1, 1);
+
   private SampleRecords() {}
 
   static Ballot ballot(long counter, int node) {
@@ -115,6 +118,7 @@ final class SampleRecords {
                 new Command(smallest, Bytes.wrap(everyByte)),
                 new Command(new CommandId(NodeId.of(1), 1, 2), Bytes.EMPTY),
                 new Command(new CommandId(NodeId.of(1), 1, 3), Bytes.wrap(everyByte, 17, 256)),
+                new Command(ANNOUNCEMENT, Bytes.utf8("names")),
                 new Command(largest, Bytes.utf8("another run")))));
   }
 
