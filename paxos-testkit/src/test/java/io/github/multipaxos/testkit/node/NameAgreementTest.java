@@ -40,6 +40,7 @@ class NameAgreementTest {
 
   private SteppedCluster cluster;
   private History newest;
+  private final Map<Integer, History> histories = new LinkedHashMap<>();
 
   private static final class History implements StateMachine<Long, Long> {
     final List<Long> applied = new ArrayList<>();
@@ -90,6 +91,7 @@ class NameAgreementTest {
     cluster.kill(id);
     cluster.useCodec(id, release);
     cluster.start(id);
+    histories.put(id, newest);
   }
 
   private void deploy(int id, Release release) throws IOException {
@@ -295,6 +297,44 @@ class NameAgreementTest {
   }
 
   @Test
+  void dropsTheSameCommandsAfterRestoringAFenceFromASnapshot() throws IOException {
+    start(NEW, NEW, NEW);
+    int leader = cluster.leader();
+    int follower = leader % 3 + 1;
+    cluster.holdStateMachine(follower, true);
+    deploy(follower % 3 + 1, OLD);
+    var snapshot = cluster.node(leader).snapshot();
+    cluster.pass(SETTLING);
+    assertThat(snapshot).isCompleted();
+    var unreadable = cluster.propose(follower, -1, TIMEOUT);
+    var readable = cluster.propose(follower, 2, TIMEOUT);
+    cluster.pass(SETTLING);
+
+    deploy(leader, NEW);
+    cluster.holdStateMachine(follower, false);
+    cluster.pass(SETTLING);
+
+    assertUnreadable(unreadable, "member " + (follower % 3 + 1));
+    assertThat(readable).isCompletedWithValue(2L);
+    assertThat(histories.values()).allSatisfy(it -> assertThat(it.applied).containsExactly(2L));
+  }
+
+  @Test
+  void liftsTheFenceOfAMemberThatWasDown() throws IOException {
+    start(NEW, NEW, NEW);
+    int leader = cluster.leader();
+    int rolledBack = leader % 3 + 1;
+    cluster.kill(leader);
+    deploy(rolledBack, OLD);
+
+    cluster.start(leader);
+
+    assertUnreadable(propose(leader, -1), "member " + rolledBack);
+    assertThat(propose(leader, 2)).isCompletedWithValue(2L);
+    assertRunning(1, 2, 3);
+  }
+
+  @Test
   void forgetsTheNamesOfAMemberWhoseCodecHasNoneAfterARestart() throws IOException {
     start(OLD, NEW, NEW);
     assertUnreadable(propose(3, -1), "member 1");
@@ -362,6 +402,9 @@ class NameAgreementTest {
     for (int id = 3; id >= 1; id--) {
       assertThat(propose(id, -number - id)).isCompleted();
     }
+    assertRunning(1, 2, 3);
+    assertThat(histories.values())
+        .allSatisfy(it -> assertThat(it.applied).isEqualTo(newest.applied));
     assertThat(newest.applied).doesNotHaveDuplicates();
     results.forEach(
         (command, result) -> {
