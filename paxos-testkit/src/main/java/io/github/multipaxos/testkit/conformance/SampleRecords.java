@@ -23,7 +23,7 @@ final class SampleRecords {
 
   private static final long HUGE = 1L << 62;
 
-  /** The library's own commands have negative boot counts (rule M13). */
+  /** The library's own commands have negative boot counts (rule C7). */
   static final CommandId ANNOUNCEMENT = new CommandId(NodeId.of(1), -1, 1);
 
   private SampleRecords() {}
