@@ -19,7 +19,7 @@
  * </ul>
  *
  * <p>A {@link io.github.multipaxos.node.group.Group} starts none of these threads. Its {@link
- * io.github.multipaxos.node.host.Host} owns the log and the transport, and is executed either by
+ * io.github.multipaxos.node.host.Replica} owns the log and the transport, and is executed either by
  * the threads of a {@link io.github.multipaxos.node.host.ThreadedNode}, or step by step by a
  * simulator through a {@link io.github.multipaxos.node.host.SteppedNode}.
  *

@@ -42,7 +42,7 @@ final class HostThreads {
    */
   static final Duration LOG_FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
-  private final Host<?, ?> host;
+  private final Replica<?, ?> host;
   private final Group<?, ?> group;
   private final NodeSettings<?, ?> settings;
   private final FailStop failStop;
@@ -54,7 +54,7 @@ final class HostThreads {
   private final Thread publisherThread;
   private final Thread watchdogThread;
 
-  HostThreads(Host<?, ?> host, ThreadScheduler scheduler, EventPublisher publisher) {
+  HostThreads(Replica<?, ?> host, ThreadScheduler scheduler, EventPublisher publisher) {
     this.host = host;
     this.group = host.group();
     this.settings = host.settings();

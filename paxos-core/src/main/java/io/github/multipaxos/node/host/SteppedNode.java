@@ -23,9 +23,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * A node without threads, for simulators. It runs the same {@link Host} as a {@link ThreadedNode},
- * but each piece of work runs only when the simulator calls the corresponding method. All methods
- * are called by one thread.
+ * A node without threads, for simulators. It runs the same {@link Replica} as a {@link
+ * ThreadedNode}, but each piece of work runs only when the simulator calls the corresponding
+ * method. All methods are called by one thread.
  *
  * <p>Unexpected exceptions (those caused by neither the disk nor the state machine) propagate to
  * the caller, so that the simulator detects the bug. A {@link ThreadedNode} would stop instead.
@@ -35,10 +35,10 @@ import java.util.function.Function;
  */
 public final class SteppedNode<C, R> {
 
-  private final Host<C, R> host;
+  private final Replica<C, R> host;
   private final Group<C, R> group;
 
-  private SteppedNode(Host<C, R> host) {
+  private SteppedNode(Replica<C, R> host) {
     this.host = host;
     this.group = host.group();
   }
@@ -89,7 +89,7 @@ public final class SteppedNode<C, R> {
       throws IOException {
     Scheduler scheduler = new SteppedScheduler(reader, appliesInline);
     return new SteppedNode<>(
-        Host.open(settings, new FailStop(), scheduler, settings.listener()::onEvent, observer));
+        Replica.open(settings, new FailStop(), scheduler, settings.listener()::onEvent, observer));
   }
 
   /** Proposes a command, as {@code PaxosNode} does. */

@@ -35,14 +35,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A running node: a {@link Host} with one {@link Group}, and the threads that execute it.
+ * A running node: a {@link Replica} with one {@link Group}, and the threads that execute it.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
 public final class ThreadedNode<C, R> implements AutoCloseable {
 
-  private final Host<C, R> host;
+  private final Replica<C, R> host;
   private final Group<C, R> group;
   private final FailStop failStop;
   private final HostThreads threads;
@@ -72,9 +72,9 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
           journal.observe(notice);
         };
     StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
-    Host<C, R> host;
+    Replica<C, R> host;
     try {
-      host = Host.open(settings, failStop, scheduler, events, observer);
+      host = Replica.open(settings, failStop, scheduler, events, observer);
     } catch (IOException | RuntimeException e) {
       AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
       throw e;
@@ -85,7 +85,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return node;
   }
 
-  private ThreadedNode(Host<C, R> host, ThreadScheduler scheduler, EventPublisher publisher) {
+  private ThreadedNode(Replica<C, R> host, ThreadScheduler scheduler, EventPublisher publisher) {
     this.host = host;
     this.group = host.group();
     this.failStop = host.resources().failStop();

@@ -1,6 +1,6 @@
 /**
  * Owns the log, the transport and every thread, and runs a group. {@code ThreadedNode} executes a
- * {@code Host} in production, and {@code SteppedNode} in the simulator.
+ * {@code Replica} in production, and {@code SteppedNode} in the simulator.
  */
 @NullMarked
 package io.github.multipaxos.node.host;

@@ -34,14 +34,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * A process with one {@link Group}. It owns the log, the transport, the routes, the admission of
- * voters and the clock, and hands them to the group. Production ({@link ThreadedNode}) and
- * simulators ({@link SteppedNode}) run this same class, and differ in who calls it.
+ * The part of one {@link Group} in a process. It owns the log, the transport, the routes, the
+ * admission of voters and the clock, and hands them to the group. Production ({@link ThreadedNode})
+ * and simulators ({@link SteppedNode}) run this same class, and differ in who calls it.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
-final class Host<C, R> implements StepLoop.Steps {
+final class Replica<C, R> implements StepLoop.Steps {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -69,7 +69,7 @@ final class Host<C, R> implements StepLoop.Steps {
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    * @throws IllegalStateException if the state machine was already used to start a node
    */
-  static <C, R> Host<C, R> open(
+  static <C, R> Replica<C, R> open(
       NodeSettings<C, R> settings,
       FailStop failStop,
       Scheduler scheduler,
@@ -86,8 +86,8 @@ final class Host<C, R> implements StepLoop.Steps {
       Identity opened = log.open(settings.cluster(), settings.self(), voters, found, alarm);
       Identity identity = opened.openedAt(found.position().get());
       try {
-        Host<C, R> host =
-            new Host<>(settings, identity, found, failStop, scheduler, events, observer);
+        Replica<C, R> host =
+            new Replica<>(settings, identity, found, failStop, scheduler, events, observer);
         host.start(alarm);
         return host;
       } catch (IOException | RuntimeException e) {
@@ -100,7 +100,7 @@ final class Host<C, R> implements StepLoop.Steps {
     }
   }
 
-  private Host(
+  private Replica(
       NodeSettings<C, R> settings,
       Identity identity,
       FoundRecords found,
