@@ -7,13 +7,17 @@ module io.github.multipaxos.core {
 
   exports io.github.multipaxos;
   exports io.github.multipaxos.concurrent to
-      io.github.multipaxos.log;
+      io.github.multipaxos.host,
+      io.github.multipaxos.log,
+      io.github.multipaxos.testkit,
+      io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.files to
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,
       io.github.multipaxos.commit,
       io.github.multipaxos.coordination,
+      io.github.multipaxos.host,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
       io.github.multipaxos.spring,
@@ -24,6 +28,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.node.base to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.host to
+      io.github.multipaxos.host,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.identity to
       io.github.multipaxos.testkit,

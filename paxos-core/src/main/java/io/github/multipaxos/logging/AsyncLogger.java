@@ -81,7 +81,9 @@ public final class AsyncLogger extends LegacyAbstractLogger {
     if (isDiverted()) {
       DIVERSION.get().accept(level + " " + message + (cause == null ? "" : ": " + cause));
     } else {
-      queue.add(() -> write(level, message, cause));
+      String group = LogContext.group();
+      String line = group.isEmpty() ? message : message + " group=" + group;
+      queue.add(() -> write(level, line, cause));
     }
   }
 

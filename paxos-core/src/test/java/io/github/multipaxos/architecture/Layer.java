@@ -17,7 +17,7 @@ enum Layer {
    */
   HANDSHAKE("spi.Handshake", "model", "spi", "node"),
   LOGGING("logging"),
-  CONCURRENT("concurrent"),
+  CONCURRENT("concurrent", "logging"),
   TEXT("text"),
   /** The files in snapshots. */
   FILES("files", "model", "spi"),
@@ -27,7 +27,7 @@ enum Layer {
   WATCH("watch", ""),
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
-  /** The only layer with threads of the library. */
+  /** The only layer that runs threads of the library. */
   NODE(
       "node",
       "watch",
@@ -96,7 +96,8 @@ enum Layer {
   boolean sees(String outside) {
     return outside.startsWith("java.")
         || outside.startsWith("org.jspecify.")
-        || (this == NODE || this == LOGGING || this == TASK) && outside.startsWith("org.slf4j.")
+        || (this == NODE || this == LOGGING || this == TASK || this == CONCURRENT)
+            && outside.startsWith("org.slf4j.")
         || this == NODE && outside.startsWith("jdk.jfr.");
   }
 }
