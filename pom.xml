@@ -52,6 +52,7 @@
     <module>paxos-log</module>
     <module>paxos-transport-netty</module>
     <module>paxos-codec</module>
+    <module>paxos-host</module>
     <!-- services -->
     <module>paxos-client</module>
     <module>paxos-coordination</module>
@@ -183,6 +184,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-codec</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -710,6 +716,7 @@
                 <include>io.github.multipaxos.coordination</include>
                 <include>io.github.multipaxos.coordination.machine</include>
                 <include>io.github.multipaxos.coordination.proto</include>
+                <include>io.github.multipaxos.host</include>
                 <include>io.github.multipaxos.log</include>
                 <include>io.github.multipaxos.message</include>
                 <include>io.github.multipaxos.model</include>

@@ -39,6 +39,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-client</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.github.multipaxos</groupId>
+    <artifactId>paxos-parent</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>paxos-host</artifactId>
+  <name>Multi-Paxos host</name>
+  <description>Several state machines in one process, on shared threads and one port.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-log</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-transport-netty</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-coordination</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- For the commands that restore and recover a group. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The tests measure the heap, and the module does not require java.management. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
