@@ -12,6 +12,10 @@ module io.github.multipaxos.log {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.log.shared to
+      io.github.multipaxos.host,
+      io.github.multipaxos.spring,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.tool to
       io.github.multipaxos.operations,
       io.github.multipaxos.testkit;

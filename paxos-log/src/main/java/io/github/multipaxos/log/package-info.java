@@ -34,6 +34,8 @@
  *   <dd>command line tools to inspect a log, and to recover, migrate or restore a cluster
  *   <dt>{@code memory}
  *   <dd>runs {@code FileLog} on a directory in memory that simulates crashes
+ *   <dt>{@code shared}
+ *   <dd>runs the logs of many groups on shared threads
  * </dl>
  *
  * <p>The log maintains the following three invariants. Durable records are never truncated or

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that each package uses only those below it, so there are no cycles. {@link FileLog} is the
- * entry point: it may use every package, and only the simulated disk in {@code memory} may use it.
+ * entry point: it may use every package, and only {@code memory} and {@code shared} may use it.
  */
 class PackageOrderTest {
 
@@ -40,7 +40,8 @@ class PackageOrderTest {
           ".inspect",
           ".legacy",
           ".tool",
-          ".memory");
+          ".memory",
+          ".shared");
 
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath(mainClasses());
 

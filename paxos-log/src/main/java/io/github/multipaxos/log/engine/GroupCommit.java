@@ -83,6 +83,7 @@ final class GroupCommit implements LogScheduler.Work {
       commit(group);
     } finally {
       isWriting = false;
+      encoder.release();
     }
     return !hasFailed && stalled.isEmpty();
   }
@@ -214,8 +215,12 @@ final class GroupCommit implements LogScheduler.Work {
   void writeFence() throws IOException {
     writer.sync(); // before the fence, which states that everything before it is durable
     encoder.clear();
-    encoder.addFence();
-    index(writer.persist(encoder)); // otherwise each fence would start a new extent
+    try {
+      encoder.addFence();
+      index(writer.persist(encoder)); // otherwise each fence would start a new extent
+    } finally {
+      encoder.release();
+    }
     isFenced = true;
   }
 

@@ -130,7 +130,13 @@ final class LogOpening {
     StoredSlots slots = new StoredSlots(directory, identity.owner(), found.index(), compactor);
     FilePeerMemory memory = new FilePeerMemory(peers, task -> appends.append(List.of(), task));
     start(identity.identity(), appends, found);
-    return new OpenLog(resources, identity, appends, slots, compactor, snapshots, memory);
+    SharedMemory shared = setup.shared();
+    SharedMemory.Backlog backlog =
+        shared == null ? null : shared.new Backlog(options.unwrittenBytes());
+    if (backlog != null) {
+      resources.push(backlog::close);
+    }
+    return new OpenLog(resources, identity, appends, slots, compactor, snapshots, memory, backlog);
   }
 
   /**
@@ -149,8 +155,14 @@ final class LogOpening {
     resources.push(writer);
     identity.increaseBoot(setup.randomNumbers().getAsLong(), found.segment().number());
 
-    AppendQueue queue = new AppendQueue(options.unwrittenBytes());
-    BatchEncoder encoder = new BatchEncoder(identity.owner(), options.blockBytes(), found.maxima());
+    SharedMemory shared = setup.shared(); // then a backlog limits the queue, without blocking
+    AppendQueue queue = new AppendQueue(shared == null ? options.unwrittenBytes() : Long.MAX_VALUE);
+    BatchEncoder encoder =
+        new BatchEncoder(
+            identity.owner(),
+            options.blockBytes(),
+            found.maxima(),
+            shared == null ? null : shared.buffers());
     GroupCommit commit = new GroupCommit(queue, encoder, writer, found.index(), options, listener);
     commit.writeFence();
     return new AppendPath(queue, commit, setup.scheduler());

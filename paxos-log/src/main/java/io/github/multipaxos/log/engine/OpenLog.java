@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The write-ahead log of a node while it is open. Delegates each call to one of its components, and
@@ -40,7 +41,7 @@ public final class OpenLog implements Closeable {
    * durable. An idle node appends its commit index after a shorter delay, so the log writes only
    * one fence, after that record, instead of one before it and one after it.
    */
-  static final Duration IDLE = Duration.ofSeconds(1);
+  public static final Duration IDLE = Duration.ofSeconds(1);
 
   private final Deque<Closeable> resources;
   private final IdentityFile identity;
@@ -49,6 +50,7 @@ public final class OpenLog implements Closeable {
   private final LogCompactor compactor;
   private final SnapshotStore snapshots;
   private final PeerMemory peers;
+  private final SharedMemory.@Nullable Backlog backlog;
   private boolean isReleased; // guarded by this
 
   /**
@@ -63,7 +65,8 @@ public final class OpenLog implements Closeable {
       StoredSlots slots,
       LogCompactor compactor,
       SnapshotStore snapshots,
-      PeerMemory peers) {
+      PeerMemory peers,
+      SharedMemory.@Nullable Backlog backlog) {
     this.resources = resources;
     this.identity = identity;
     this.appends = appends;
@@ -71,6 +74,7 @@ public final class OpenLog implements Closeable {
     this.compactor = compactor;
     this.snapshots = snapshots;
     this.peers = peers;
+    this.backlog = backlog;
   }
 
   /**
@@ -81,12 +85,23 @@ public final class OpenLog implements Closeable {
    * @param scheduler runs the writes and background tasks of the log
    * @param randomNumbers generates the random id of a new data directory (its incarnation) and the
    *     random id of each boot
+   * @param shared the memory that the log shares with others; null if it has its own
    */
   public record Setup(
       StorageDirectory directory,
       FileLogOptions options,
       LogScheduler scheduler,
-      LongSupplier randomNumbers) {
+      LongSupplier randomNumbers,
+      @Nullable SharedMemory shared) {
+
+    /** Creates the setup of a log that shares nothing. */
+    public Setup(
+        StorageDirectory directory,
+        FileLogOptions options,
+        LogScheduler scheduler,
+        LongSupplier randomNumbers) {
+      this(directory, options, scheduler, randomNumbers, null);
+    }
 
     /** Returns the setup for a log on disk, with dedicated threads. */
     public static Setup onDisk(Path directory, FileLogOptions options) {
@@ -141,22 +156,22 @@ public final class OpenLog implements Closeable {
     appends.reportSyncs(listener);
   }
 
-  /** Appends records. Blocks while too many bytes are waiting to be written. */
+  /** Appends records. A log with its own memory blocks while too many bytes are waiting. */
   public void append(List<LogRecord> records, Runnable whenDurable) {
-    appends.append(records, whenDurable);
+    appends.append(records, backlog == null ? whenDurable : backlog.add(records, whenDurable));
   }
 
   /** Appends records like {@link #append}, but may write and sync them on the calling thread. */
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-    appends.appendNow(records, whenDurable);
+    appends.appendNow(records, backlog == null ? whenDurable : backlog.add(records, whenDurable));
   }
 
   /**
    * Returns whether appends are stalled because the next segment file cannot be created, for
-   * instance on a full disk.
+   * instance on a full disk, or because a log with shared memory has too many bytes to write.
    */
   public boolean isStalled() {
-    return appends.isStalled();
+    return appends.isStalled() || (backlog != null && backlog.isFull());
   }
 
   /** Reads decrees; see {@link io.github.multipaxos.spi.DurableLog#read}. */

@@ -46,20 +46,29 @@ public final class DiskDirectory implements StorageDirectory {
   @Override
   public void create() throws IOException {
     try {
-      create(directory);
+      if (!holdsFiles()) {
+        create(directory);
+      }
     } catch (FileSystemException e) {
       throw PathErrors.explain("create the directory", directory, e);
     }
   }
 
+  /** A directory without files may have been created just now, as the parent of another log. */
+  private boolean holdsFiles() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return false;
+    }
+    return list().stream().anyMatch(name -> Files.isRegularFile(directory.resolve(name)));
+  }
+
   private static void create(Path wanted) throws IOException {
     if (Files.isDirectory(wanted)) {
+      forceAncestors(wanted);
       return;
     }
     Path parent = wanted.getParent();
-    if (parent != null && Files.isDirectory(parent)) {
-      forceAncestors(parent);
-    } else if (parent != null) {
+    if (parent != null) {
       create(parent);
     }
     try {

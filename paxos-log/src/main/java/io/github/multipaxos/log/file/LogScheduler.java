@@ -3,9 +3,9 @@ package io.github.multipaxos.log.file;
 import java.time.Duration;
 
 /**
- * Runs the writes and background tasks of a log. In production they run on dedicated threads. A
- * simulator runs them on its only thread, at times that it chooses, and can therefore repeat a run
- * exactly.
+ * Runs the writes and background tasks of a log. In production they run on dedicated threads, or on
+ * those of a host. A simulator runs them on its only thread, at times that it chooses, and can
+ * therefore repeat a run exactly.
  *
  * <p>Calls of {@link Work#writePending} and {@link Work#onIdle} never overlap, and each sees the
  * effects of the previous one.
@@ -47,7 +47,8 @@ public interface LogScheduler {
 
   /**
    * Blocks the calling background task for {@code duration}, to leave disk bandwidth for appends.
-   * Returns at once if the scheduler is stopping, and in simulations, where tasks take no time.
+   * Returns at once if the scheduler is stopping or shares its threads, and in simulations, where
+   * tasks take no time.
    */
   default void pause(Duration duration) {}
 

@@ -92,10 +92,14 @@ public final class DataDirectoryFiles {
 
   /**
    * Returns whether the file is ignored when checking that the directory for a new log is empty.
-   * Hidden files are ignored, because volume mounts and file managers create them.
+   * Hidden files are ignored, because volume mounts and file managers create them. So are the notes
+   * and the other groups of a host, which may be there before its main group.
    */
   public static boolean isIgnored(String name) {
-    return name.startsWith(".") || SYSTEM_FILES.contains(name);
+    return name.startsWith(".")
+        || name.equals(LogFormat.GROUPS)
+        || name.equals(LogFormat.HOST)
+        || SYSTEM_FILES.contains(name);
   }
 
   /** Returns whether the directory exists and contains a log, or parts of one. Writes nothing. */

@@ -36,6 +36,12 @@ public final class LogFormat {
   /** The subdirectory in which a tool writes a new log before it moves the files into place. */
   public static final String STAGED = "paxos.unfinished";
 
+  /** The subdirectory in which a host has a data directory for each group but main. */
+  public static final String GROUPS = "groups";
+
+  /** The subdirectory in which a host keeps its own notes. */
+  public static final String HOST = "host";
+
   /** The suffix of temporary files, which are deleted when the log is opened. */
   public static final String UNFINISHED = ".tmp";
 

@@ -15,6 +15,7 @@ import io.github.multipaxos.record.LogRecord.Voted;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a batch of records into frames. The records of a batch are synced together. Reuses its
@@ -32,6 +33,7 @@ public final class BatchEncoder {
   private static final int MAX_BYTES = 1 << 28;
 
   private static final int PAGE_BYTES = 1 << 12;
+  private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
   private static final byte[] ZEROS = new byte[1 << 12];
 
   private final LogOwner owner;
@@ -42,7 +44,8 @@ public final class BatchEncoder {
   private long installedSlot;
   private boolean isFinished;
   private SectorStamps stamps;
-  private ByteBuffer buffer = aligned(INITIAL_BYTES);
+  private final @Nullable BatchBuffers shared;
+  private ByteBuffer buffer;
 
   /**
    * Creates an encoder.
@@ -50,6 +53,14 @@ public final class BatchEncoder {
    * @param maxima the highest ballot, slot and compacted slot in the records already in the log
    */
   public BatchEncoder(LogOwner owner, int blockBytes, RecordMaxima maxima) {
+    this(owner, blockBytes, maxima, null);
+  }
+
+  /** Creates an encoder that borrows its buffer from {@link #clear} until {@link #release}. */
+  public BatchEncoder(
+      LogOwner owner, int blockBytes, RecordMaxima maxima, @Nullable BatchBuffers shared) {
+    this.shared = shared;
+    this.buffer = shared == null ? aligned(INITIAL_BYTES) : NO_BUFFER;
     this.owner = owner;
     this.blockBytes = blockBytes;
     this.maxima = maxima;
@@ -113,10 +124,23 @@ public final class BatchEncoder {
     isFinished = false;
     installedSlot = 0;
     frames.clear();
-    if (buffer.capacity() > MAX_RETAINED_BYTES) {
+    if (shared != null) {
+      ByteBuffer borrowed = shared.poll();
+      buffer = borrowed != null ? borrowed : aligned(INITIAL_BYTES);
+    } else if (buffer.capacity() > MAX_RETAINED_BYTES) {
       buffer = aligned(INITIAL_BYTES);
     }
     buffer.clear();
+  }
+
+  /** Ends the batch, whether it was written or not, and returns a borrowed buffer. */
+  public void release() {
+    if (shared != null && buffer.isDirect()) {
+      if (buffer.capacity() <= MAX_RETAINED_BYTES) {
+        shared.offer(buffer);
+      }
+      buffer = NO_BUFFER;
+    }
   }
 
   /** Adds a record to the end of the batch. */

@@ -83,9 +83,18 @@ public final class IdentityFile implements Closeable {
 
   /** Reads the first voters of a log that is not open. */
   public static Epoch firstEpochIn(StorageDirectory directory) throws IOException {
+    return newestIn(directory).epoch();
+  }
+
+  /** Reads the owner of a log that is not open. */
+  public static LogOwner ownerIn(StorageDirectory directory) throws IOException {
+    return newestIn(directory).owner();
+  }
+
+  private static IdentityCopy newestIn(StorageDirectory directory) throws IOException {
     DualCopyFile<IdentityCopy> copies = DualCopyFile.open(directory, LAYOUT);
     try {
-      return copies.newest().epoch();
+      return copies.newest();
     } finally {
       copies.close();
     }

@@ -29,11 +29,15 @@ public final class SimulatedLog {
       FileLogOptions options,
       LogScheduler scheduler,
       LongSupplier randomNumbers) {
+    return of(new OpenLog.Setup(directory, options, scheduler, randomNumbers));
+  }
+
+  /** Returns a log with the given setup. */
+  public static FileLog of(OpenLog.Setup setup) {
     try {
       Constructor<FileLog> constructor = FileLog.class.getDeclaredConstructor(OpenLog.Setup.class);
       constructor.setAccessible(true); // allowed within the module
-      return constructor.newInstance(
-          new OpenLog.Setup(directory, options, scheduler, randomNumbers));
+      return constructor.newInstance(setup);
     } catch (ReflectiveOperationException e) {
       throw new AssertionError(e);
     }

@@ -47,6 +47,15 @@ class DataDirectoryFilesTest {
   }
 
   @Test
+  void theDirectoryOfAHostWithoutAMainGroupIsTaken() throws IOException {
+    put("groups", "host");
+
+    new CheckedLog(directory).open();
+
+    assertThat(directory.names()).contains("groups", "identity");
+  }
+
+  @Test
   void aDirectoryThatWasBegunAndNotFinishedIsTaken() throws IOException {
     put("lock", "identity.tmp");
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,15 +24,20 @@ class FileLogConformanceTest implements DurableLogConformance, SnapshotStoreConf
 
   @Override
   public LogStorage newStorage() throws IOException {
-    return new Directory(Files.createTempDirectory(parent, "log"), parent);
+    return new Directory(Files.createTempDirectory(parent, "log"), parent, this::logIn);
+  }
+
+  DurableLog logIn(Path directory) {
+    return FileLog.in(directory, OPTIONS);
   }
 
   /** A directory, of which a copy is what a killed process leaves. */
-  private record Directory(Path path, Path parent) implements LogStorage {
+  private record Directory(Path path, Path parent, Function<Path, DurableLog> logs)
+      implements LogStorage {
 
     @Override
     public DurableLog newLog() {
-      return FileLog.in(path, OPTIONS);
+      return logs.apply(path);
     }
 
     @Override
@@ -41,7 +47,7 @@ class FileLogConformanceTest implements DurableLogConformance, SnapshotStoreConf
       while (!whole) {
         whole = copyTo(copy);
       }
-      return new Directory(copy, parent);
+      return new Directory(copy, parent, logs);
     }
 
     /** Returns false if a file was renamed meanwhile: no moment looks like what was copied. */
