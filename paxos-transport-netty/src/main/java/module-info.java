@@ -18,6 +18,9 @@ module io.github.multipaxos.transport.netty {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.transport.netty.loop to
       io.github.multipaxos.client;
+  exports io.github.multipaxos.transport.netty.shared to
+      io.github.multipaxos.host,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.transport.netty.wire to
       io.github.multipaxos.testkit;
 }

@@ -5,7 +5,6 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -20,29 +19,29 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates connections: configures their sockets, and gives each one a new handshake. */
 final class Connections {
 
-  private static final int BACKLOG = 128;
   private static final long LOOKUP_MILLIS = 500;
 
   /**
    * A channel becomes unwritable above 512 KiB of unsent data, and writable again below 256 KiB.
    */
-  private static final WriteBufferWaterMark WATER_MARK =
-      new WriteBufferWaterMark(256 << 10, 512 << 10);
+  static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 512 << 10);
 
   private final EventLoops loops;
   private final Resolver resolver;
   private final NettyOptions options;
   private final Local local;
   private final FrameDecoder decoder;
+  private final @Nullable Seat seat;
   private @Nullable TlsSockets tls;
 
-  Connections(EventLoops loops, Resolver resolver, NettyOptions options, Local local) {
+  Connections(
+      EventLoops loops, Resolver resolver, NettyOptions options, Local local, @Nullable Seat seat) {
+    this.seat = seat;
     this.loops = loops;
     this.resolver = resolver;
     this.options = options;
@@ -83,12 +82,17 @@ final class Connections {
             (addresses, failure) ->
                 loops.execute(
                     () -> {
+                      if (seat != null && seat.isClosed()) {
+                        return;
+                      }
                       if (failure != null) {
                         whenFailed.accept(failure);
                       } else {
                         InetAddress address = addresses[attempt % addresses.length];
                         ChannelFuture socket =
-                            connect(new InetSocketAddress(address, member.port()), connection);
+                            connect(
+                                new InetSocketAddress(address, member.port()),
+                                pipeline -> begin(pipeline, member, connection, whenFailed));
                         socket.addListener(done -> report(done, whenFailed));
                         abandonIfMoved(member.host(), address, socket, connection);
                       }
@@ -120,32 +124,47 @@ final class Connections {
           }
           socket.channel().close();
         };
-    loops.schedule(
-        LOOKUP_MILLIS,
-        () -> {
-          if (isPending.getAsBoolean()) {
-            resolver
-                .resolve(host)
-                .whenComplete((found, failure) -> loops.execute(() -> compare.accept(found)));
-          }
-        });
+    if (!isPending.getAsBoolean()) {
+      return;
+    }
+    Future<?> lookup =
+        loops.schedule(
+            LOOKUP_MILLIS,
+            () -> {
+              if (isPending.getAsBoolean()) {
+                resolver
+                    .resolve(host)
+                    .whenComplete((found, failure) -> loops.execute(() -> compare.accept(found)));
+              }
+            });
+    socket.channel().closeFuture().addListener(closed -> lookup.cancel(false));
   }
 
-  private static void report(Future<?> done, Consumer<Throwable> whenFailed) {
-    if (!done.isSuccess()) {
+  private void report(Future<?> done, Consumer<Throwable> whenFailed) {
+    if (done.isSuccess()) {
+      return;
+    }
+    if (loops.loop().inEventLoop()) {
       whenFailed.accept(done.cause());
+    } else { // Netty reports on a thread of its own that it cannot create a socket
+      loops.execute(() -> whenFailed.accept(done.cause()));
     }
   }
 
-  private ChannelFuture connect(InetSocketAddress address, Connection connection) {
+  private ChannelFuture connect(InetSocketAddress address, Consumer<ChannelPipeline> handlers) {
     return new Bootstrap()
         .group(loops.loop())
         .channel(loops.client())
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) options.connectTimeout().toMillis())
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-        .handler(pipeline(pipeline -> addDialled(pipeline, connection)))
+        .handler(pipeline(handlers))
         .connect(address);
+  }
+
+  /** Runs a task on the event loop. Called by any thread. */
+  void execute(Runnable task) {
+    loops.execute(task);
   }
 
   /** Schedules a task on the event loop. */
@@ -153,16 +172,25 @@ final class Connections {
     return loops.schedule(millis, task);
   }
 
-  /** Starts listening. {@code accepted} supplies a connection for each accepted socket. */
-  ChannelFuture listen(InetSocketAddress address, Supplier<Connection> accepted) {
-    return new ServerBootstrap()
-        .group(loops.loop(), loops.loop())
-        .channel(loops.server())
-        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-        .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-        .childHandler(pipeline(pipeline -> addAccepted(pipeline, accepted.get())))
-        .bind(address);
+  /** Adds the first handlers of a dialled socket. A group other than main sends a preface. */
+  private void begin(
+      ChannelPipeline pipeline,
+      Member member,
+      Connection connection,
+      Consumer<Throwable> whenFailed) {
+    String group = null;
+    if (seat != null) {
+      seat.add(connection, pipeline);
+      group = seat.group();
+    }
+    if (group == null) {
+      addDialled(pipeline, connection);
+    } else {
+      Runnable accepted = () -> addDialled(pipeline, connection);
+      int host = Seat.hostOf(member.id());
+      pipeline.addLast(
+          "call", new GroupCall(group, host, options.handshakeTimeout(), accepted, whenFailed));
+    }
   }
 
   private void addDialled(ChannelPipeline pipeline, Connection connection) {
@@ -172,11 +200,15 @@ final class Connections {
     pipeline.addLast(connection);
   }
 
-  private void addAccepted(ChannelPipeline pipeline, Connection connection) {
+  /** Adds the handlers of an accepted socket. */
+  void addAccepted(ChannelPipeline pipeline, Connection connection) {
+    if (seat != null) {
+      seat.add(connection, pipeline);
+    }
     pipeline.addLast(new TlsDetector(tls, connection), connection);
   }
 
-  private static ChannelInitializer<Channel> pipeline(Consumer<ChannelPipeline> handlers) {
+  static ChannelInitializer<Channel> pipeline(Consumer<ChannelPipeline> handlers) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {

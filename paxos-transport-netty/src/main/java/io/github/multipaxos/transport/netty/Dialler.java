@@ -11,9 +11,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.Future;
 import java.time.Instant;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Keeps a connection to one peer open, and sends the messages of the peer's {@link SendQueue} on
@@ -27,6 +29,7 @@ import org.slf4j.Logger;
 final class Dialler implements ConnectionEvents {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
+  private static final int NAMED_GROUPS = 8; // in one log line
 
   private final SendQueue queue;
   private final PeerLink link;
@@ -35,6 +38,7 @@ final class Dialler implements ConnectionEvents {
   private final RenewalTimer renewal = new RenewalTimer(new SplittableRandom());
   private final RateLimitedLog log;
   private final String unreachable; // rate-limiting key for "cannot reach" log lines
+  private final Turns.@Nullable Caller turn; // only in a group other than main
 
   private Member member;
   private @Nullable Member advertised; // the peer's advertised address, if not the configured one
@@ -54,7 +58,8 @@ final class Dialler implements ConnectionEvents {
       PeerLink link,
       Connections connections,
       Backoff backoff,
-      RateLimitedLog log) {
+      RateLimitedLog log,
+      @Nullable Seat seat) {
     this.member = member;
     this.dialled = member;
     this.queue = queue;
@@ -62,7 +67,13 @@ final class Dialler implements ConnectionEvents {
     this.connections = connections;
     this.backoff = backoff;
     this.log = log;
-    this.unreachable = "unreachable " + member.id();
+    this.unreachable =
+        "unreachable " + (seat == null ? member.id().value() : Seat.hostOf(member.id()));
+    String group = seat == null ? null : seat.group();
+    this.turn =
+        seat == null || group == null
+            ? null
+            : seat.port().turns().caller(group, () -> connections.execute(this::attempt));
   }
 
   @Override
@@ -103,6 +114,17 @@ final class Dialler implements ConnectionEvents {
   }
 
   private void connect() {
+    if (turn == null) {
+      attempt();
+    } else {
+      turn.request(List.of(addressOf(member), advertised == null ? "" : addressOf(advertised)));
+    }
+  }
+
+  private void attempt() {
+    if (closed) {
+      return;
+    }
     attempts++;
     Member elsewhere = advertised;
     dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
@@ -111,8 +133,44 @@ final class Dialler implements ConnectionEvents {
   }
 
   private void failed(Throwable cause) {
-    unreachable(CloseReason.textOf(cause));
+    if (closed) {
+      return;
+    }
+    if (cause instanceof Error) {
+      errorThrown(cause);
+    }
+    if (turn != null && cause instanceof GroupCall.Declined declined) {
+      endTurn(declined.obstacle(), false);
+      declined(declined, turn.parkedGroups());
+    } else {
+      endTurn(Turns.NO_ANSWER, false);
+      unreachable(CloseReason.textOf(cause));
+    }
     scheduleRetry();
+  }
+
+  private void endTurn(@Nullable String obstacle, boolean isRefused) {
+    if (turn != null) {
+      // A renewal is repeated too rarely for other groups to wait for it.
+      turn.ended(connection == null ? obstacle : null, isRefused);
+    }
+  }
+
+  /** Logs for the parked groups too, which make no attempts. */
+  private void declined(GroupCall.Declined declined, List<String> parked) {
+    link.setProblem(declined.problem());
+    String others = String.join(",", parked.subList(0, Math.min(parked.size(), NAMED_GROUPS)));
+    log.infoThenWarn(
+        declined.topic() + " " + unreachable,
+        "cannot call a group peer="
+            + member.id()
+            + " address="
+            + address()
+            + " reason=\""
+            + declined.getMessage()
+            + "\""
+            + (parked.isEmpty() ? "" : " also_waiting=" + others)
+            + (parked.size() > NAMED_GROUPS ? ",+" + (parked.size() - NAMED_GROUPS) : ""));
   }
 
   private void unreachable(String reason) {
@@ -132,7 +190,11 @@ final class Dialler implements ConnectionEvents {
   }
 
   private String address() {
-    return dialled.host() + ":" + dialled.port();
+    return addressOf(dialled);
+  }
+
+  private static String addressOf(Member peer) {
+    return peer.host() + ":" + peer.port();
   }
 
   private void scheduleRetry() {
@@ -140,7 +202,8 @@ final class Dialler implements ConnectionEvents {
       failRenewal();
     } else if (!closed && retry == null) {
       renewing = false;
-      retry = connections.schedule(backoff.nextMillis(), this::dial);
+      long extra = turn == null ? 0 : turn.extraMillis();
+      retry = connections.schedule(backoff.nextMillis() + extra, this::dial);
     }
   }
 
@@ -149,7 +212,8 @@ final class Dialler implements ConnectionEvents {
    * when the peer connects to this node or its address changes.
    */
   void retryNow() {
-    if (retry != null && retry.cancel(false)) {
+    boolean wasParked = turn != null && turn.unpark();
+    if (wasParked || (retry != null && retry.cancel(false))) {
       dial();
     }
   }
@@ -191,6 +255,7 @@ final class Dialler implements ConnectionEvents {
       return;
     }
     opening = null;
+    endTurn(null, false);
     Connection first = connection;
     renewal.opened(established.tls(), first != null, Instant.now());
     if (first != null && first.tls() != null) {
@@ -201,6 +266,7 @@ final class Dialler implements ConnectionEvents {
       renewing = false;
     }
     log.reset(unreachable);
+    cancel(backoffReset);
     backoffReset = connections.schedule(backoff.maxMillis(), backoff::reset);
     link.dialled(established, peer);
   }
@@ -265,12 +331,16 @@ final class Dialler implements ConnectionEvents {
 
   @Override
   public void closed(Connection ended, CloseReason reason) {
+    if (ended == opening) {
+      endTurn(null, reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT);
+    }
     link.closed(ended, reason);
     if (ended == connection) {
       connection = successor;
       successor = null;
       if (connection != null) {
-        LOG.info("renewed the connection to peer={} address={}", member.id(), address());
+        LOG.atLevel(turn == null ? Level.INFO : Level.DEBUG)
+            .log("renewed the connection to peer={} address={}", member.id(), address());
         renewing = false;
         drain();
         return;
@@ -334,6 +404,9 @@ final class Dialler implements ConnectionEvents {
    */
   void close() {
     closed = true;
+    if (turn != null) {
+      turn.leave();
+    }
     if (opening != null) {
       opening.close(CloseReason.Kind.CLOSED, "this node closes");
     }

@@ -72,9 +72,14 @@ record EventLoops(String threadName, LoopGroup group, Consumer<Throwable> onErro
     return loop().schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Runs a task on the event loop periodically, with a fixed delay. */
-  void repeat(long millis, Runnable task) {
-    loop().scheduleWithFixedDelay(() -> run(task), millis, millis, TimeUnit.MILLISECONDS);
+  /**
+   * Runs a task on the event loop periodically. Tasks with the same period are due together, so
+   * that a loop with many replicas wakes up once for all.
+   */
+  Future<?> repeat(long millis, Runnable task) {
+    long period = TimeUnit.MILLISECONDS.toNanos(millis);
+    long first = period - Math.floorMod(System.nanoTime(), period);
+    return loop().scheduleAtFixedRate(() -> run(task), first, period, TimeUnit.NANOSECONDS);
   }
 
   /**

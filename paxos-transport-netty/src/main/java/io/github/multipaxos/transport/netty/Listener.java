@@ -33,15 +33,22 @@ final class Listener implements ConnectionEvents {
   private final Transport.Receiver receiver;
   private final ReadGate gate;
   private final RateLimitedLog log;
+  private final @Nullable Seat seat;
   private final Set<Connection> unidentified = new LinkedHashSet<>();
   private final Map<Connection, Connection> renewed = new HashMap<>(); // new connection to old one
   private boolean closed;
 
-  Listener(PeerTable peers, Transport.Receiver receiver, ReadGate gate, RateLimitedLog log) {
+  Listener(
+      PeerTable peers,
+      Transport.Receiver receiver,
+      ReadGate gate,
+      RateLimitedLog log,
+      @Nullable Seat seat) {
     this.peers = peers;
     this.receiver = receiver;
     this.gate = gate;
     this.log = log;
+    this.seat = seat;
   }
 
   /**
@@ -78,6 +85,9 @@ final class Listener implements ConnectionEvents {
   @Override
   public void established(Connection connection, Peer peer) {
     unidentified.remove(connection);
+    if (seat != null) {
+      seat.identified(connection);
+    }
     if (closed) {
       connection.close(CloseReason.Kind.CLOSED, "this node closes");
       return;

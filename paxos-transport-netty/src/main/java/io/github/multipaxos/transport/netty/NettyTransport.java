@@ -42,13 +42,16 @@ public final class NettyTransport implements Transport {
   private static final Duration MAX_REDIAL_TIME = Duration.ofMillis(2500);
 
   private final NettyOptions options;
+  private final @Nullable Seat seat;
   private final AtomicBoolean starts = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile @Nullable Network network;
   private volatile @Nullable SharedFrame latest;
 
-  private NettyTransport(NettyOptions options) {
+  /** Creates the transport of a replica on a host, or of a lone node if the seat is null. */
+  NettyTransport(NettyOptions options, @Nullable Seat seat) {
     this.options = options;
+    this.seat = seat;
   }
 
   /** Returns a transport with default options. */
@@ -58,7 +61,7 @@ public final class NettyTransport implements Transport {
 
   /** Returns a transport with these options. */
   public static NettyTransport create(NettyOptions options) {
-    return new NettyTransport(options);
+    return new NettyTransport(options, null);
   }
 
   @Override
@@ -69,7 +72,7 @@ public final class NettyTransport implements Transport {
     }
     loadProtobuf();
     Network starting =
-        new Network(options, self, members, peers, receiver, InetAddress::getAllByName);
+        new Network(options, self, members, peers, receiver, InetAddress::getAllByName, seat);
     try {
       starting.listen();
     } catch (IOException | RuntimeException e) {

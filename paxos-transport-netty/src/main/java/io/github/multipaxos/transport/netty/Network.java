@@ -13,7 +13,8 @@ import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPipeline;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -31,13 +32,15 @@ import org.slf4j.Logger;
 
 /**
  * The resources of a started transport: a listening socket, a {@link PeerState} for each other
- * member, and the event loop that owns them.
+ * member, and the event loop that owns them. A replica on a host has a {@link Seat}, and borrows
+ * the socket, the certificate and, unless it is main, the loop.
  */
 final class Network {
 
   private static final Logger LOG = AsyncLogger.of(NettyTransport.class);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
   private static final long CLOSE_SECONDS = 5;
+  private static final int BACKLOG = 128;
 
   private final NettyOptions options;
   private final ClusterId cluster;
@@ -54,6 +57,9 @@ final class Network {
   private final AtomicBoolean queued = new AtomicBoolean();
   private final AtomicBoolean draining = new AtomicBoolean();
   private final Runnable drain = this::drainAll;
+  private final @Nullable Seat seat;
+  private @Nullable Future<?> checks;
+  private boolean closed;
   private @Nullable Channel server;
   private @Nullable TlsSockets tls;
 
@@ -63,7 +69,8 @@ final class Network {
       Members members,
       PeerMemory memory,
       Transport.Receiver receiver,
-      Resolver.Lookup names) {
+      Resolver.Lookup names,
+      @Nullable Seat seat) {
     String threads = "paxos-" + self.cluster() + "-" + self.node() + "-net-";
     this.options = options;
     this.cluster = self.cluster();
@@ -74,9 +81,17 @@ final class Network {
                 () ->
                     new IllegalArgumentException(
                         "node " + self.node() + " is not among the members " + members));
-    this.loops = EventLoops.open(threads + "loop", options.spin(), receiver::failed);
-    this.resolver = new Resolver(threads + "resolve", names);
-    this.log = new RateLimitedLog(LOG, LOG_INTERVAL, System::nanoTime);
+    this.seat = seat;
+    if (seat == null) {
+      this.loops = EventLoops.open(threads + "loop", options.spin(), receiver::failed);
+      this.resolver = new Resolver(threads + "resolve", names);
+      this.log = newLog();
+    } else {
+      this.loops = seat.takeLoop(receiver::failed);
+      this.resolver = seat.port().resolver();
+      this.log = seat.port().log().sharedWith(seat.group());
+    }
+    Optional<Tls> encryption = seat == null ? options.tls() : seat.port().options().tls();
     Local local =
         Local.of(
             self,
@@ -84,19 +99,27 @@ final class Network {
             memory,
             receiver,
             options.maxFrameBytes(),
-            options.tls().map(settings -> isNamedBy(settings, self.cluster())),
+            encryption.map(settings -> isNamedBy(settings, self.cluster())),
             this::isActive);
-    this.connections = new Connections(loops, resolver, options, local);
+    this.connections =
+        new Connections(
+            loops, resolver, options, seat == null ? local : local.withUris(seat::uriOf), seat);
     this.receiver = receiver;
     this.peers = new PeerTable(self.node(), members, this::stateFor);
     this.gate = new ReadGate(loops);
-    this.listener = new Listener(peers, receiver, gate, log);
+    this.listener = new Listener(peers, receiver, gate, log, seat);
+  }
+
+  static RateLimitedLog newLog() {
+    return new RateLimitedLog(LOG, LOG_INTERVAL, System::nanoTime);
   }
 
   /** Returns the configured predicate that decides whether a certificate belongs to a node. */
   private BiPredicate<X509Certificate, NodeId> isNamedBy(Tls settings, ClusterId cluster) {
     return (certificate, node) ->
-        settings.names().test(certificate, new ClaimedNode(cluster, node, hostOf(node)));
+        seat == null
+            ? settings.names().test(certificate, new ClaimedNode(cluster, node, hostOf(node)))
+            : seat.isNamedBy(certificate, node, hostOf(node));
   }
 
   private Optional<String> hostOf(NodeId node) {
@@ -107,7 +130,8 @@ final class Network {
     SendQueue queue = new SendQueue(options.outboundBytes());
     PeerLink link = new PeerLink(member.id(), queue, receiver);
     Backoff backoff = new Backoff(options.minReconnect(), options.maxReconnect(), random.split());
-    return new PeerState(queue, link, new Dialler(member, queue, link, connections, backoff, log));
+    return new PeerState(
+        queue, link, new Dialler(member, queue, link, connections, backoff, log, seat));
   }
 
   /**
@@ -117,67 +141,36 @@ final class Network {
    */
   private boolean isActive(NodeId node) {
     PeerState peer = peers.get(node);
-    return peer != null && peer.link().hasReceivedWithin(3 * options.keepAlive().toNanos());
+    long nanos = 3 * options.keepAlive().toNanos() + (seat == null ? 0 : seat.restNanos());
+    return peer != null && peer.link().hasReceivedWithin(nanos);
   }
 
   // ---- called by any thread
 
   /** Starts listening, and returns when the socket is bound. */
   void listen() throws IOException {
-    InetSocketAddress address = ListenAddress.of(self, options.listen());
-    if (address.isUnresolved()) {
-      throw new IOException(
-          "cannot listen on "
-              + address.getHostString()
-              + " as node "
-              + self.id()
-              + ": unknown host; check the listen address");
+    if (seat != null) {
+      encrypt(seat.port().tls());
+      seat.open(this);
+      return;
     }
-    encrypt(address);
-    ChannelFuture bound =
-        connections.listen(address, () -> listener.register(connections.inbound(listener)));
-    bound.awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      throw new IOException(
-          "cannot listen on "
-              + address
-              + " as node "
-              + self.id()
-              + ": "
-              + bound.cause().getMessage()
-              + "; check that the address belongs to this machine and that no other process uses"
-              + " the port, or set another listen address",
-          bound.cause());
-    }
-    server = bound.channel();
-    server.pipeline().addLast(new AcceptErrors(self.id(), log));
-    LOG.info("listening node={} address={}", self.id(), server.localAddress());
-  }
-
-  /**
-   * Loads the certificates if TLS is configured; otherwise checks that plain text is allowed on
-   * this address.
-   */
-  private void encrypt(InetSocketAddress address) throws IOException {
+    InetSocketAddress address = ServerSockets.addressOf(self, options);
     if (options.tls().isPresent()) {
       Tls settings = options.tls().get();
       BiPredicate<X509Certificate, NodeId> names = isNamedBy(settings, cluster);
-      tls =
+      encrypt(
           new TlsSockets(
               loops.threadName().replace("loop", "tls"),
               settings,
-              certificate -> names.test(certificate, self.id()));
-      connections.encrypt(tls);
-    } else if (!options.trustedNetwork() && !address.getAddress().isLoopbackAddress()) {
-      throw new IOException(
-          "refuses to listen on "
-              + address
-              + " as node "
-              + self.id()
-              + ": other machines can reach this address, and connections are neither encrypted nor"
-              + " authenticated; set tls.cert-file, tls.key-file and tls.ca-cert-file, or"
-              + " trusted-network if only trusted machines can reach this one. In code, add"
-              + " withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()");
+              certificate -> names.test(certificate, self.id())));
+    }
+    server = ServerSockets.bind(loops, address, BACKLOG, self.id(), log, this::accept);
+  }
+
+  private void encrypt(@Nullable TlsSockets sockets) {
+    if (sockets != null) {
+      tls = sockets;
+      connections.encrypt(sockets);
     }
   }
 
@@ -201,8 +194,10 @@ final class Network {
   void dial() {
     loops.execute(
         () -> {
-          peers.all().forEach(peer -> peer.dialler().dial());
-          loops.repeat(Math.max(1, options.keepAlive().toMillis() / 2), this::check);
+          if (!closed) {
+            peers.all().forEach(peer -> peer.dialler().dial());
+            checks = loops.repeat(Math.max(1, options.keepAlive().toMillis() / 2), this::check);
+          }
         });
   }
 
@@ -210,8 +205,10 @@ final class Network {
   void setMembers(Members members) {
     loops.execute(
         () -> {
-          peers.setMembers(members);
-          peers.all().forEach(peer -> peer.link().recheck());
+          if (!closed) {
+            peers.setMembers(members);
+            peers.all().forEach(peer -> peer.link().recheck());
+          }
         });
   }
 
@@ -247,26 +244,33 @@ final class Network {
     return gate;
   }
 
-  /** Closes all connections and waits for the event loop to end. */
+  /** Closes all connections, and ends the threads that are not shared. */
   void close() {
     if (loops.loop().inEventLoop()) {
       closeAll();
     } else {
-      CountDownLatch closed = new CountDownLatch(1);
+      CountDownLatch done = new CountDownLatch(1);
       boolean isRunning =
           loops.execute(
               () -> {
                 closeAll();
-                closed.countDown();
+                // Behind the tasks in which Netty reports the closed sockets.
+                if (!loops.execute(done::countDown)) {
+                  done.countDown();
+                }
               });
       if (isRunning) {
-        await(closed, self.id());
+        await(done, self.id());
       }
     }
-    loops.close();
-    resolver.close();
-    if (tls != null) {
-      tls.close();
+    if (seat == null || seat.group() == null) {
+      loops.close();
+    }
+    if (seat == null) {
+      resolver.close();
+      if (tls != null) {
+        tls.close();
+      }
     }
   }
 
@@ -282,12 +286,21 @@ final class Network {
 
   // ---- called by the event loop
 
+  /** Adds the handlers of a socket that a peer has opened. */
+  void accept(ChannelPipeline pipeline) {
+    connections.addAccepted(pipeline, listener.register(connections.inbound(listener)));
+  }
+
   private void drainAll() {
     draining.set(false); // first, so that messages queued from now on wake the loop again
     peers.all().forEach(peer -> peer.dialler().drain());
   }
 
+  @SuppressWarnings("deprecation") // the handshake does not say whether the position has changed
   private void check() {
+    if (seat != null && !seat.isCheckDue(receiver.position(), System.nanoTime())) {
+      return;
+    }
     for (PeerState peer : peers.all()) {
       peer.link().check();
       reportDrops(peer.member(), peer.queue());
@@ -327,10 +340,20 @@ final class Network {
   }
 
   private void closeAll() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    if (checks != null) {
+      checks.cancel(false);
+    }
     if (server != null) {
       server.close();
     }
     peers.all().forEach(PeerState::close);
     listener.close();
+    if (seat != null) {
+      seat.close();
+    }
   }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -12,24 +13,44 @@ import org.slf4j.event.Level;
  * any program that can connect to a node could fill the node's disk with log lines.
  *
  * <p>A kind is a rate-limiting key that the caller chooses. Keep the number of kinds small, because
- * their entries are never evicted. Not thread-safe.
+ * their entries are never evicted. Thread-safe.
  */
 final class RateLimitedLog {
 
   private final Logger log;
   private final long intervalNanos;
   private final LongSupplier nanos;
-  private final Map<String, Throttle> kinds = new HashMap<>();
+  private final Map<String, Throttle> kinds;
+  private final boolean isShared;
+  private final @Nullable String group;
 
   private static final class Throttle {
     private long lastNanos;
     private long suppressed;
+    private boolean isCleared;
   }
 
   RateLimitedLog(Logger log, Duration interval, LongSupplier nanos) {
     this.log = log;
     this.intervalNanos = interval.toNanos();
     this.nanos = nanos;
+    this.kinds = new HashMap<>();
+    this.isShared = false;
+    this.group = null;
+  }
+
+  private RateLimitedLog(RateLimitedLog host, @Nullable String group) {
+    this.log = host.log;
+    this.intervalNanos = host.intervalNanos;
+    this.nanos = host.nanos;
+    this.kinds = host.kinds;
+    this.isShared = true;
+    this.group = group;
+  }
+
+  /** Returns a log that shares its limits with this one, and names the group unless it is null. */
+  RateLimitedLog sharedWith(@Nullable String group) {
+    return new RateLimitedLog(this, group);
   }
 
   /** Logs an error, unless a line of this kind was written within the interval. */
@@ -52,18 +73,33 @@ final class RateLimitedLog {
 
   /** Returns whether {@link #infoThenWarn} would log at WARN. */
   boolean isRepeated(String kind) {
-    return kinds.containsKey(kind);
+    synchronized (kinds) {
+      Throttle known = kinds.get(kind);
+      return known != null && !known.isCleared;
+    }
   }
 
   /**
    * Clears a condition that {@link #infoThenWarn} has logged, so that its next occurrence is logged
-   * at INFO again.
+   * at INFO again. A shared log still waits for the end of the interval: otherwise groups that
+   * succeed and groups that fail would take turns.
    */
   void reset(String kind) {
-    kinds.remove(kind);
+    synchronized (kinds) {
+      Throttle known = isShared ? kinds.get(kind) : kinds.remove(kind);
+      if (known != null) {
+        known.isCleared = true;
+      }
+    }
   }
 
   private void write(Level level, String kind, String line) {
+    synchronized (kinds) {
+      writeIfDue(level, kind, group == null ? line : line + " group=" + group);
+    }
+  }
+
+  private void writeIfDue(Level level, String kind, String line) {
     long now = nanos.getAsLong();
     Throttle known = kinds.get(kind);
     if (known == null) {
@@ -76,5 +112,6 @@ final class RateLimitedLog {
     log.atLevel(level).log(known.suppressed == 0 ? line : line + " suppressed=" + known.suppressed);
     known.lastNanos = now;
     known.suppressed = 0;
+    known.isCleared = false;
   }
 }

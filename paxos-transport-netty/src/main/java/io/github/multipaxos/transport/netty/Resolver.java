@@ -3,7 +3,9 @@ package io.github.multipaxos.transport.netty;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -23,10 +25,11 @@ final class Resolver implements AutoCloseable {
 
   private final Lookup lookup;
   private final ThreadPoolExecutor executor;
+  private final Map<String, CompletableFuture<InetAddress[]>> running = new ConcurrentHashMap<>();
 
   /**
-   * Creates a resolver. Each lookup in progress has its own thread, and each peer needs only one
-   * lookup at a time. A thread ends after a second without work.
+   * Creates a resolver. Each lookup in progress has its own thread, and all who ask for a name
+   * meanwhile share its result. A thread ends after a second without work.
    */
   Resolver(String threadName, Lookup lookup) {
     this.lookup = lookup;
@@ -53,6 +56,10 @@ final class Resolver implements AutoCloseable {
     if (literal != null) {
       return CompletableFuture.completedFuture(new InetAddress[] {address(host)});
     }
+    return running.computeIfAbsent(host, this::start);
+  }
+
+  private CompletableFuture<InetAddress[]> start(String host) {
     CompletableFuture<InetAddress[]> addresses = new CompletableFuture<>();
     executor.execute(() -> lookUp(host, addresses));
     return addresses;
@@ -68,11 +75,20 @@ final class Resolver implements AutoCloseable {
 
   private void lookUp(String host, CompletableFuture<InetAddress[]> addresses) {
     try {
-      addresses.complete(lookup.addressesOf(host));
+      addresses.complete(addressesOf(host));
     } catch (UnknownHostException e) {
       addresses.completeExceptionally(new UnknownHostException("unknown host " + host));
     } catch (RuntimeException e) {
       addresses.completeExceptionally(e);
+    }
+  }
+
+  private InetAddress[] addressesOf(String host) throws UnknownHostException {
+    try {
+      return lookup.addressesOf(host);
+    } finally {
+      // Not remove, which would pass a computeIfAbsent that has not returned yet.
+      running.compute(host, (name, finished) -> null);
     }
   }
 

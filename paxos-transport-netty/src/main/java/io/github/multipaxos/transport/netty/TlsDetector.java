@@ -38,6 +38,14 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     boolean isTls = bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE;
     if (isRefused) {
       bytes.release();
+    } else if (bytes.readableBytes() >= Integer.BYTES
+        && bytes.getInt(bytes.readerIndex()) == Preface.MAGIC) {
+      isRefused = true;
+      bytes.release();
+      connection.close(
+          CloseReason.Kind.REFUSED,
+          "the peer is a host that calls a group, and this node has no groups; start it as a"
+              + " PaxosHost with the groups of its peers");
     } else if (isTls == (tls == null)) {
       isRefused = true;
       bytes.release();

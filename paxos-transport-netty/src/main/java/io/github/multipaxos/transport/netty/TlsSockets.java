@@ -53,6 +53,12 @@ final class TlsSockets implements AutoCloseable {
     threads.scheduleWithFixedDelay(this::reload, millis, millis, TimeUnit.MILLISECONDS);
   }
 
+  /** Keeps only one thread while no handshakes run. */
+  void endIdleThreads() {
+    threads.setKeepAliveTime(5, TimeUnit.SECONDS);
+    threads.allowCoreThreadTimeOut(true);
+  }
+
   private void reload() {
     try {
       engines.reload();

@@ -49,7 +49,13 @@ class MovedPeerTest {
               new InetAddress[] {(lookups.getAndIncrement() == 0 ? old : moved).getInetAddress()};
       Network one =
           new Network(
-              PATIENT, TestNode.identity(1, 10, 1), members, new TestMemory(), receiver, names);
+              PATIENT,
+              TestNode.identity(1, 10, 1),
+              members,
+              new TestMemory(),
+              receiver,
+              names,
+              null);
       try {
         one.dial();
 

@@ -66,6 +66,16 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
     return node;
   }
 
+  /** Starts a transport of a host. */
+  static TestNode start(Transport transport, String cluster, Members members, int id)
+      throws IOException {
+    TestNode node = new TestNode((NettyTransport) transport);
+    Boots boots = Boots.latest(1, id);
+    Identity self = new Identity(new ClusterId(cluster), NodeId.of(id), 10L * id, boots);
+    node.transport.start(self, members, new TestMemory(), node);
+    return node;
+  }
+
   /** Starts a node whose configuration names its data directory. */
   static TestNode startNamed(Members members, NettyOptions options, Identity self)
       throws IOException {

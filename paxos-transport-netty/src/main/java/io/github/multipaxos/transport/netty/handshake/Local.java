@@ -9,7 +9,9 @@ import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity and settings that this node uses in every handshake.
@@ -20,6 +22,7 @@ import java.util.function.Predicate;
  * @param maxFrameBytes the largest frame body that this node accepts
  * @param names returns whether a certificate belongs to a node; empty if this node does not use TLS
  * @param isActive returns whether a connection with a node has received something recently
+ * @param uris returns the URI that the certificate of a node should have; null for a lone node
  */
 public record Local(
     Identity identity,
@@ -27,7 +30,8 @@ public record Local(
     int version,
     int maxFrameBytes,
     Optional<BiPredicate<X509Certificate, NodeId>> names,
-    Predicate<NodeId> isActive) {
+    Predicate<NodeId> isActive,
+    @Nullable Function<NodeId, String> uris) {
 
   /**
    * Returns the settings of a transport that is being started. Its wire protocol version never
@@ -45,7 +49,24 @@ public record Local(
       Predicate<NodeId> isActive) {
     int version = Math.min(ProtocolVersion.NEWEST, receiver.supported().level());
     return new Local(
-        self, receiver.handshake(self, address, peers), version, maxFrameBytes, names, isActive);
+        self,
+        receiver.handshake(self, address, peers),
+        version,
+        maxFrameBytes,
+        names,
+        isActive,
+        null);
+  }
+
+  /** Returns these settings for a replica on a host, whose certificates name hosts. */
+  public Local withUris(Function<NodeId, String> ofHosts) {
+    return new Local(identity, handshake, version, maxFrameBytes, names, isActive, ofHosts);
+  }
+
+  String uriOf(int node) {
+    return uris != null && node > 0
+        ? uris.apply(NodeId.of(node))
+        : "paxos://" + identity.cluster() + "/" + Integer.toUnsignedString(node);
   }
 
   NodeId node() {

@@ -225,10 +225,11 @@ public final class WireHandshake {
                 && local.names().get().test(certificate, NodeId.of(node)));
     return isNamed
         ? Optional.empty()
-        : refuse(RefusalReason.WRONG_CERTIFICATE, wrongCertificate(Integer.toUnsignedString(node)));
+        : refuse(RefusalReason.WRONG_CERTIFICATE, wrongCertificate(node));
   }
 
-  private String wrongCertificate(String node) {
+  private String wrongCertificate(int id) {
+    String node = Integer.toUnsignedString(id);
     String cluster = local.identity().cluster().name();
     return "the certificate of the other side does not belong to node "
         + node
@@ -238,10 +239,8 @@ public final class WireHandshake {
         + (certificate == null ? "an unknown subject" : CertificateNames.describe(certificate))
         + "; give node "
         + node
-        + " a certificate with the URI paxos://"
-        + cluster
-        + "/"
-        + node
+        + " a certificate with the URI "
+        + local.uriOf(id)
         + ", or check the addresses in the member lists. If the members have changed while node "
         + local.node()
         + " was away, and none that it knows is running, restart node "

@@ -1,0 +1,217 @@
+package io.github.multipaxos.transport.netty;
+
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.transport.netty.shared.SharedPort;
+import io.github.multipaxos.transport.netty.tls.ClaimedNode;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Owns what the transports of a host share, and knows the {@link Seat} of each running group. */
+final class HostPort implements SharedPort {
+
+  private static final int MAX_LOOPS = 8;
+  private static final int BACKLOG = 1024;
+  private static final String MAIN = ""; // its key, which is no group's name
+
+  private final ClusterId cluster;
+  private final NettyOptions options;
+  private final String threads;
+  private final List<EventLoops> loops = new ArrayList<>();
+  private final List<Integer> replicasOnLoop = new ArrayList<>();
+  private final Resolver resolver;
+  private final RateLimitedLog log = Network.newLog();
+  private final Turns turns = new Turns();
+  private final Reception reception;
+  private final Map<String, Seat> seats = new HashMap<>(); // by the name in lower case
+  private int revision = ThreadLocalRandom.current().nextInt(); // differs after a restart
+  private boolean closed;
+  private @Nullable TlsSockets tls;
+  private @Nullable Channel server;
+
+  /** Called by {@link SharedPort#open}. */
+  HostPort(ClusterId cluster, Member self, NettyOptions options) throws IOException {
+    if (self.id().value() >= HOST_IDS) {
+      throw new IllegalArgumentException(
+          "the id of a host must be below "
+              + HOST_IDS
+              + ", was "
+              + self.id()
+              + "; higher ids belong to replicas that were restored or replaced");
+    }
+    this.cluster = cluster;
+    this.options = options;
+    this.threads = "paxos-" + cluster + "-" + self.id() + "-net-";
+    this.resolver = new Resolver(threads + "resolve", InetAddress::getAllByName);
+    this.reception = new Reception(this, options.handshakeTimeout(), log);
+    try {
+      int count = Math.min(MAX_LOOPS, Runtime.getRuntime().availableProcessors());
+      for (int number = 1; number <= count; number++) {
+        loops.add(EventLoops.open(threads + "shared-" + number, options.spin(), this::failed));
+        replicasOnLoop.add(0);
+      }
+      listen(self);
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void listen(Member self) throws IOException {
+    InetSocketAddress address = ServerSockets.addressOf(self, options);
+    if (options.tls().isPresent()) {
+      Tls settings = options.tls().get();
+      ClaimedNode own = new ClaimedNode(cluster, self.id(), Optional.of(self.host()));
+      tls = new TlsSockets(threads + "tls", settings, it -> settings.names().test(it, own));
+      tls.endIdleThreads();
+    }
+    server = ServerSockets.bind(loops.get(0), address, BACKLOG, self.id(), log, reception::accept);
+  }
+
+  @Override
+  public Transport main() {
+    return new NettyTransport(options, new Seat(this, null, options));
+  }
+
+  @Override
+  public Transport group(String name, NettyOptions own) {
+    if (!Preface.isName(name)) {
+      throw new IllegalArgumentException(
+          "the name of a group must have 1 to 64 letters, digits, dots, dashes or underscores, was '"
+              + name
+              + "'");
+    }
+    return new NettyTransport(own, new Seat(this, name, own));
+  }
+
+  @Override
+  public Optional<Duration> certificateValidity() {
+    return Optional.ofNullable(tls).map(TlsSockets::validity);
+  }
+
+  // ---- what the seats share
+
+  ClusterId cluster() {
+    return cluster;
+  }
+
+  NettyOptions options() {
+    return options;
+  }
+
+  Resolver resolver() {
+    return resolver;
+  }
+
+  @Nullable TlsSockets tls() {
+    return tls;
+  }
+
+  RateLimitedLog log() {
+    return log;
+  }
+
+  Turns turns() {
+    return turns;
+  }
+
+  Reception reception() {
+    return reception;
+  }
+
+  /** Returns a new loop for main. */
+  EventLoops openLoop(Consumer<Throwable> onError) {
+    return EventLoops.open(threads + "loop", options.spin(), onError);
+  }
+
+  /** Returns the shared loop with the fewest replicas, until {@link #giveBack}. */
+  synchronized EventLoops takeLoop(Consumer<Throwable> onError) {
+    int index = replicasOnLoop.indexOf(Collections.min(replicasOnLoop));
+    replicasOnLoop.set(index, replicasOnLoop.get(index) + 1);
+    return new EventLoops(loops.get(index).threadName(), loops.get(index).group(), onError);
+  }
+
+  synchronized void giveBack(EventLoops taken) {
+    for (int index = 0; index < loops.size(); index++) {
+      if (loops.get(index).group().equals(taken.group())) {
+        replicasOnLoop.set(index, replicasOnLoop.get(index) - 1);
+      }
+    }
+  }
+
+  // ---- the running groups
+
+  synchronized void add(Seat seat) {
+    if (closed) {
+      throw new IllegalStateException("the host is closed; start another one");
+    }
+    Seat earlier = seats.putIfAbsent(keyOf(seat.group()), seat);
+    if (earlier != null) {
+      throw new IllegalStateException(
+          (earlier.group() == null ? "the main group" : "group '" + earlier.group() + "'")
+              + " runs on this host already; close it first, or choose a name that differs in more"
+              + " than letter case");
+    }
+    revision++;
+  }
+
+  synchronized void remove(Seat seat) {
+    seats.remove(keyOf(seat.group()), seat);
+  }
+
+  /** Returns the seat of a group in any letter case, or that of main for null. */
+  synchronized @Nullable Seat seatOf(@Nullable String group) {
+    return seats.get(keyOf(group));
+  }
+
+  /** Returns a number that changes when a group starts. */
+  synchronized int revision() {
+    return revision;
+  }
+
+  private static String keyOf(@Nullable String group) {
+    return group == null ? MAIN : group.toLowerCase(Locale.ROOT);
+  }
+
+  private synchronized List<Seat> seats() {
+    return List.copyOf(seats.values());
+  }
+
+  /** Reports an {@link Error} in work that belongs to no group, which stops them all. */
+  void failed(Throwable error) {
+    seats().forEach(seat -> seat.failed(error));
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
+      closed = true;
+    }
+    if (server != null) {
+      var unused = server.close(); // done when its loop has ended
+    }
+    seats().forEach(Seat::closeTransport);
+    loops.forEach(EventLoops::close);
+    resolver.close();
+    if (tls != null) {
+      tls.close();
+    }
+  }
+}

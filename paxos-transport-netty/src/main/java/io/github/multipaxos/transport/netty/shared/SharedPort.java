@@ -1,0 +1,70 @@
+package io.github.multipaxos.transport.netty.shared;
+
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * One listening socket, one certificate and a fixed number of threads for the transports of all
+ * groups of a host. Thread-safe.
+ *
+ * <p>A transport takes nothing before it starts. Its {@code start} throws an {@link
+ * IllegalStateException} if its group runs already, in any letter case, or if the port is closed.
+ */
+public interface SharedPort extends AutoCloseable {
+
+  /** The id of a replica is its generation times this number, plus the id of its host. */
+  int HOST_IDS = 10_000;
+
+  /**
+   * Loads the certificate and starts listening.
+   *
+   * @param cluster the name of the cluster of hosts, as certificates have it
+   * @param self the id and address of this host
+   * @throws IOException if the certificate or the address cannot be used
+   */
+  static SharedPort open(ClusterId cluster, Member self, NettyOptions options) throws IOException {
+    try {
+      // A public constructor there would be part of the API for applications.
+      Constructor<?> constructor =
+          Class.forName("io.github.multipaxos.transport.netty.HostPort")
+              .getDeclaredConstructor(ClusterId.class, Member.class, NettyOptions.class);
+      constructor.setAccessible(true); // allowed within the module
+      return (SharedPort) constructor.newInstance(cluster, self, options);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      } else if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) e.getCause();
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the jar of the transport is incomplete", e);
+    }
+  }
+
+  /** Returns a transport for the main group: it has a loop of its own, and sends no preface. */
+  Transport main();
+
+  /**
+   * Returns a transport for another group. Its {@link Transport#eventLoop} is one of the shared
+   * loops, which goes on after the transport is closed.
+   *
+   * @param name 1 to 64 letters, digits, dots, dashes or underscores
+   * @param options the listen address, TLS and spinning are those of the port, whatever these say
+   */
+  Transport group(String name, NettyOptions options);
+
+  /** Returns the time until the certificate of the host expires; empty without TLS. */
+  Optional<Duration> certificateValidity();
+
+  /** Closes the transports that are still open and the socket, and ends all threads. */
+  @Override
+  void close();
+}
