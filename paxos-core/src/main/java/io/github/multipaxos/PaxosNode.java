@@ -13,6 +13,7 @@ import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.node.observe.EventLogger;
 import io.github.multipaxos.session.OwningStateMachine;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The state machine and queries must not propose or read through the node; such calls are
  * rejected. A proposal made inside {@code apply} would be repeated by every replica, and again on
- * each log replay.
+ * each log replay. On a host, both rules hold across its groups.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -353,6 +354,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private @Nullable Members members;
     private @Nullable DurableLog log;
     private @Nullable Transport transport;
+    private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
 
     private Builder(StateMachine<C, R> machine, Codec<C> codec) {
       this.machine = machine;
@@ -551,11 +553,22 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
+     * Places the node on a host. Only {@code PaxosHost} can call this; it is no part of the API.
+     *
+     * @hidden
+     */
+    public Builder<C, R> hostedBy(Tenancy<PaxosNode<?, ?>> place) {
+      this.tenancy = required(place, "hostedBy(…)");
+      return this;
+    }
+
+    /**
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
      * other members, and the state machine catches up with the log in the background.
      *
      * <p>A first member of a cluster, if its log is empty, first listens for {@linkplain
-     * Transport#redialTime a moment} whether members of an existing cluster call it.
+     * Transport#redialTime a moment} whether members of an existing cluster call it. On a host,
+     * only {@link PaxosNode#whenReady} waits for that.
      *
      * @throws IOException if the log cannot be opened, if it is empty although it should not be, or
      *     if the node cannot listen on its address; the message names the cause and the fix
@@ -564,6 +577,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalStateException if a node was already started with this state machine object
      */
     public PaxosNode<C, R> start() throws IOException {
+      return tenancy == null ? startNode() : tenancy.start(this::startNode);
+    }
+
+    private PaxosNode<C, R> startNode() throws IOException {
       NodeId id = required(self, hasSettings ? "the setting id" : "self(…)");
       Members all =
           required(members, hasSettings ? "the setting members or join-as" : "members(…)");
@@ -592,7 +609,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               new Attachments<>(wakeUps, feeds, diskState, skipped));
       List<String> warnings = missedCalls();
       warnings.forEach(EventLogger::warn);
-      return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout(), warnings);
+      return new PaxosNode<>(
+          ThreadedNode.start(settings, tenancy), config.operationTimeout(), warnings);
     }
 
     /** Only warns: to make the calls would change what the commands in existing logs do. */

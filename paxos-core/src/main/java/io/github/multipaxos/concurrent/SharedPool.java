@@ -41,6 +41,7 @@ public final class SharedPool implements AutoCloseable {
 
   private final String name;
   private final int threads;
+  private final boolean isEager;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Guards the fields below, and those of all lanes and workers. */
@@ -55,11 +56,24 @@ public final class SharedPool implements AutoCloseable {
 
   /** Creates a pool of daemon threads, whose names are {@code name} and a number. */
   public SharedPool(String name, int threads) {
+    this(name, threads, false);
+  }
+
+  /**
+   * Returns a pool that grows sooner and faster. That would not help tasks that wait for a disk,
+   * which are likely to wait for the same one.
+   */
+  public static SharedPool forApplicationCode(String name, int threads) {
+    return new SharedPool(name, threads, true);
+  }
+
+  private SharedPool(String name, int threads, boolean isEager) {
     if (threads < 1) {
       throw new IllegalArgumentException("the pool " + name + " needs at least one thread");
     }
     this.name = name;
     this.threads = threads;
+    this.isEager = isEager;
   }
 
   /**
@@ -83,7 +97,7 @@ public final class SharedPool implements AutoCloseable {
       for (Worker worker : workers) {
         if (worker.lane != null && worker.checks < PATIENCE) {
           boolean isWaiting = worker.getState() != Thread.State.RUNNABLE;
-          worker.checks += isWaiting || wasAllBlocked ? HASTE : 1;
+          worker.checks += isEager && (isWaiting || wasAllBlocked) ? HASTE : 1;
           blocked += worker.checks >= PATIENCE ? 1 : 0;
         }
       }
@@ -94,11 +108,11 @@ public final class SharedPool implements AutoCloseable {
   }
 
   /**
-   * Allows two threads for each blocked one, so that the pool gets past many lanes that all block
-   * in a few rounds.
+   * An eager pool allows two threads for each blocked one, so that it gets past many lanes that all
+   * block in a few rounds.
    */
   private int limit() {
-    return threads + Math.min(MAX_ADDED_THREADS, 2 * blocked);
+    return threads + Math.min(MAX_ADDED_THREADS, isEager ? 2 * blocked : blocked);
   }
 
   private void callWorker() {

@@ -96,4 +96,9 @@ public interface FileSnapshots {
    * @return the damage, if it concerns the newest snapshot, and so the files of the state machine
    */
   Optional<String> verifySome(long nanos);
+
+  /** Returns whether the last call of {@link #verifySome} found a piece to read. Never blocks. */
+  default boolean isVerifying() {
+    return false;
+  }
 }

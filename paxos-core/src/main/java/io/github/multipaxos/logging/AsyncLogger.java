@@ -1,6 +1,7 @@
 package io.github.multipaxos.logging;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,6 +25,13 @@ public final class AsyncLogger extends LegacyAbstractLogger {
   private static final long serialVersionUID = 1L;
   private static final LogQueue SHARED = new LogQueue("paxos-logging", 1024);
   private static final ThreadLocal<Consumer<String>> DIVERSION = new ThreadLocal<>();
+  private static final AtomicInteger GROUPS = new AtomicInteger();
+  private static volatile boolean hasHadGroups;
+
+  /** Loaded only in a process with groups. */
+  private static final class Summary {
+    static final LogSummary ALL = new LogSummary();
+  }
 
   private final transient Logger target;
   private final transient LogQueue queue;
@@ -49,7 +57,29 @@ public final class AsyncLogger extends LegacyAbstractLogger {
    * the process exits, so that the last lines are not lost.
    */
   public static void flush(Duration limit) {
+    if (hasHadGroups) {
+      Summary.ALL.writeAll();
+    }
+    flushQueued(limit);
+  }
+
+  /** As {@link #flush}, but leaves out the lines that wait for those of other groups. */
+  public static void flushQueued(Duration limit) {
     SHARED.flush(limit);
+  }
+
+  /**
+   * Counts the groups that start, or with a negative number those that stop. While there are
+   * several, their similar lines wait for {@link #writeSummaries}, and become one.
+   */
+  public static void countGroups(int more) {
+    hasHadGroups = true;
+    GROUPS.addAndGet(more);
+  }
+
+  /** Writes the lines of groups that have waited long enough. Called several times a second. */
+  public static void writeSummaries(long nanos) {
+    Summary.ALL.writeDue(nanos);
   }
 
   /**
@@ -81,9 +111,21 @@ public final class AsyncLogger extends LegacyAbstractLogger {
     if (isDiverted()) {
       DIVERSION.get().accept(level + " " + message + (cause == null ? "" : ": " + cause));
     } else {
-      String group = LogContext.group();
-      String line = group.isEmpty() ? message : message + " group=" + group;
-      queue.add(() -> write(level, line, cause));
+      add(level, message, cause, LogContext.group());
+    }
+  }
+
+  private void add(Level level, String message, Throwable cause, String group) {
+    if (group.isEmpty()) {
+      queue.add(() -> write(level, message, cause));
+    } else if (cause != null || level.toInt() < Level.INFO.toInt() || GROUPS.get() < 2) {
+      queue.add(() -> write(level, message + " group=" + group, cause));
+    } else {
+      if (target.isDebugEnabled()) { // the summary has the details of one group only
+        add(Level.DEBUG, message, null, group);
+      }
+      Consumer<String> log = line -> queue.add(() -> write(level, line, null));
+      Summary.ALL.add(name + level, message, group, level != Level.INFO, log, System.nanoTime());
     }
   }
 

@@ -1,8 +1,10 @@
 package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.logging.LogContext;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -19,6 +21,36 @@ public final class FailStop {
 
   private final AtomicReference<String> reason = new AtomicReference<>();
   private volatile @Nullable StateMachineFailure ofMachine;
+  private final String group;
+  private final @Nullable Consumer<String> host;
+
+  /** Creates the instance of a node without a host. */
+  public FailStop() {
+    this("", null);
+  }
+
+  /**
+   * Creates the instance of a group.
+   *
+   * @param host stops all groups of the host for a reason; must not block
+   */
+  public FailStop(String group, @Nullable Consumer<String> host) {
+    this.group = group;
+    this.host = host;
+  }
+
+  /** Stops the other nodes of the host, if there is one (rule G1), and returns {@code why}. */
+  public String stopHost(String why) {
+    if (host != null) {
+      host.accept(group.isEmpty() ? why : "the group " + group + " has stopped its host: " + why);
+    }
+    return why;
+  }
+
+  /** Stops the node because its host stops. Needs no memory. */
+  public void failWithHost(String why) {
+    reason.compareAndSet(null, why);
+  }
 
   /** Stops the node because of its state machine. */
   public void fail(StateMachineFailure failure) {
@@ -29,7 +61,19 @@ public final class FailStop {
   /** Stops the node unless it has stopped already. Called by any thread; returns at once. */
   public void fail(String why, Throwable cause) {
     if (reason.compareAndSet(null, why)) {
+      log(why, cause);
+    }
+    if (cause instanceof OutOfMemoryError) {
+      stopHost(why);
+    }
+  }
+
+  private void log(String why, @Nullable Throwable cause) {
+    String before = LogContext.enter(group); // the caller may be a thread of another group
+    try {
       LOG.error("the node failed and stops reason={}", why, cause);
+    } finally {
+      LogContext.enter(before);
     }
   }
 
@@ -42,6 +86,10 @@ public final class FailStop {
       fail("the " + thread + " thread failed: " + error + adviceFor(error), error);
     } catch (Throwable another) {
       reason.compareAndSet(null, OUT_OF_MEMORY);
+      if (host != null
+          && (error instanceof OutOfMemoryError || another instanceof OutOfMemoryError)) {
+        host.accept(OUT_OF_MEMORY);
+      }
     }
   }
 
@@ -65,7 +113,7 @@ public final class FailStop {
   /** Stops the node for a failure that was not caused by an exception. */
   public void fail(String why) {
     if (reason.compareAndSet(null, why)) {
-      LOG.error("the node failed and stops reason={}", why);
+      log(why, null);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.base;
 
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the work of a group, which starts no thread and sets no timer. In production the work
@@ -32,6 +33,18 @@ public interface Scheduler {
    * once in each step that has work for the applier.
    */
   boolean appliesInline();
+
+  /** Returns the limits of the groups that share their threads with this one; null if none do. */
+  default @Nullable SharedLimits sharedLimits() {
+    return null;
+  }
+
+  /**
+   * Returns whether other groups step on the same thread, which must then never wait for a disk.
+   */
+  default boolean isShared() {
+    return sharedLimits() != null;
+  }
 
   /**
    * Called when the applier has stopped the node for an exception that neither the disk nor the

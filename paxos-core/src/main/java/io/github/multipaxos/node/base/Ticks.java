@@ -24,6 +24,16 @@ public final class Ticks {
     startNanos = time.nanos();
   }
 
+  /**
+   * As {@link #start}, but so that the ticks of all replicas begin together, and one wake-up of
+   * their thread serves them all. The clock stands until then: to begin earlier would shorten the
+   * waits after a restart, on which leases rely.
+   */
+  public void startAligned() {
+    long now = time.nanos();
+    startNanos = now + Math.floorMod(-now, tickNanos);
+  }
+
   /** Returns the current tick, counted from the start of the node. */
   public long now() {
     return sinceStart() / tickNanos;
@@ -42,11 +52,11 @@ public final class Ticks {
 
   /** Returns the time until the next tick, in nanoseconds. */
   public long nanosUntilNext() {
-    return tickNanos - sinceStart() % tickNanos;
+    return tickNanos - Math.floorMod(time.nanos() - startNanos, tickNanos);
   }
 
   private long sinceStart() {
-    return time.nanos() - startNanos;
+    return Math.max(0, time.nanos() - startNanos);
   }
 
   /** Returns the monotonic clock in nanoseconds, for deadlines that are not measured in ticks. */

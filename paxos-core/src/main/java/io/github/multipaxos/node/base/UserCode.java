@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.base;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * pending interrupt would close the log's file channels at the next I/O.
  */
 public final class UserCode {
+
+  /** Spares the nodes of a process without a host the lookup of {@link HostedWork}. */
+  private static volatile boolean hasHosts;
 
   private final NodeSettings<?, ?> node;
   private final Activity stateMachine = new Activity();
@@ -28,6 +32,10 @@ public final class UserCode {
 
   public UserCode(NodeSettings<?, ?> node) {
     this.node = node;
+  }
+
+  static void expectHosts() {
+    hasHosts = true;
   }
 
   /** Returns the tracker for calls to the state machine. */
@@ -62,19 +70,30 @@ public final class UserCode {
   }
 
   /**
-   * Returns whether the calling thread is an internal thread of the node, on which waiting for one
-   * of the node's futures could deadlock.
+   * Returns whether the calling thread is an internal thread of the node or of a host, on which
+   * waiting for one of the node's futures could deadlock.
    */
   public boolean isOnNodeThread() {
     return iterations.isCurrent()
-        || Thread.currentThread() instanceof NodeThread thread && thread.isOf(node);
+        || Thread.currentThread() instanceof NodeThread thread && thread.isOf(node)
+        || hasHosts && HostedWork.isCurrent();
+  }
+
+  /** Returns where a future of this node must be completed; null if on the calling thread. */
+  public @Nullable Executor callbackExecutor() {
+    return hasHosts ? HostedWork.callbacksOf(this) : null;
   }
 
   /**
-   * Returns whether the calling thread is inside the state machine or a query, where proposals and
-   * reads are forbidden. Records the stack trace of the first violation.
+   * Returns whether the calling thread is inside the state machine or a query, of this node or of
+   * any on a host, where proposals and reads are forbidden. Records the stack trace of the first
+   * violation.
    */
   public boolean proposesInside() {
+    return isInsideOwn() || hasHosts && HostedWork.proposesInside();
+  }
+
+  boolean isInsideOwn() {
     boolean isInside = stateMachine.isCurrent() || queries.isCurrent();
     if (isInside && proposedInside.get() == null) { // avoids a write for each proposal
       proposedInside.set(new IllegalStateException("proposed here"));

@@ -351,6 +351,9 @@ public final class ClientOperations<C, R> {
    * blocked.
    */
   public void failOverdue() {
+    if (limiter.operations() == 0) {
+      return; // saves the search of tables, which stay large
+    }
     long grace = config.tick().toNanos() * 3 + Duration.ofMillis(100).toNanos();
     long now = ticks.nanos();
     proposals.failOverdue(

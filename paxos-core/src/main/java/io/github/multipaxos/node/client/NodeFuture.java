@@ -3,6 +3,7 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.node.base.UserCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
    */
   @Override
   public boolean complete(T value) {
+    Executor elsewhere = userCode.callbackExecutor();
+    if (elsewhere != null) {
+      return defer(elsewhere, () -> complete(value));
+    }
     @Nullable ClassLoader before = UserCode.contextClassLoader();
     boolean isCompleted = super.complete(value);
     userCode.clean(before);
@@ -60,10 +65,21 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
    */
   @Override
   public boolean completeExceptionally(Throwable failure) {
+    Executor elsewhere = userCode.callbackExecutor();
+    if (elsewhere != null) {
+      return defer(elsewhere, () -> completeExceptionally(failure));
+    }
     @Nullable ClassLoader before = UserCode.contextClassLoader();
     boolean isCompleted = super.completeExceptionally(failure);
     userCode.clean(before);
     return isCompleted;
+  }
+
+  /** Keeps the callbacks off a thread that other groups need. */
+  private boolean defer(Executor elsewhere, Runnable completion) {
+    boolean isOpen = !isDone();
+    elsewhere.execute(completion);
+    return isOpen;
   }
 
   @Override

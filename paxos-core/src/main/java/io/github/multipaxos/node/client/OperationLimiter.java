@@ -2,6 +2,7 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.node.base.SharedLimits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,12 +19,20 @@ public final class OperationLimiter {
   private final int maxOperations;
   private final long maxBytes;
   private final Duration retryAfter;
+  private final @Nullable SharedLimits parent;
   private final AtomicInteger operations = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
   private volatile @Nullable String closed;
   private volatile @Nullable String shortage;
 
   public OperationLimiter(int maxOperations, long maxBytes, Duration retryAfter) {
+    this(maxOperations, maxBytes, retryAfter, null);
+  }
+
+  /** Creates the limiter of a group, which also keeps to the limits of its host, if it has one. */
+  public OperationLimiter(
+      int maxOperations, long maxBytes, Duration retryAfter, @Nullable SharedLimits parent) {
+    this.parent = parent;
     this.retryAfter = retryAfter;
     this.maxOperations = maxOperations;
     this.maxBytes = maxBytes;
@@ -47,7 +56,13 @@ public final class OperationLimiter {
     }
     int ahead = operations.getAndIncrement();
     long before = bytes.getAndAdd(operationBytes);
-    if (ahead < maxOperations && before + operationBytes <= maxBytes) {
+    boolean fits = ahead < maxOperations && before + operationBytes <= maxBytes;
+    boolean fitsHost = true;
+    if (parent != null) {
+      parent.add(1, operationBytes);
+      fitsHost = parent.allows(ahead, before, operationBytes);
+    }
+    if (fits && fitsHost) {
       return null;
     }
     release(operationBytes);
@@ -57,17 +72,18 @@ public final class OperationLimiter {
             + ahead
             + " operations of "
             + before
-            + " bytes in flight, the limits are "
-            + maxOperations
-            + " and "
-            + maxBytes
+            + " bytes in flight, "
+            + (fits ? parent : "the limits are " + maxOperations + " and " + maxBytes)
             + "; retry after a pause",
         retryAfter);
   }
 
   /** Counts an operation of the node itself, which has no bytes, whatever the limits are. */
-  void acquire() {
+  public void acquire() {
     operations.incrementAndGet();
+    if (parent != null) {
+      parent.add(1, 0);
+    }
   }
 
   /**
@@ -95,9 +111,12 @@ public final class OperationLimiter {
   /**
    * Releases the capacity of a completed operation, so that it no longer counts towards the limits.
    */
-  void release(long operationBytes) {
+  public void release(long operationBytes) {
     operations.decrementAndGet();
     bytes.addAndGet(-operationBytes);
+    if (parent != null) {
+      parent.add(-1, -operationBytes);
+    }
   }
 
   /**

@@ -100,7 +100,10 @@ public final class Group<C, R> {
     inbox = new Inbox(config.inboxBytes(), links.relays()::resume, scheduler::stepReady);
     limiter =
         new OperationLimiter(
-            config.maxPendingOperations(), config.maxPendingBytes(), config.heartbeat());
+            config.maxPendingOperations(),
+            config.maxPendingBytes(),
+            config.heartbeat(),
+            scheduler.sharedLimits());
     operations =
         new ClientOperations<>(
             settings,
@@ -317,6 +320,10 @@ public final class Group<C, R> {
     return terms;
   }
 
+  public OperationLimiter limiter() {
+    return limiter;
+  }
+
   public StatusView statusView() {
     return statusView;
   }
@@ -357,9 +364,14 @@ public final class Group<C, R> {
     ready.check();
   }
 
-  /** Verifies a little more of the files in snapshots, in the background. */
-  public void verifyFiles() {
-    verification.proceed(host.ticks().nanos());
+  /** Verifies a little more of the files in snapshots, in the background; false if it cannot. */
+  public boolean verifyFiles() {
+    return verification.proceed(host.ticks().nanos());
+  }
+
+  /** Returns whether the last {@link #verifyFiles} found something to read. */
+  public boolean isVerifyingFiles() {
+    return verification.isUnderWay();
   }
 
   /** Enforces the deadlines that the group misses while it takes no steps. */

@@ -48,6 +48,7 @@ final class GroupEffects implements EffectHandler {
   private final Compaction compaction;
   private final ReadBacks readBacks;
   private final PromotionGate promotion;
+  private final boolean maySync;
 
   GroupEffects(
       HostResources host,
@@ -63,6 +64,7 @@ final class GroupEffects implements EffectHandler {
       InlineApply inlineApply,
       NameAgreement names) {
     this.core = core;
+    this.maySync = !host.scheduler().isShared();
     this.log = host.log();
     this.relays = host.links().relays();
     this.position = host.found().position();
@@ -118,7 +120,7 @@ final class GroupEffects implements EffectHandler {
    */
   @Override
   public void append(LogWrite write) {
-    boolean isAlone = core.membership().voters().size() == 1;
+    boolean isAlone = maySync && core.membership().voters().size() == 1;
     if (isAlone && (inbox.isEmpty() || !inlineApply.isLarge(bytesOf(write)))) {
       log.appendNow(write.records(), stopwatch.timed(write));
     } else {

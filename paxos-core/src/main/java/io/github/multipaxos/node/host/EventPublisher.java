@@ -10,12 +10,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Calls the listeners on a dedicated thread, so that a listener that blocks does not hold up the
- * protocol. At most 1,024 events are queued; beyond that limit the oldest are dropped.
+ * Calls the listeners on a dedicated thread or a lane of a pool, so that a listener that blocks
+ * does not hold up the protocol. At most 1,024 events are queued; beyond that limit the oldest are
+ * dropped.
  */
 final class EventPublisher implements Runnable {
 
@@ -27,6 +30,8 @@ final class EventPublisher implements Runnable {
   private final Deque<NodeEvent> waiting = new ArrayDeque<>();
   private long dropped;
   private boolean isClosed;
+  private @Nullable Executor lane;
+  private boolean isQueued;
 
   EventPublisher(NodeListener listener, FailStop failStop) {
     listeners.add(withOnEvent(listener));
@@ -65,6 +70,35 @@ final class EventPublisher implements Runnable {
     }
     waiting.add(event);
     notifyAll();
+    queueDelivery();
+  }
+
+  /** Has the events delivered by a lane, one in each turn, instead of by {@link #run}. */
+  synchronized void deliverOn(Executor shared) {
+    lane = shared;
+  }
+
+  private synchronized void queueDelivery() {
+    if (lane != null && !isQueued && !waiting.isEmpty()) {
+      try {
+        lane.execute(this::deliverNext);
+        isQueued = true;
+      } catch (RejectedExecutionException e) {
+        // The host has given up waiting for this node.
+      }
+    }
+  }
+
+  private void deliverNext() {
+    NodeEvent next;
+    synchronized (this) {
+      isQueued = false;
+      next = poll();
+      queueDelivery();
+    }
+    if (next != null) {
+      listeners.forEach(listener -> deliver(listener, next));
+    }
   }
 
   /** Queues the final event; {@link #run} returns after delivering it. */
@@ -90,6 +124,10 @@ final class EventPublisher implements Runnable {
     while (waiting.isEmpty() && !isClosed) {
       wait();
     }
+    return poll();
+  }
+
+  private synchronized @Nullable NodeEvent poll() {
     if (dropped > 0) {
       LOG.warn("dropped events because a listener is slow count={}", dropped);
       dropped = 0;

@@ -37,6 +37,11 @@ final class LeaderTasks {
     return registered;
   }
 
+  /** Interrupts all tasks, and lets none begin. */
+  void stop() {
+    tasks.forEach(Registered::stop);
+  }
+
   /** Stops all tasks, and waits a moment for them. */
   void close() {
     List<Registered> all = List.copyOf(tasks);

@@ -72,6 +72,7 @@ final class Replica<C, R> implements StepLoop.Steps {
   static <C, R> Replica<C, R> open(
       NodeSettings<C, R> settings,
       FailStop failStop,
+      UserCode userCode,
       Scheduler scheduler,
       Consumer<NodeEvent> events,
       StepObserver observer)
@@ -87,7 +88,8 @@ final class Replica<C, R> implements StepLoop.Steps {
       Identity identity = opened.openedAt(found.position().get());
       try {
         Replica<C, R> host =
-            new Replica<>(settings, identity, found, failStop, scheduler, events, observer);
+            new Replica<>(
+                settings, identity, found, failStop, userCode, scheduler, events, observer);
         host.start(alarm);
         return host;
       } catch (IOException | RuntimeException e) {
@@ -105,6 +107,7 @@ final class Replica<C, R> implements StepLoop.Steps {
       Identity identity,
       FoundRecords found,
       FailStop failStop,
+      UserCode userCode,
       Scheduler scheduler,
       Consumer<NodeEvent> events,
       StepObserver observer)
@@ -131,7 +134,7 @@ final class Replica<C, R> implements StepLoop.Steps {
             ticks,
             failStop,
             new Stopwatch(settings.time(), new FlightRecording(settings)),
-            new UserCode(settings),
+            userCode,
             events,
             observer);
     group = new Group<>(settings, protocol, resources);
@@ -147,7 +150,11 @@ final class Replica<C, R> implements StepLoop.Steps {
     alarm.setShortageListener(group::onShortage);
     PeerReceiver receiver = new PeerReceiver(resources, group);
     links.relays().start(resources.identity(), settings.members(), links.directories(), receiver);
-    resources.ticks().start();
+    if (resources.scheduler().isShared()) {
+      resources.ticks().startAligned();
+    } else {
+      resources.ticks().start();
+    }
   }
 
   NodeSettings<C, R> settings() {

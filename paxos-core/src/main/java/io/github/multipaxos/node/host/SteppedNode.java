@@ -11,6 +11,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.protocol.step.Event;
 import java.io.IOException;
@@ -89,7 +90,13 @@ public final class SteppedNode<C, R> {
       throws IOException {
     Scheduler scheduler = new SteppedScheduler(reader, appliesInline);
     return new SteppedNode<>(
-        Replica.open(settings, new FailStop(), scheduler, settings.listener()::onEvent, observer));
+        Replica.open(
+            settings,
+            new FailStop(),
+            new UserCode(settings),
+            scheduler,
+            settings.listener()::onEvent,
+            observer));
   }
 
   /** Proposes a command, as {@code PaxosNode} does. */

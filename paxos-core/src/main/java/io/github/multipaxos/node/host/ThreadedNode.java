@@ -10,12 +10,14 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.logging.LogContext;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.observe.EventLogger;
@@ -33,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
  * A running node: a {@link Replica} with one {@link Group}, and the threads that execute it.
@@ -45,24 +49,41 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private final Replica<C, R> host;
   private final Group<C, R> group;
   private final FailStop failStop;
+  private final Workers workers;
   private final HostThreads threads;
   private final EventPublisher publisher;
   private final LeaderTasks tasks;
+  private volatile boolean hasStopped;
 
   /**
    * Opens the log, starts the threads and starts listening. If it throws an exception, nothing is
    * left running.
    *
+   * @param tenancy the node's place on a host, if it has one. The start then does not wait while
+   *     the node listens for an existing cluster, which would add up over the groups
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    */
-  public static <C, R> ThreadedNode<C, R> start(NodeSettings<C, R> settings) throws IOException {
-    FailStop failStop = new FailStop();
-    ThreadScheduler scheduler = new ThreadScheduler(settings, failStop);
+  public static <C, R> ThreadedNode<C, R> start(
+      NodeSettings<C, R> settings, @Nullable Tenancy<?> tenancy) throws IOException {
+    FailStop failStop =
+        tenancy == null
+            ? new FailStop()
+            : new FailStop(tenancy.group(), tenancy.host().nodes()::failAll);
+    UserCode userCode = new UserCode(settings);
     EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
+    Workers workers =
+        tenancy == null
+            ? new ThreadScheduler(settings, failStop, publisher, null)
+            : tenancy.workers(settings, failStop, userCode, publisher);
     FlightJournal journal = new FlightJournal(new FlightRecording(settings));
     Consumer<NodeEvent> events =
         event -> { // on the protocol thread or a thread of the transport
-          EventLogger.write(event);
+          if (tenancy == null) {
+            EventLogger.write(event);
+          } else { // the port of a host logs the connections of the groups that share it
+            Level level = workers.isShared() ? Level.DEBUG : Level.INFO;
+            LogContext.run(tenancy.group(), () -> EventLogger.write(event, level));
+          }
           publisher.publish(event);
           journal.observe(event);
         };
@@ -74,22 +95,35 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
     Replica<C, R> host;
     try {
-      host = Replica.open(settings, failStop, scheduler, events, observer);
+      host = Replica.open(settings, failStop, userCode, workers, events, observer);
     } catch (IOException | RuntimeException e) {
       AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
       throw e;
     }
-    ThreadedNode<C, R> node = new ThreadedNode<>(host, scheduler, publisher);
-    node.threads.start();
-    node.awaitListening();
+    ThreadedNode<C, R> node = new ThreadedNode<>(host, workers, publisher, tenancy);
+    node.threads.start(() -> node.leave(tenancy));
+    if (tenancy == null) {
+      node.awaitListening();
+    } else {
+      tenancy.host().nodes().add(node);
+    }
     return node;
   }
 
-  private ThreadedNode(Replica<C, R> host, ThreadScheduler scheduler, EventPublisher publisher) {
+  private void leave(@Nullable Tenancy<?> tenancy) {
+    hasStopped = true;
+    if (tenancy != null) {
+      tenancy.host().nodes().remove(this);
+    }
+  }
+
+  private ThreadedNode(
+      Replica<C, R> host, Workers workers, EventPublisher publisher, @Nullable Tenancy<?> tenancy) {
+    this.workers = workers;
     this.host = host;
     this.group = host.group();
     this.failStop = host.resources().failStop();
-    this.threads = new HostThreads(host, scheduler, publisher);
+    this.threads = new HostThreads(host, workers, publisher, tenancy);
     this.publisher = publisher;
     this.tasks =
         new LeaderTasks(
@@ -196,21 +230,17 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   @Override
   public void close() {
-    boolean isInside = threads.isCurrent();
-    if (!isInside) {
-      tasks.close(); // first, so that they have returned when the next leader starts its own
-    }
-    group.refuseOperations("node " + host.settings().self() + " is closing");
-    if (isInside) {
-      threads.close();
+    if (isCurrent()) {
+      beginShutdown();
       return;
     }
-    group.handOverLeadership();
+    awaitTasks(); // first, so that they have returned when the next leader starts its own
+    handOver();
     long endNanos = System.nanoTime() + host.settings().config().closeTimeout().toNanos();
     while (!isDone() && System.nanoTime() < endNanos) {
       LockSupport.parkNanos(this, 2_000_000);
     }
-    threads.close();
+    beginShutdown();
     threads.join();
   }
 
@@ -220,7 +250,58 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return failStop.reason();
   }
 
-  private boolean isDone() {
-    return failStop.hasFailed() || threads.hasEnded() || group.isReadyToStop();
+  // The phases of closing, which a host takes all its nodes through together
+
+  void stopTasks() {
+    tasks.stop();
+  }
+
+  void awaitTasks() {
+    tasks.close();
+  }
+
+  void handOver() {
+    refuseOperations();
+    group.handOverLeadership();
+  }
+
+  private void refuseOperations() {
+    group.refuseOperations("node " + host.settings().self() + " is closing");
+  }
+
+  boolean isDone() {
+    return failStop.hasFailed() || hasEnded() || group.isReadyToStop();
+  }
+
+  void beginShutdown() {
+    refuseOperations();
+    workers.close();
+  }
+
+  /** Returns whether the shutdown has run, although its thread may not have ended yet. */
+  boolean hasStopped() {
+    return hasStopped;
+  }
+
+  boolean hasEnded() {
+    return workers.hasEnded();
+  }
+
+  // What else a host calls
+
+  boolean isCurrent() {
+    return workers.isCurrent();
+  }
+
+  void onRound() {
+    workers.onRound();
+  }
+
+  void failWithHost(String why) {
+    failStop.failWithHost(why);
+  }
+
+  Group<C, R> group() {
+    return group;
   }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Watchdog implements Runnable {
 
-  private static final long PERIOD_NANOS = 100_000_000;
+  static final long PERIOD_NANOS = 100_000_000;
 
   private final FailStop failStop;
   private final List<Runnable> checks;

@@ -75,11 +75,7 @@ public final class FoundingGuard {
     configuration = recovered.configuration().orElse(ClusterConfiguration.UNKNOWN);
     boolean wasStopped = isAsFounded() && notes.of(self.node()).isPresent();
     if (wasStopped && mayFound) {
-      throw new IOException(
-          "the cluster knows another data directory of node "
-              + self.node()
-              + ", as a peer said after an earlier start"
-              + explanation(notes.of(self.node()).orElseThrow().incarnation()));
+      throw new IOException(failStop.stopHost(whyStoppedBefore()));
     }
     // The tool that restored a directory has had its first boot.
     boolean isFirstStart = isUnused() || (isAsRestored() && self.boot() <= 2);
@@ -91,6 +87,13 @@ public final class FoundingGuard {
           "listens for members of an existing cluster before it votes millis={}",
           redialTime.toMillis());
     }
+  }
+
+  private String whyStoppedBefore() {
+    return "the cluster knows another data directory of node "
+        + self.node()
+        + ", as a peer said after an earlier start"
+        + explanation(notes.of(self.node()).orElseThrow().incarnation());
   }
 
   /** Returns whether this is a first member whose log contains no promise and no decree. */
@@ -197,6 +200,7 @@ public final class FoundingGuard {
               + " permanently rejects this node: it knows another data directory of node "
               + self.node()
               + explanation(expected));
+      failStop.reason().ifPresent(failStop::stopHost);
     }
   }
 

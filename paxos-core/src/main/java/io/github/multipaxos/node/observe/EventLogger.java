@@ -66,10 +66,16 @@ public final class EventLogger {
   }
 
   public static void write(NodeEvent event) {
+    write(event, Level.INFO);
+  }
+
+  /** Logs an event, with the given level if it concerns a connection. */
+  public static void write(NodeEvent event, Level ofConnections) {
     if (event instanceof NodeEvent.MemberConnected connected) {
-      LOG.info("connected member={}", connected.member());
+      LOG.atLevel(ofConnections).log("connected member={}", connected.member());
     } else if (event instanceof NodeEvent.MemberDisconnected lost) {
-      LOG.info("disconnected member={} reason=\"{}\"", lost.member(), lost.reason());
+      LOG.atLevel(ofConnections)
+          .log("disconnected member={} reason=\"{}\"", lost.member(), lost.reason());
     } else if (event instanceof NodeEvent.Stopped stopped) {
       stopped
           .failure()

@@ -23,15 +23,22 @@ public final class FileVerification {
     this.failStop = failStop;
   }
 
-  /** Starts the next step, unless one is running. Never blocks. */
-  public void proceed(long nanos) {
+  /** Starts the next step, unless one is running, and returns whether it has. Never blocks. */
+  public boolean proceed(long nanos) {
     if (files.hasLinkedFiles() && isRunning.compareAndSet(false, true)) {
       try {
         executor.execute(() -> verify(nanos));
+        return true;
       } catch (RejectedExecutionException e) {
         // The node is closing.
       }
     }
+    return false;
+  }
+
+  /** Returns whether the last step has read a piece, so that the next is likely to. */
+  public boolean isUnderWay() {
+    return files.isVerifying();
   }
 
   private void verify(long nanos) {

@@ -57,6 +57,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
 
   private @Nullable IncomingFiles incoming;
   private volatile boolean isDamaged;
+  private volatile boolean isVerifying;
   private volatile boolean isStoreRecorded;
   private volatile boolean isSuspect;
   private volatile long fetchedThrough;
@@ -554,6 +555,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     FilePool.Hold hold;
     synchronized (this) {
       Optional<FileEntry> next = scrubber.next(() -> filesOf(listLinked()), pool::has, nanos);
+      isVerifying = next.isPresent();
       if (next.isEmpty()) {
         return Optional.empty();
       }
@@ -562,6 +564,11 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     try (hold) {
       return scrubber.proceed().flatMap(this::onDamage);
     }
+  }
+
+  @Override
+  public boolean isVerifying() {
+    return isVerifying && hasLinkedFiles();
   }
 
   private synchronized Optional<String> onDamage(FileScrubber.Damage damage) {

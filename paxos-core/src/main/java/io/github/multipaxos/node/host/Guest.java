@@ -1,0 +1,28 @@
+package io.github.multipaxos.node.host;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Tells a host what becomes of one of its nodes.
+ *
+ * @param <N> the type of the node, which this layer does not know
+ */
+public interface Guest<N> {
+
+  /** Called before the builder's options are read. May refuse the start by throwing. */
+  default void starting() throws IOException {}
+
+  /** Called before the start returns the node. */
+  default void started(N node) {}
+
+  /** Called if the start throws after {@link #starting}. The transport has not been closed. */
+  default void startFailed(Throwable cause) {}
+
+  /**
+   * Called once, after {@link #started}, when the log and the transport are closed. Must not block.
+   *
+   * @param failure why the node has failed; empty if it was closed
+   */
+  default void stopped(Optional<String> failure) {}
+}

@@ -1,0 +1,97 @@
+package io.github.multipaxos.node.host;
+
+import io.github.multipaxos.logging.LogContext;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.HostedWork;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.UserCode;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of one node among {@link SharedThreads}, which the node's builder is given.
+ *
+ * @param <N> the type of the node, which this layer does not know
+ */
+public final class Tenancy<N> {
+
+  /** Starts a node with this tenancy. */
+  public interface Start<T> {
+    T run() throws IOException;
+  }
+
+  private final SharedThreads host;
+  private final String group;
+  private final boolean isShared;
+  private final Guest<N> guest;
+  private boolean hasStarted; // guarded by this
+  private @Nullable FailStop stopped; // guarded by this
+
+  Tenancy(SharedThreads host, String group, boolean isShared, Guest<N> guest) {
+    this.host = host;
+    this.group = group;
+    this.isShared = isShared;
+    this.guest = guest;
+  }
+
+  /** Starts the node, and tells the guest. */
+  public <T extends N> T start(Start<T> start) throws IOException {
+    String before = LogContext.enter(group);
+    try {
+      guest.starting();
+      T node = admitted(start);
+      guest.started(node);
+      onStarted();
+      return node;
+    } finally {
+      LogContext.enter(before);
+    }
+  }
+
+  private <T> T admitted(Start<T> start) throws IOException {
+    try {
+      return host.admit(group, start);
+    } catch (IOException | RuntimeException | Error e) {
+      guest.startFailed(e);
+      throw e;
+    }
+  }
+
+  private void onStarted() {
+    FailStop ended;
+    synchronized (this) {
+      hasStarted = true;
+      ended = stopped;
+    }
+    if (ended != null) { // it was quicker than its start
+      guest.stopped(ended.reason());
+    }
+  }
+
+  void onStopped(FailStop failStop) {
+    Optional<String> failure = failStop.reason();
+    synchronized (this) {
+      if (!hasStarted) {
+        stopped = failStop;
+        return;
+      }
+    }
+    guest.stopped(failure);
+  }
+
+  Workers workers(
+      NodeSettings<?, ?> settings, FailStop failStop, UserCode userCode, EventPublisher publisher) {
+    return isShared
+        ? new PoolScheduler(host, group, settings, failStop, userCode, publisher)
+        : new ThreadScheduler(settings, failStop, publisher, new HostedWork(group, userCode, null));
+  }
+
+  SharedThreads host() {
+    return host;
+  }
+
+  String group() {
+    return group;
+  }
+}
