@@ -2,6 +2,7 @@ package io.github.multipaxos.text;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ final class SettingKeys {
       List.of(
           """
           id cluster members join join-as existing bootstrap skip-commands
+          generation spread-leaders
 
           tick heartbeat election-timeout retransmit operation-timeout close-timeout window-slots
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
@@ -46,6 +48,11 @@ final class SettingKeys {
           """
               .split("\\s+"));
 
+  /** Begins the keys of one group of a host: {@code groups.NAME.KEY}. */
+  static final String GROUPS = "groups.";
+
+  private static final Pattern OF_GROUP = Pattern.compile("(?i)groups[-._\\[]+([a-z0-9].*)");
+
   /** The key of one element of a list: the list, and an index or an id. */
   private static final Pattern ELEMENT =
       Pattern.compile(
@@ -64,7 +71,37 @@ final class SettingKeys {
   }
 
   boolean contains(String key) {
-    return keys.contains(key);
+    return keys.contains(key) || key.startsWith(GROUPS);
+  }
+
+  /** Returns whether the groups of a host may differ in a setting. */
+  private static boolean isOfGroup(String key) {
+    return (ALL.indexOf(key) >= ALL.indexOf("generation")
+            && ALL.indexOf(key) <= ALL.indexOf("outbound-bytes"))
+        || key.matches("cluster|members|join|existing|skip-commands");
+  }
+
+  /** Returns what the keys of a group begin with. A variable cannot tell the separators apart. */
+  static String prefixOf(String group) {
+    return GROUPS + group.toLowerCase(Locale.ROOT).replaceAll("[._]", "-") + ".";
+  }
+
+  /** Takes the shortest name that a key follows, because names and keys have separators. */
+  private Optional<String> findOfGroup(String spelt, String rest) {
+    Matcher separator = Pattern.compile("[-._\\]]+").matcher(rest);
+    while (separator.find()) {
+      String group = rest.substring(0, separator.start());
+      Optional<String> key = findPlain(rest.substring(separator.end()));
+      if (key.isPresent() && group.matches("[A-Za-z0-9._-]+")) {
+        if (isOfGroup(whole(key.get()))) {
+          return Optional.of(prefixOf(group) + key.get());
+        }
+        throw new IllegalArgumentException(
+            "%s is no setting: all groups of a host share '%s', so set it without a group"
+                .formatted(Values.quoted(spelt), key.get()));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -72,18 +109,23 @@ final class SettingKeys {
    * the client port needs no group, because messages name it without.
    */
   Optional<String> find(String name) {
-    Matcher element = ELEMENT.matcher(name);
-    if (element.matches()) {
-      return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
-    }
-    String letters = Values.letters(name);
-    if (SESSION_LIMIT.matcher(letters).matches()) {
+    if (SESSION_LIMIT.matcher(Values.letters(name)).matches()) {
       throw new IllegalArgumentException(
           Values.quoted(name)
               + " is no setting: the limits of sessions decide what the commands in the log do, so"
               + " they belong to the state machine and never change. Leave it out; a state machine"
               + " of your own takes SessionLimits in its code");
     }
+    Matcher group = OF_GROUP.matcher(name);
+    return group.matches() ? findOfGroup(name, group.group(1)) : findPlain(name);
+  }
+
+  private Optional<String> findPlain(String name) {
+    Matcher element = ELEMENT.matcher(name);
+    if (element.matches()) {
+      return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
+    }
+    String letters = Values.letters(name);
     return keys.stream()
         .filter(
             key ->
@@ -105,6 +147,16 @@ final class SettingKeys {
 
   /** Returns the key that is most like the name. */
   String nearest(String name) {
+    Matcher group = OF_GROUP.matcher(name);
+    if (group.matches()) {
+      String rest = Values.letters(group.group(1).replaceFirst(".*\\.|^[^-_]*[-_]", ""));
+      return GROUPS
+          + "NAME."
+          + ALL.stream()
+              .filter(SettingKeys::isOfGroup)
+              .max(Comparator.comparingDouble(key -> likeness(rest, Values.letters(key))))
+              .orElseThrow();
+    }
     Matcher address = ADDRESS.matcher(Values.letters(name));
     if (address.matches()) {
       return address.group(1) + ".listen";

@@ -160,6 +160,25 @@ public final class Settings {
   }
 
   /**
+   * Returns the settings that are given as {@code groups.NAME.KEY} for one group of a host, under
+   * their plain keys. The name is compared without regard to letter case, and with {@code .},
+   * {@code _} and {@code -} as equal.
+   *
+   * @since 0.1.0
+   */
+  public Settings group(String name) {
+    String prefix = SettingKeys.prefixOf(name);
+    Settings settings = new Settings(keys, key -> names.apply(prefix + key));
+    byKey.forEach(
+        (key, given) -> {
+          if (key.startsWith(prefix)) {
+            settings.byKey.put(key.substring(prefix.length()), given);
+          }
+        });
+    return settings;
+  }
+
+  /**
    * Reads a properties file, which may be any {@link TextFile}; see {@link #of(Map, String)}.
    *
    * @throws IOException if the file cannot be read

@@ -33,6 +33,36 @@ class SettingsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "paxos.groups.user-sessions.max-pending-bytes",
+        "paxos.groups[user.sessions].maxPendingBytes",
+        "PAXOS_GROUPS_USER_SESSIONS_MAX_PENDING_BYTES"
+      })
+  void keepsTheSettingsOfAGroupApart(String key) {
+    Settings settings = Settings.of(Map.of(key, "2m"), "paxos");
+
+    assertThat(settings.group("User_Sessions").get("max-pending-bytes", Values::size))
+        .contains(2L << 20);
+    assertThat(settings.group("User_Sessions").nameOf("max-pending-bytes")).isEqualTo(key);
+    assertThat(settings.group("user").givenKeys()).isEmpty();
+    assertThat(settings.has("max-pending-bytes")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "paxos.groups.orders.hartbeat, 'groups.NAME.heartbeat'",
+    "PAXOS_GROUPS_ORDERS_HARTBEAT, 'groups.NAME.heartbeat'",
+    "paxos.groups.tick, unknown setting",
+    "paxos.groups.orders.tls.key-file, all groups of a host share"
+  })
+  void refusesWhatIsNoSettingOfAGroup(String key, String message) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Settings.of(Map.of(key, "1"), "paxos"))
+        .withMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "my-app.election-timeout",
         "myApp.electionTimeout",
         "myAppElectionTimeout",
