@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +51,19 @@ public final class MembershipEdit {
 
   private boolean isUpgrade;
 
+  /** A replica's id is its generation times this number, plus the id of its host. */
+  private static final int HOSTS = 10_000;
+
+  private final int lastId;
+  private boolean isByHost;
+
   /**
    * Creates a list with the members of a configuration. Members that are joining are in the list as
    * voters; members that are leaving are not in the list.
    */
   public MembershipEdit(ClusterConfiguration now) {
     this.members = new TreeMap<>();
+    this.lastId = now.lastId();
     this.joining = now.all(Kind.JOINING);
     this.voting = now.membership().voters();
     this.sizes = now.quorums().isMajority() ? null : now.quorums();
@@ -154,6 +162,41 @@ public final class MembershipEdit {
   }
 
   /**
+   * Makes the following edits name hosts that run several groups, and lets them be repeated. An id
+   * below 10,000 then means the replica of that host, whose own id is {@code generation * 10,000 +
+   * host}; a new one gets the next such id. A removal or replacement that is complete is skipped.
+   *
+   * @since 0.1.0
+   */
+  public MembershipEdit byHost() {
+    isByHost = true;
+    return this;
+  }
+
+  /** Returns the id of the member that an edit means. */
+  private int idOf(int given) {
+    if (!isByHost || given >= HOSTS || given < 1 || isListed(given)) {
+      return given;
+    }
+    int generation = lastId / HOSTS;
+    int next = (given > lastId % HOSTS || generation == 0 ? generation : generation + 1) * HOSTS;
+    return Stream.concat(members.keySet().stream(), leaving.keySet().stream())
+        .map(NodeId::value)
+        .filter(it -> it % HOSTS == given)
+        .findFirst()
+        .orElse(next + given);
+  }
+
+  private boolean isListed(int id) {
+    return members.containsKey(NodeId.of(id)) || leaving.containsKey(NodeId.of(id));
+  }
+
+  /** Returns whether a repeated edit may name a member that has left. */
+  private boolean hasLeft(int given) {
+    return isByHost && given >= 1 && given <= lastId && !isListed(idOf(given));
+  }
+
+  /**
    * Adds a voter, which must be running and must have been started with {@link
    * PaxosNode.Builder#joinsAs}. The new member starts voting once it has caught up with the log. If
    * the id is that of a member that is being replaced, that member stays as it is, even if it is a
@@ -164,7 +207,8 @@ public final class MembershipEdit {
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit add(int id, String address) {
-    return vote(id, address, isLeaving(id) && leaving.get(NodeId.of(id)).isWitness());
+    int node = idOf(id);
+    return vote(node, address, isLeaving(node) && leaving.get(NodeId.of(node)).isWitness());
   }
 
   /**
@@ -176,8 +220,9 @@ public final class MembershipEdit {
    */
   public MembershipEdit addLearner(int id, String address) {
     String checked = requireAddress(id, address);
-    drop(NodeId.of(id));
-    members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, checked, 0));
+    NodeId node = NodeId.of(idOf(id));
+    drop(node);
+    members.put(node, new ConfiguredMember(Kind.LEARNER, checked, 0));
     return this;
   }
 
@@ -192,7 +237,7 @@ public final class MembershipEdit {
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addWitness(int id, String address) {
-    return vote(id, address, true);
+    return vote(idOf(id), address, true);
   }
 
   /** Returns the address without white space around it, which no node could connect to. */
@@ -224,9 +269,13 @@ public final class MembershipEdit {
    * @throws IllegalArgumentException if there is no such member
    */
   public MembershipEdit remove(int id) {
-    member(NodeId.of(id)); // throws if there is none
-    drop(NodeId.of(id));
-    removed.add(NodeId.of(id));
+    if (hasLeft(id)) {
+      return this;
+    }
+    NodeId node = NodeId.of(idOf(id));
+    member(node); // throws if there is none
+    drop(node);
+    removed.add(node);
     return this;
   }
 
@@ -251,6 +300,11 @@ public final class MembershipEdit {
               + " cannot be replaced under its own id, because votes under it would be taken for"
               + " those of the old one; start the new node with an id that no member has had");
     }
+    boolean isDone = idOf(oldId) == idOf(newId) || (hasLeft(oldId) && isListed(idOf(newId)));
+    return isDone ? this : replaceNode(hasLeft(oldId) ? oldId : idOf(oldId), idOf(newId), address);
+  }
+
+  private MembershipEdit replaceNode(int oldId, int newId, String address) {
     String checked = requireAddress(newId, address);
     NodeId from = NodeId.of(oldId);
     NodeId to = NodeId.of(newId);
@@ -292,10 +346,10 @@ public final class MembershipEdit {
    * @throws IllegalArgumentException if there is no such voter, or if the number is out of range
    */
   public MembershipEdit votes(int id, int votes) {
-    ConfiguredMember voter = voter(id);
+    ConfiguredMember voter = voter(idOf(id));
     VoterSettings now = voter.settings();
     members.put(
-        NodeId.of(id), voter.with(new VoterSettings(now.isWitness(), votes, now.priority())));
+        NodeId.of(idOf(id)), voter.with(new VoterSettings(now.isWitness(), votes, now.priority())));
     return this;
   }
 
@@ -308,10 +362,11 @@ public final class MembershipEdit {
    * @throws IllegalArgumentException if there is no such voter, or if it cannot have that priority
    */
   public MembershipEdit priority(int id, int priority) {
-    ConfiguredMember voter = voter(id);
+    ConfiguredMember voter = voter(idOf(id));
     VoterSettings now = voter.settings();
     members.put(
-        NodeId.of(id), voter.with(new VoterSettings(now.isWitness(), now.weight(), priority)));
+        NodeId.of(idOf(id)),
+        voter.with(new VoterSettings(now.isWitness(), now.weight(), priority)));
     return this;
   }
 

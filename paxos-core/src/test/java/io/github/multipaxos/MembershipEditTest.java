@@ -31,6 +31,35 @@ class MembershipEditTest {
   }
 
   @Test
+  void skipsWhatIsCompleteOnlyIfItNamesHosts() {
+    ClusterConfiguration after =
+        next(now, new MembershipEdit(now).replace(2, 4, "host-d:1")).completed(it -> 0);
+
+    assertThat(new MembershipEdit(after).byHost().replace(2, 4, "host-d:1").remove(2).wanted())
+        .isEqualTo(new MembershipEdit(after).wanted());
+    assertThatThrownBy(() -> new MembershipEdit(after).remove(2)).hasMessageContaining("node 2");
+    assertThatThrownBy(() -> new MembershipEdit(after).byHost().remove(9))
+        .hasMessageContaining("node 9 is not a member");
+    assertThatThrownBy(() -> new MembershipEdit(after).byHost().replace(2, 5, "host-e:1"))
+        .hasMessageContaining("node 2 is not a member");
+  }
+
+  @Test
+  void givesEachHostTheNextIdOfItsReplicas() {
+    ClusterConfiguration recovered = now.recovered(9, NodeId.of(10_002), 1);
+
+    MembershipEdit edit = new MembershipEdit(recovered).byHost();
+    edit.add(1, "host-a:1").addWitness(3, "host-c:1").priority(2, 5).priority(1, 4);
+
+    assertThat(edit.wanted().members().keySet())
+        .extracting(NodeId::value)
+        .containsExactly(10_002, 10_003, 20_001);
+    assertThat(edit.wanted().members().values())
+        .extracting(it -> it.settings().priority())
+        .containsExactly(5, 0, 4);
+  }
+
+  @Test
   void givesAReplacementTheSettingsOfTheOldMember() {
     ClusterConfiguration next =
         next(now, new MembershipEdit(now).replace(1, 4, "host-d:1").replace(3, 5, "host-e:1"));
