@@ -12,6 +12,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.files to
+      io.github.multipaxos.host,
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,

@@ -9,6 +9,7 @@ module io.github.multipaxos.log {
 
   exports io.github.multipaxos.log;
   exports io.github.multipaxos.log.file to
+      io.github.multipaxos.host,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
@@ -17,6 +18,7 @@ module io.github.multipaxos.log {
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.tool to
+      io.github.multipaxos.host,
       io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
 }

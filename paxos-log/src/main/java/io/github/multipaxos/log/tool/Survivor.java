@@ -99,11 +99,19 @@ final class Survivor implements LogVisitor {
         new Survivor(directory, new ReadOnlyDirectory(directory), isLegacy(directory));
     requireUnused(directory);
     survivor.read(DirectoryArgument.progress(directory, "read in " + directory, progress));
+    survivor.requireMember();
     return survivor;
   }
 
   /** Reads a simulated data directory, which has the current format. */
   static Survivor in(StorageDirectory files) throws IOException {
+    Survivor survivor = read(files);
+    survivor.requireMember();
+    return survivor;
+  }
+
+  /** Also reads the directory of a node that has never been a member. */
+  static Survivor read(StorageDirectory files) throws IOException {
     Survivor survivor = new Survivor(Path.of(files.toString()), files, false);
     survivor.read(new LogVisitor() {});
     return survivor;
@@ -211,7 +219,15 @@ final class Survivor implements LogVisitor {
         throw new IOException(snapshot.file() + ": " + e.getMessage(), e);
       }
     }
-    if (state.configuration().isEmpty() && first != null && first.voters().isEmpty()) {
+  }
+
+  /** Returns false for a node that joins, and knows no members yet. */
+  boolean hasBeenMember() {
+    return state.configuration().isPresent() || first == null || !first.voters().isEmpty();
+  }
+
+  private void requireMember() throws IOException {
+    if (!hasBeenMember()) {
       throw new IOException(
           directory
               + " belongs to a node that has never been a member, or has lost the snapshot with"
