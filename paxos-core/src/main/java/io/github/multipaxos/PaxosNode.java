@@ -267,6 +267,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     return node.members().versions().commands();
   }
 
+  /** Returns the name of this node's group on its host; empty if the node has no host. */
+  public Optional<String> group() {
+    return node.groupName();
+  }
+
   /** Returns the current status of the node. Never blocks. */
   public NodeStatus status() {
     return node.status();

@@ -53,6 +53,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private final HostThreads threads;
   private final EventPublisher publisher;
   private final LeaderTasks tasks;
+  private final @Nullable Tenancy<?> tenancy;
   private volatile boolean hasStopped;
 
   /**
@@ -101,7 +102,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
       throw e;
     }
     ThreadedNode<C, R> node = new ThreadedNode<>(host, workers, publisher, tenancy);
-    node.threads.start(() -> node.leave(tenancy));
+    node.threads.start(node::leave);
     if (tenancy == null) {
       node.awaitListening();
     } else {
@@ -110,7 +111,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return node;
   }
 
-  private void leave(@Nullable Tenancy<?> tenancy) {
+  private void leave() {
     hasStopped = true;
     if (tenancy != null) {
       tenancy.host().nodes().remove(this);
@@ -120,6 +121,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private ThreadedNode(
       Replica<C, R> host, Workers workers, EventPublisher publisher, @Nullable Tenancy<?> tenancy) {
     this.workers = workers;
+    this.tenancy = tenancy;
     this.host = host;
     this.group = host.group();
     this.failStop = host.resources().failStop();
@@ -211,6 +213,11 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Returns what an operator should change in the options of the node; see {@code PaxosNode}. */
   public List<String> warnings() {
     return host.warnings();
+  }
+
+  /** Returns the name of the group; see {@code PaxosNode}. */
+  public Optional<String> groupName() {
+    return Optional.ofNullable(tenancy).map(Tenancy::group);
   }
 
   /** Returns the current status of the node. */
