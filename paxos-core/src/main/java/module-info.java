@@ -32,6 +32,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.host,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.identity to
+      io.github.multipaxos.host,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to

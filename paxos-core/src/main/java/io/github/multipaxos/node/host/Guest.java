@@ -13,6 +13,14 @@ public interface Guest<N> {
   /** Called before the builder's options are read. May refuse the start by throwing. */
   default void starting() throws IOException {}
 
+  /**
+   * Returns whether the log may be missing or empty although the node's options found no cluster,
+   * because the host knows that its group is a new one (rule G3). Called after {@link #starting}.
+   */
+  default boolean mayBeNew() {
+    return false;
+  }
+
   /** Called before the start returns the node. */
   default void started(N node) {}
 

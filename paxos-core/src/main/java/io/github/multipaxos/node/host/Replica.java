@@ -66,6 +66,7 @@ final class Replica<C, R> implements StepLoop.Steps {
    *
    * @param events receives the events of the node, on several threads
    * @param observer is called after each step of the protocol core
+   * @param mayBeNew see {@link Guest#mayBeNew}
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    * @throws IllegalStateException if the state machine was already used to start a node
    */
@@ -75,11 +76,14 @@ final class Replica<C, R> implements StepLoop.Steps {
       UserCode userCode,
       Scheduler scheduler,
       Consumer<NodeEvent> events,
-      StepObserver observer)
+      StepObserver observer,
+      boolean mayBeNew)
       throws IOException {
     StartedMachines.add(settings.machine());
     try {
-      FoundingOptions.checkBeforeOpening(settings);
+      if (!mayBeNew) {
+        FoundingOptions.checkBeforeOpening(settings);
+      }
       DurableLog log = settings.log();
       LogAlarm alarm = new LogAlarm(failStop);
       FoundRecords found = new FoundRecords(VOTE_WINDOWS * settings.config().windowBytes());
@@ -87,6 +91,10 @@ final class Replica<C, R> implements StepLoop.Steps {
       Identity opened = log.open(settings.cluster(), settings.self(), voters, found, alarm);
       Identity identity = opened.openedAt(found.position().get());
       try {
+        VotingAdmission.requireNotRejected(settings.self(), log.peers());
+        if (!mayBeNew) {
+          FoundingOptions.checkOpened(settings, identity);
+        }
         Replica<C, R> host =
             new Replica<>(
                 settings, identity, found, failStop, userCode, scheduler, events, observer);
@@ -114,8 +122,6 @@ final class Replica<C, R> implements StepLoop.Steps {
       throws IOException {
     this.settings = settings;
     this.log = settings.log();
-    VotingAdmission.requireNotRejected(settings.self(), log.peers());
-    FoundingOptions.checkOpened(settings, identity);
     Ticks ticks = new Ticks(settings.config().tick(), settings.time());
     ProtocolConfig protocol = settings.protocolConfig(identity, ticks);
     FoundingGuard founding =

@@ -96,7 +96,8 @@ public final class SteppedNode<C, R> {
             new UserCode(settings),
             scheduler,
             settings.listener()::onEvent,
-            observer));
+            observer,
+            false));
   }
 
   /** Proposes a command, as {@code PaxosNode} does. */

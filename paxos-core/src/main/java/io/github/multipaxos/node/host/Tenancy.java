@@ -91,6 +91,10 @@ public final class Tenancy<N> {
     return host;
   }
 
+  boolean mayBeNew() {
+    return guest.mayBeNew();
+  }
+
   String group() {
     return group;
   }

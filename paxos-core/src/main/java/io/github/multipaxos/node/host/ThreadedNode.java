@@ -96,7 +96,8 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
     Replica<C, R> host;
     try {
-      host = Replica.open(settings, failStop, userCode, workers, events, observer);
+      boolean mayBeNew = tenancy != null && tenancy.mayBeNew();
+      host = Replica.open(settings, failStop, userCode, workers, events, observer, mayBeNew);
     } catch (IOException | RuntimeException e) {
       AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
       throw e;

@@ -223,6 +223,11 @@ public final class FoundingGuard {
         : notes.of(node).map(KnownPeer::incarnation).orElse(0L);
   }
 
+  /** Returns whether this is the reason for which rule N13 has stopped a node. */
+  public static boolean isRefusal(String reason) {
+    return reason.contains("must not found a second cluster");
+  }
+
   private String explanation(long expected) {
     return " (incarnation "
         + Long.toHexString(expected)
