@@ -80,6 +80,7 @@ class RulesTest {
   void areAllCited() {
     SortedSet<String> cited = citations(Sources.of(Sources.MAIN));
     cited.addAll(citations(Sources.of(Sources.TEST)));
+    cited.addAll(citations(Sources.of(Path.of("..", "paxos-host", "src", "main", "java"))));
 
     assertThat(rules(DOCUMENT)).isNotEmpty().allMatch(cited::contains);
   }

@@ -1,0 +1,348 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.GroupNote.Origin;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.shared.SharedLogs;
+import io.github.multipaxos.log.tool.StoredMembers;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Epoch;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Decides whether a replica opens its directory, founds its group or joins it, and under which id
+ * (rules G2 and G3). A wrong guess cannot harm a group that exists, whose members refuse such a
+ * replica (rules N4 and N5). Thread-safe.
+ */
+final class Founding {
+
+  /**
+   * How to start a replica.
+   *
+   * @param isExisting whether its options, unlike those of a first start, found nothing by mistake
+   */
+  record Start(GroupNote note, Members members, boolean joins, boolean isExisting) {}
+
+  private final HostOptions options;
+  private final HostDirectory directory;
+  private final Replicas replicas;
+
+  /** The members in the directories that were read. Those do not change until their group runs. */
+  private final Map<String, Optional<ClusterConfiguration>> stored = new HashMap<>();
+
+  /** The groups whose directories were there at the start of the host, with a note or without. */
+  private final SortedSet<String> found = new TreeSet<>();
+
+  Founding(HostOptions options, HostDirectory directory, Replicas replicas) throws IOException {
+    this.options = options;
+    this.directory = directory;
+    this.replicas = replicas;
+    found.addAll(HostDirectory.namesIn(options.data().resolve(SharedLogs.GROUPS)));
+    found.removeIf(name -> name.startsWith("."));
+  }
+
+  synchronized Start decide(String group) throws IOException {
+    requireSpelling(group);
+    Path path = options.directoryOf(group);
+    Optional<GroupNote> note = directory.noteOf(group);
+    Optional<SharedLogs.Owner> owner = SharedLogs.ownerOf(path);
+    Start start;
+    if (owner.isPresent()) {
+      HostDirectory.requireOwn(options, group, owner.get());
+      start = reopen(group, owner.get().node(), note);
+    } else if (note.isPresent()) {
+      start = replace(group, note.get());
+    } else {
+      start = create(group);
+    }
+    stored.remove(group);
+    return start;
+  }
+
+  private void requireSpelling(String group) {
+    for (String other : directory.notes().keySet()) {
+      if (other.equalsIgnoreCase(group) && directory.noteOf(other).isPresent()) {
+        GroupNames.requireSameCase(group, other);
+      }
+    }
+    for (String other : found) {
+      if (other.equalsIgnoreCase(group) && Files.exists(options.directoryOf(other))) {
+        GroupNames.requireSameCase(group, other);
+      }
+    }
+  }
+
+  private Start reopen(String group, NodeId replica, Optional<GroupNote> given) throws IOException {
+    Optional<GroupNote> note = given.filter(it -> it.replica().equals(replica));
+    boolean isExisting = options.neverFounds() || options.settings().group(group).isOn("existing");
+    Set<NodeId> voters =
+        FileLog.in(options.directoryOf(group))
+            .peekFirstEpoch()
+            .<Set<NodeId>>map(Epoch::voters)
+            .orElse(Set.of());
+    Members listed = options.firstMembersOf(group).orElse(options.members());
+    boolean isAsListed = !options.joins() && ReplicaIds.generationOf(replica) == 0;
+    boolean isAdded =
+        !HostOptions.isMain(group) && !voters.isEmpty() && !voters.equals(Set.copyOf(listed.ids()));
+    Origin origin = note.map(GroupNote::origin).orElse(isAdded ? Origin.ADDED : Origin.FIRST);
+    Members members;
+    if (voters.isEmpty()) {
+      members = membersToJoin(replica);
+    } else if (origin == Origin.FIRST && isAsListed) {
+      members = listed; // the node compares it with what it has recorded (rule N6)
+    } else {
+      List<Members> lists = new ArrayList<>(List.of(listed, options.members()));
+      note.ifPresent(it -> lists.add(it.members()));
+      members = withAddresses(group, voters, lists);
+    }
+    return new Start(
+        note.orElse(new GroupNote(replica, members, origin)),
+        members,
+        voters.isEmpty(),
+        isExisting);
+  }
+
+  private Start replace(String group, GroupNote lost) throws IOException {
+    NodeId next = ReplicaIds.of(options.generationOf(group), options.id());
+    if (next.compareTo(lost.replica()) <= 0) {
+      int generation = ReplicaIds.generationOf(lost.replica()) + 1;
+      throw new IOException(
+          ("%s has no identity file, but this host has run the group '%s' before. Check the path, and that"
+                  + " the volume is mounted. If the directory is lost, set groups.%s.generation=%d, and"
+                  + " then, in that group, replace member %s by %s. Only if the group is to begin"
+                  + " anew, delete its directory and %s on every host")
+              .formatted(
+                  options.directoryOf(group),
+                  group,
+                  group,
+                  generation,
+                  lost.replica(),
+                  ReplicaIds.of(generation, options.id()),
+                  directory.fileOf(group)));
+    }
+    return join(next, Origin.ADDED);
+  }
+
+  private Start create(String group) throws IOException {
+    Settings own = options.settings().group(group);
+    if (own.isOn("existing")) {
+      throw new IOException(
+          "%s contains no log, but %s says that it does; check the path, and that the volume is mounted"
+              .formatted(options.directoryOf(group), own.nameOf("existing")));
+    }
+    NodeId joining = ReplicaIds.of(options.generationOf(group), options.id());
+    if (own.isOn("join") || (own.has("generation") && options.generationOf(group) > 0)) {
+      return join(joining, Origin.ADDED);
+    }
+    Optional<Hosts> model = model(group);
+    Optional<Members> given = options.firstMembersOf(group);
+    if (model.isEmpty() || !model.get().has(options.id())) {
+      return options.joins() || model.isPresent()
+          ? join(joining, Origin.FIRST)
+          : foundWithTheHost(group, given.orElse(options.members()));
+    }
+    Hosts hosts = model.get();
+    if (given.isPresent()) {
+      return found(given.get(), Origin.ADDED);
+    } else if (hosts.isChanging()) {
+      throw new IOException(
+          "cannot add the group '"
+              + group
+              + "' while the members are changing; complete or cancel that change first. If the"
+              + " other hosts have this group already, set "
+              + own.nameOf("join"));
+    } else if (!hosts.founders().contains(options.id())) {
+      return join(ReplicaIds.after(hosts.lastFounder(), options.id()), Origin.ADDED);
+    }
+    List<NodeId> founders = hosts.founders().stream().map(NodeId::of).toList();
+    return found(
+        withAddresses(group, founders, List.of(options.members())),
+        hosts.isPlain() ? Origin.ADDED : Origin.PARTIAL);
+  }
+
+  private Start foundWithTheHost(String group, Members members) throws IOException {
+    if (options.isExisting()) {
+      throw new IOException(
+          "cannot add the group '"
+              + group
+              + "': this host was told to use an existing data directory, and none of its groups has"
+              + " ever had a leader. Check that the right volume is mounted, and start the other"
+              + " groups first");
+    }
+    return found(members, Origin.FIRST);
+  }
+
+  private Start found(Members members, Origin origin) {
+    return new Start(
+        new GroupNote(options.self().id(), members, origin), members, false, options.neverFounds());
+  }
+
+  private Start join(NodeId replica, Origin origin) {
+    Members members = membersToJoin(replica);
+    return new Start(new GroupNote(replica, members, origin), members, true, false);
+  }
+
+  /** The listed ids are those of the peers only in the first generation. */
+  private Members membersToJoin(NodeId replica) {
+    return ReplicaIds.generationOf(replica) == 0
+        ? options.members()
+        : Members.of(List.of(Member.parse(replica, options.self().address())));
+  }
+
+  private Members withAddresses(String group, Collection<NodeId> ids, List<Members> lists)
+      throws IOException {
+    List<Member> members = new ArrayList<>();
+    for (NodeId id : ids) {
+      int host = ReplicaIds.hostOf(id);
+      Optional<String> address = Hosts.addressIn(lists, host);
+      if (address.isEmpty()) {
+        address = model(group).map(it -> it.members().get(host)).map(it -> it.address());
+      }
+      if (address.isEmpty() || address.get().isEmpty()) {
+        throw new IOException(
+            "the address of host %d, a first member of the group '%s', is not known; list %s in groups.%s.members"
+                .formatted(host, group, ids, group));
+      }
+      members.add(Member.parse(id, address.get()));
+    }
+    return Members.of(members);
+  }
+
+  /** Returns the members of the group that stands for the host; empty if it has not formed. */
+  private Optional<Hosts> model(String except) throws IOException {
+    Map<String, PaxosNode<?, ?>> running = replicas.all();
+    boolean isMainDue = !HostOptions.isMain(except) && !running.containsKey(PaxosHost.MAIN);
+    Optional<String> resting =
+        isMainDue && HostDirectory.hasLog(options.directoryOf(PaxosHost.MAIN))
+            ? Optional.of(PaxosHost.MAIN)
+            : Optional.empty();
+    if (resting.isEmpty()) {
+      for (var entry : running.entrySet()) {
+        NodeStatus status = recovered(entry.getKey(), entry.getValue());
+        if (standsForHost(entry.getKey(), status)) {
+          return hasFormed(status)
+              ? Optional.of(hostsOf(entry.getKey(), status.members()))
+              : Optional.empty();
+        }
+      }
+    }
+    for (String group : resting.isPresent() ? List.of(PaxosHost.MAIN) : byLastStart(except)) {
+      if (!stored.containsKey(group)) {
+        Path path = options.directoryOf(group);
+        HostDirectory.requireOwn(
+            options,
+            group,
+            SharedLogs.ownerOf(path)
+                .orElseThrow(() -> new IOException(path + " has no identity file; restore it")));
+        stored.put(group, StoredMembers.in(path));
+      }
+      Optional<ClusterConfiguration> members = stored.getOrDefault(group, Optional.empty());
+      if (resting.isPresent() || isComplete(group, members)) {
+        return members.map(it -> hostsOf(group, it));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the groups that have a log on this host and were not started, or were closed. */
+  SortedSet<String> unstarted() {
+    SortedSet<String> known = new TreeSet<>(found);
+    known.add(PaxosHost.MAIN);
+    known.addAll(directory.notes().keySet());
+    known.removeAll(replicas.all().keySet());
+    known.removeIf(group -> !Files.exists(identityOf(group)));
+    return known;
+  }
+
+  private Path identityOf(String group) {
+    return options.directoryOf(group).resolve("identity");
+  }
+
+  /** Each start writes the file. A group that the application has given up is out of date. */
+  private List<String> byLastStart(String except) throws IOException {
+    Map<String, FileTime> starts = new HashMap<>();
+    for (String group : unstarted()) {
+      if (!group.equals(except)) {
+        starts.put(group, Files.getLastModifiedTime(identityOf(group)));
+      }
+    }
+    return starts.entrySet().stream()
+        .sorted(Map.Entry.<String, FileTime>comparingByValue().reversed())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** A node shows the members in its log only after its first step. */
+  private static NodeStatus recovered(String group, PaxosNode<?, ?> node) throws IOException {
+    long begun = System.nanoTime();
+    NodeStatus status = node.status();
+    while (isRecovering(status)) {
+      if (System.nanoTime() - begun > 10_000_000_000L) {
+        throw new IOException(
+            "the group '" + group + "' does not know its members yet; add groups when it is ready");
+      }
+      LockSupport.parkNanos(1_000_000);
+      status = node.status();
+    }
+    return status;
+  }
+
+  private static boolean isRecovering(NodeStatus status) {
+    var opened = status.identity().opened();
+    return status.role() != Role.STOPPED
+        && status.failure().isEmpty()
+        && status.members().epoch() < opened.ballot().epoch();
+  }
+
+  private static boolean hasFormed(NodeStatus status) {
+    return status.members().epoch() > 0
+        || status.chosenSlot() > 0
+        || (status.identity().opened().slot() > 0 && status.members().lastId() > 0);
+  }
+
+  /** Returns whether a replica's members are those of the host, as far as it can tell. */
+  boolean standsForHost(String group, NodeStatus status) {
+    return status.failure().isEmpty()
+        && !isRecovering(status)
+        && isComplete(group, Optional.of(status.members()).filter(it -> hasFormed(status)));
+  }
+
+  /** An added group tells nothing until it has the members that it was to get. */
+  private boolean isComplete(String group, Optional<ClusterConfiguration> members) {
+    GroupNote note = directory.notes().get(group);
+    return note == null
+        || !note.isAdded()
+        || members
+            .filter(it -> it.members().containsKey(note.replica()))
+            .filter(
+                it ->
+                    note.origin() != Origin.PARTIAL
+                        || !it.lastRequest().equals(ClusterConfiguration.NO_REQUEST))
+            .isPresent();
+  }
+
+  Hosts hostsOf(String group, ClusterConfiguration members) {
+    GroupNote note = directory.notes().get(group);
+    return Hosts.of(
+        members, List.of(options.members(), note == null ? options.members() : note.members()));
+  }
+}

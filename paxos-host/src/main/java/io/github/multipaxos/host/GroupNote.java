@@ -1,0 +1,47 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.Properties;
+
+/**
+ * What a host remembers of a replica, outside the replica's directory (rule G2).
+ *
+ * @param replica its id
+ * @param members the list with which it was first started, which supplies addresses
+ * @param origin how the group came to this host
+ */
+record GroupNote(NodeId replica, Members members, Origin origin) {
+
+  enum Origin {
+    /** It began with the host, and follows the host's options as a lone node would. */
+    FIRST,
+    /** It was founded by the voters of a cluster that ran already. */
+    ADDED,
+    /** It was added, and must take over witnesses, learners or settings of voters (rule G3). */
+    PARTIAL
+  }
+
+  boolean isAdded() {
+    return origin != Origin.FIRST;
+  }
+
+  String text() {
+    return "format=1\nreplica=" + replica + "\nmembers=" + members + "\norigin=" + origin + "\n";
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the text is no note of this format. */
+  static GroupNote parse(String text) throws IOException {
+    Properties lines = new Properties();
+    lines.load(new StringReader(text));
+    if (!lines.getProperty("format", "").equals("1")) {
+      throw new IllegalArgumentException("expected the line format=1");
+    }
+    return new GroupNote(
+        NodeId.of(Integer.parseInt(lines.getProperty("replica", ""))),
+        Members.parse(lines.getProperty("members", "")),
+        Origin.valueOf(lines.getProperty("origin", "")));
+  }
+}

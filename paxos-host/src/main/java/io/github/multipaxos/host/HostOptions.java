@@ -1,0 +1,225 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.shared.SharedLogs;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a host was started with, and what follows from it for each group.
+ *
+ * @param config as given in code, without the settings; so is {@code log}
+ * @param transport with the host's settings, so that the key files are read once
+ */
+record HostOptions(
+    ClusterId cluster,
+    Member self,
+    Members members,
+    boolean joins,
+    boolean isExisting,
+    Path data,
+    PaxosConfig config,
+    FileLogOptions log,
+    NettyOptions transport,
+    boolean spreadsLeaders,
+    Settings settings) {
+
+  private static final PaxosConfig LONE = PaxosConfig.defaults();
+  private static final long MIB = 1 << 20;
+
+  int id() {
+    return self.id().value();
+  }
+
+  /** Returns whether the host could not found a cluster on an empty volume. */
+  boolean neverFounds() {
+    return isExisting || joins;
+  }
+
+  Path directoryOf(String group) {
+    return settings
+        .group(group)
+        .path("data")
+        .orElse(isMain(group) ? data : data.resolve(SharedLogs.GROUPS).resolve(group));
+  }
+
+  ClusterId clusterOf(String group) {
+    return settings
+        .group(group)
+        .get("cluster", ClusterId::new)
+        .orElseGet(() -> isMain(group) ? cluster : new ClusterId(cluster + "." + group));
+  }
+
+  int generationOf(String group) {
+    return of(group)
+        .get("generation", it -> (int) Values.number(it, 0, ReplicaIds.MAX_GENERATION))
+        .orElse(0);
+  }
+
+  boolean spreads(String group) {
+    return !isMain(group) && of(group).get("spread-leaders", Values::bool).orElse(spreadsLeaders);
+  }
+
+  Optional<Members> firstMembersOf(String group) {
+    return settings.group(group).get("members", Members::parse);
+  }
+
+  /** Returns the group's settings, and the host's for what they leave out. */
+  Settings of(String group) {
+    return settings.group(group).or(settings);
+  }
+
+  PaxosConfig configOf(String group) {
+    return isMain(group) ? config.with(of(group)) : sharedConfig(of(group));
+  }
+
+  /** Returns the configuration of a group without settings of its own. */
+  PaxosConfig sharedConfig() {
+    return sharedConfig(settings);
+  }
+
+  /** Hundreds of groups need slower timers and shorter queues, which must fit what is given. */
+  private PaxosConfig sharedConfig(Settings given) {
+    Optional<Duration> tick = time(given, "tick", PaxosConfig::tick);
+    Optional<Duration> beat = time(given, "heartbeat", PaxosConfig::heartbeat);
+    Duration lease =
+        time(given, "lease-duration", PaxosConfig::leaseDuration).orElse(Duration.ZERO);
+    Duration leastBeat = beat.or(() -> tick).orElse(Duration.ZERO);
+    Duration election =
+        time(given, "election-timeout", PaxosConfig::electionTimeout)
+            .orElse(
+                Collections.max(List.of(Duration.ofSeconds(2), leastBeat.multipliedBy(4), lease)));
+    Duration mostBeat = (lease.isZero() ? election : lease).dividedBy(4);
+    Duration heartbeat = beat.orElse(max(leastBeat, min(Duration.ofMillis(500), mostBeat)));
+    Duration retransmit =
+        time(given, "retransmit", PaxosConfig::retransmit)
+            .orElse(max(LONE.retransmit(), tick.orElse(Duration.ZERO)));
+    Duration timeout =
+        given.get("operation-timeout", Values::duration).orElse(config.operationTimeout());
+    Duration shortest = min(heartbeat, min(retransmit, timeout));
+    Map<String, Object> values = new HashMap<>();
+    values.put(
+        "tick",
+        tick.orElse(
+            min(Duration.ofMillis(100), min(shortest, max(LONE.tick(), heartbeat.dividedBy(5))))));
+    values.put("heartbeat", heartbeat);
+    values.put("election-timeout", election);
+    values.put("retransmit", retransmit);
+    long largest =
+        Math.max(
+            given.get("max-command-bytes", Values::intSize).orElse(config.maxCommandBytes()),
+            given.get("batch-bytes", Values::intSize).orElse(config.batchBytes()));
+    values.put("window-bytes", inCode(PaxosConfig::windowBytes).orElse(Math.max(2 * MIB, largest)));
+    values.put("inbox-bytes", inCode(PaxosConfig::inboxBytes).orElse(MIB / 2));
+    values.put("apply-queue-bytes", inCode(PaxosConfig::applyQueueBytes).orElse(MIB / 2));
+    values.put("snapshot-bytes", inCode(PaxosConfig::snapshotBytes).orElse(16 * MIB));
+    return config.with(given.or(Settings.of(values)));
+  }
+
+  private Optional<Duration> time(
+      Settings given, String key, Function<PaxosConfig, Duration> part) {
+    return given.get(key, Values::duration).or(() -> inCode(part));
+  }
+
+  private <T> Optional<T> inCode(Function<PaxosConfig, T> part) {
+    return Optional.of(part.apply(config)).filter(it -> !it.equals(part.apply(LONE)));
+  }
+
+  FileLogOptions logOf(String group) {
+    boolean isAsGiven =
+        isMain(group) || log.segmentBytes() != FileLogOptions.DEFAULT.segmentBytes();
+    return (isAsGiven ? log : log.withSegmentBytes(4 * MIB)).with(of(group));
+  }
+
+  /** The port has the options of the main group. */
+  NettyOptions transportOf(String group) {
+    NettyOptions lone = NettyOptions.defaults();
+    Settings own = settings.group(group);
+    if (isMain(group)) {
+      return transport.with(own);
+    }
+    PaxosConfig node = configOf(group);
+    long needed = Math.max(node.maxCommandBytes(), 4L * node.batchBytes()) + MIB;
+    long frame =
+        of(group)
+            .get("max-frame-bytes", Values::size)
+            .orElse(
+                transport.maxFrameBytes() != lone.maxFrameBytes()
+                    ? transport.maxFrameBytes()
+                    : Math.min(lone.maxFrameBytes(), Math.max(4 * MIB, needed)));
+    long outbound =
+        settings.has("outbound-bytes") || transport.outboundBytes() != lone.outboundBytes()
+            ? transport.outboundBytes()
+            : Math.max(frame, 2 * node.windowBytes());
+    return transport.with(
+        own.or(Settings.of(Map.of("max-frame-bytes", frame, "outbound-bytes", outbound))));
+  }
+
+  /** Returns the groups that have settings, as their keys spell them. */
+  List<String> groupsWithSettings() {
+    return settings.givenKeys().stream()
+        .filter(key -> key.startsWith("groups."))
+        .map(key -> key.substring(7, key.indexOf('.', 7)))
+        .distinct()
+        .toList();
+  }
+
+  /** Reads every value, so that a wrong one stops the host before it touches its directory. */
+  void check() {
+    for (String group : groupsWithSettings()) {
+      try {
+        check(group);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "the settings of group '" + group + "': " + e.getMessage(), e);
+      }
+    }
+    check(PaxosHost.MAIN);
+    var unused = sharedConfig();
+  }
+
+  private void check(String group) {
+    Settings own = settings.group(group);
+    firstMembersOf(group).ifPresent(HostOptions::requireHosts);
+    var unused =
+        List.of(
+            directoryOf(group),
+            clusterOf(group),
+            configOf(group),
+            logOf(group),
+            transportOf(group),
+            generationOf(group),
+            of(group).isOn("spread-leaders"),
+            own.isOn("join"),
+            own.isOn("existing"));
+  }
+
+  static void requireHosts(Members members) {
+    members.ids().forEach(id -> ReplicaIds.requireHost(id.value()));
+  }
+
+  static boolean isMain(String group) {
+    return group.equals(PaxosHost.MAIN);
+  }
+
+  private static Duration min(Duration one, Duration other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  private static Duration max(Duration one, Duration other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+}

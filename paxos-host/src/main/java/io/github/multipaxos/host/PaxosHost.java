@@ -1,0 +1,409 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.MembershipPreview;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs several replicated state machines in one process, with one id, member list, port,
+ * certificate and data directory, on a fixed number of threads. Thread-safe.
+ *
+ * <pre>{@code
+ * PaxosHost host = PaxosHost.builder().cluster("shop").self(1).members(members).data(dir).start();
+ * var seats = Endpoint.start(SEATS, new Seats(), host.main());
+ * Coordination locks = Coordination.start(host.group("coordination"));
+ * }</pre>
+ *
+ * <p>Each <em>group</em> is a cluster of its own, whose member in this process is a {@link
+ * PaxosNode}. All hosts start the same groups. A group that fails leaves the others running.
+ */
+public final class PaxosHost implements AutoCloseable {
+
+  /** The name of the {@linkplain #main main group}. */
+  public static final String MAIN = "main";
+
+  /** How many groups a host runs at most, including the main group. */
+  public static final int MAX_GROUPS = 1024;
+
+  /** The highest id of a host. */
+  public static final int MAX_ID = ReplicaIds.HOSTS - 1;
+
+  private final HostOptions options;
+  private final Replicas replicas;
+  private final RunningHost running;
+
+  private PaxosHost(HostOptions options) throws IOException {
+    this.options = options;
+    this.replicas = new Replicas();
+    this.running = RunningHost.start(options, replicas);
+  }
+
+  /** Returns a builder for a host. */
+  public static Builder builder() {
+    return new Builder();
+  }
+
+  /** Returns the host of a replica, whose id is {@code generation * 10,000 + host}. */
+  public static int hostOf(NodeId replica) {
+    return ReplicaIds.hostOf(replica);
+  }
+
+  /**
+   * Returns what makes a node this host's replica of the optional main group; see {@link #group}.
+   * That group has the cluster name, directory, defaults, threads and messages of a lone node, so
+   * an existing cluster becomes the main group by a rolling restart, and can go back.
+   */
+  public Consumer<PaxosNode.Builder<?, ?>> main() {
+    return group(MAIN);
+  }
+
+  /**
+   * Returns what makes a node this host's replica of a group. It sets the id, cluster, members,
+   * configuration, log and transport of the builder, whose {@code start} then starts the replica.
+   * Closing the node frees the name.
+   *
+   * <p>A group that this host has never started is founded by the present voters, once all of them
+   * have started it. A host that has yet to be added joins it instead. {@code start} throws an
+   * {@link IOException} if the host has run the group before and its directory is missing. The
+   * consumer throws an {@link IllegalStateException} if the group runs already, or {@link
+   * #MAX_GROUPS} do.
+   *
+   * @param name ASCII letters and digits, and between them dots, dashes or underscores; with the
+   *     name of the cluster and a dot at most 64 characters
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public Consumer<PaxosNode.Builder<?, ?>> group(String name) {
+    GroupNames.check(options.cluster(), name);
+    return node -> running.prepare(name, node);
+  }
+
+  /** Returns the groups that were started and not closed, by name, including failed ones. */
+  public SortedMap<String, PaxosNode<?, ?>> groups() {
+    SortedMap<String, PaxosNode<?, ?>> byName = new TreeMap<>();
+    byName.putAll(replicas.all());
+    return byName;
+  }
+
+  /** Returns the groups that have a directory on this host, but are not among {@link #groups}. */
+  public List<String> unstartedGroups() {
+    return running.unstartedGroups();
+  }
+
+  /**
+   * Calls the listener for each group that has been started, and for each later one, on the thread
+   * that starts it.
+   */
+  public void onGroup(BiConsumer<String, PaxosNode<?, ?>> listener) {
+    replicas.listen(required(listener, "a listener"));
+  }
+
+  /** Returns the id of this host. */
+  public int id() {
+    return options.id();
+  }
+
+  /** Returns the name of the cluster, which is that of the main group. */
+  public String cluster() {
+    return options.cluster().name();
+  }
+
+  /** Returns the data directory of a group. */
+  public Path directoryOf(String group) {
+    GroupNames.check(options.cluster(), group);
+    return options.directoryOf(group);
+  }
+
+  /**
+   * Makes one {@linkplain PaxosNode#changeMembers change of the members} in all groups, four at a
+   * time. The ids in the edit are {@linkplain MembershipEdit#byHost those of hosts}. Groups that
+   * have the result are skipped, so the call can be repeated, also on another host. A new host must
+   * start all groups: the change waits for it. A later call supersedes this one.
+   *
+   * <p>A group that refuses the edit, has stopped, is {@linkplain #unstartedGroups not started} or
+   * has no quorum does not hold up the others. The future then fails and names it: with a {@link
+   * RejectedException} if no group was changed, and otherwise with an {@link
+   * OutcomeUnknownException}.
+   *
+   * @param change edits the members; called several times for each group
+   * @throws IllegalArgumentException if the edit is invalid in every group
+   */
+  public CompletableFuture<Void> changeMembers(Consumer<MembershipEdit> change) {
+    return running.changeMembers(required(change, "an edit"));
+  }
+
+  /**
+   * Returns the expected result of {@link #changeMembers} in each group that would change.
+   *
+   * @throws IllegalArgumentException if the edit is invalid in a group, or a group has stopped
+   */
+  public SortedMap<String, MembershipPreview> previewMembers(Consumer<MembershipEdit> change) {
+    return running.plan(required(change, "an edit")).previews();
+  }
+
+  /**
+   * Returns a future that completes when each group started so far has been {@linkplain
+   * PaxosNode#whenReady ready} or has stopped. A new group is ready only when all hosts have
+   * started it. The future fails with a {@link RejectedException} if the host, its main group or
+   * all its groups stop first.
+   */
+  public CompletableFuture<Void> whenReady() {
+    SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
+    CompletableFuture<Void> ready = newFuture(nodes.values());
+    CompletableFuture<?>[] each =
+        nodes.values().stream()
+            .map(it -> it.whenReady().exceptionally(stop -> null))
+            .toArray(CompletableFuture<?>[]::new);
+    var unused =
+        CompletableFuture.allOf(each)
+            .thenRun(
+                () ->
+                    running
+                        .obstacle()
+                        .ifPresentOrElse(
+                            why ->
+                                ready.completeExceptionally(
+                                    new RejectedException(RejectionReason.STOPPED, why)),
+                            () -> ready.complete(null)));
+    return ready;
+  }
+
+  /** Returns a future that, like those of the nodes, refuses to block a thread that they need. */
+  static CompletableFuture<Void> newFuture(Collection<PaxosNode<?, ?>> nodes) {
+    return nodes.isEmpty()
+        ? new CompletableFuture<>()
+        : nodes.iterator().next().whenReady().newIncompleteFuture();
+  }
+
+  /**
+   * Returns what an operator should correct, as sentences: settings of a group that was never
+   * started, and groups whose members differ from the others'. Never blocks.
+   */
+  public List<String> warnings() {
+    return running.warnings();
+  }
+
+  /** Returns false once the host is closing, or has {@linkplain #failure failed}. */
+  public boolean isRunning() {
+    return running.isRunning();
+  }
+
+  /**
+   * Returns why the host has stopped all its groups: the process ran out of memory, or a peer has
+   * shown that the host has lost its data. Empty otherwise.
+   */
+  public Optional<String> failure() {
+    return running.failure();
+  }
+
+  /**
+   * Waits until the host, its main group or all its groups have failed, and returns the reason; or
+   * until the host is closed, and returns empty. The threads of a host do not keep the process
+   * alive.
+   *
+   * @throws IllegalStateException if called on one of these threads
+   */
+  public Optional<String> awaitStop() throws InterruptedException {
+    return running.awaitStop();
+  }
+
+  /**
+   * {@linkplain PaxosNode#close Closes} all groups at once, within one {@link
+   * PaxosConfig#closeTimeout}, and then releases the port, the threads and the directory. On a
+   * thread of the host, it returns at once. Further calls only wait for the first.
+   */
+  @Override
+  public void close() {
+    running.close();
+  }
+
+  private static <T> T required(@Nullable T value, String what) {
+    if (value == null) {
+      throw new IllegalArgumentException("the host needs " + what + ", which is missing or null");
+    }
+    return value;
+  }
+
+  /**
+   * Configures and starts a host. {@code data} is required, and so are {@code self} and {@code
+   * members}, or {@code joinsAs}.
+   */
+  public static final class Builder {
+    private ClusterId cluster = new ClusterId("default");
+    private @Nullable NodeId self;
+    private @Nullable Members members;
+    private @Nullable Path data;
+    private boolean isJoining;
+    private boolean isExisting;
+    private boolean spreadsLeaders = true;
+    private PaxosConfig config = PaxosConfig.defaults();
+    private FileLogOptions log = FileLogOptions.DEFAULT;
+    private NettyOptions transport = NettyOptions.defaults();
+    private Settings settings = Settings.of(Map.of());
+
+    private Builder() {}
+
+    /** Sets the name of the cluster; the default is {@code default}. */
+    public Builder cluster(String name) {
+      this.cluster = new ClusterId(required(name, "cluster(…)"));
+      return this;
+    }
+
+    /** Sets the id of this host, 1 to {@link PaxosHost#MAX_ID}. */
+    public Builder self(int id) {
+      this.self = NodeId.of(ReplicaIds.requireHost(id));
+      return this;
+    }
+
+    /** Sets the hosts that found the cluster, as {@code 1=host:port,2=host:port,…}. */
+    public Builder members(String members) {
+      return members(Members.parse(required(members, "members(…)")));
+    }
+
+    /** Sets the hosts that found the cluster. */
+    public Builder members(Members members) {
+      this.members = members;
+      return this;
+    }
+
+    /** Makes the host join an existing cluster, like {@link PaxosNode.Builder#joinsAs}. */
+    public Builder joinsAs(int id, String address) {
+      self(id);
+      return members(
+              Members.of(List.of(Member.parse(NodeId.of(id), required(address, "an address")))))
+          .joins();
+    }
+
+    /** Makes the host join an existing cluster, like {@link PaxosNode.Builder#joins}. */
+    public Builder joins() {
+      this.isJoining = true;
+      return this;
+    }
+
+    /**
+     * Makes {@link #start} fail if the data directory has no group, like {@link
+     * PaxosNode.Builder#existing}. Use it after the first start. Groups can still be added.
+     */
+    public Builder existing() {
+      this.isExisting = true;
+      return this;
+    }
+
+    /** Sets the data directory. It holds the main group, and the others in {@code groups/NAME}. */
+    public Builder data(Path directory) {
+      this.data = directory;
+      return this;
+    }
+
+    /**
+     * Sets the configuration of the main group. The other groups take the values that differ from
+     * {@link PaxosConfig#defaults}, and otherwise have slower timers and shorter queues. The limits
+     * of pending operations hold for all of those together.
+     */
+    public Builder config(PaxosConfig config) {
+      this.config = required(config, "config(…)");
+      return this;
+    }
+
+    /** Sets the options of the logs. By default, groups other than main have segments of 4 MiB. */
+    public Builder log(FileLogOptions options) {
+      this.log = required(options, "log(…)");
+      return this;
+    }
+
+    /** Sets the options of the port and the connections, including TLS. */
+    public Builder transport(NettyOptions options) {
+      this.transport = required(options, "transport(…)");
+      return this;
+    }
+
+    /**
+     * Sets whether this host hands over leaderships while it leads at least two groups more than
+     * another host; true by default. It never moves the main group, and respects {@linkplain
+     * MembershipEdit#priority priorities}.
+     */
+    public Builder spreadLeaders(boolean spreads) {
+      this.spreadsLeaders = spreads;
+      return this;
+    }
+
+    /**
+     * Adds the settings of a node, its log and its transport, and those of single groups under
+     * {@code groups.NAME.}. They override the other methods, in whichever order these are called.
+     */
+    public Builder settings(Settings settings) {
+      this.settings = required(settings, "settings(…)").or(this.settings);
+      return this;
+    }
+
+    /**
+     * Locks the data directory and listens on the port. Starts no group.
+     *
+     * @throws IOException if the directory is in use, belongs to another host, or is empty although
+     *     it should not be, or if the host cannot listen on its address
+     * @throws IllegalArgumentException if a setting is missing or invalid
+     */
+    public PaxosHost start() throws IOException {
+      NodeId id =
+          settings
+              .get("id", it -> NodeId.of(ReplicaIds.requireHost(Values.integer(it))))
+              .orElseGet(() -> required(self, "self(…) or the setting id"));
+      Optional<Members> alone =
+          settings.get("join-as", it -> Members.of(List.of(Member.parse(id, it))));
+      boolean joins = settings.get("join", Values::bool).orElse(isJoining || alone.isPresent());
+      if (alone.isPresent()) {
+        settings.refuse(
+            key -> key.equals("members") || (key.equals("join") && !joins),
+            "contradicts " + settings.nameOf("join-as") + "; remove one of them");
+      }
+      Members all =
+          alone
+              .or(() -> settings.get("members", Members::parse))
+              .orElseGet(() -> required(members, "members(…), or the setting members or join-as"));
+      HostOptions.requireHosts(all);
+      boolean mayFound = settings.get("bootstrap", Values::bool).orElse(true);
+      HostOptions options =
+          new HostOptions(
+              settings.get("cluster", ClusterId::new).orElse(cluster),
+              all.get(id)
+                  .orElseThrow(
+                      () ->
+                          new IllegalArgumentException(
+                              "host " + id + " is not among the members " + all)),
+              all,
+              joins,
+              settings.get("existing", Values::bool).orElse(isExisting) || !(mayFound || joins),
+              settings.path("data").orElseGet(() -> required(data, "data(…) or the setting data")),
+              config,
+              log,
+              transport.with(settings),
+              spreadsLeaders,
+              settings);
+      options.check();
+      return new PaxosHost(options);
+    }
+  }
+}

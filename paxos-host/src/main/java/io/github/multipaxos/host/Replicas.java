@@ -1,0 +1,82 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.PaxosNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/** The replicas that a host has started and not closed, by group. Thread-safe. */
+final class Replicas {
+
+  /** The first of the groups in this order stands for the members of the host (rule G3). */
+  static final Comparator<String> MAIN_FIRST =
+      Comparator.comparing((String name) -> !HostOptions.isMain(name))
+          .thenComparing(Comparator.naturalOrder());
+
+  /** Also has the groups that are starting, each as it is spelt. */
+  private final Map<String, String> taken = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  private final SortedMap<String, PaxosNode<?, ?>> nodes = new TreeMap<>(MAIN_FIRST);
+  private final List<BiConsumer<String, PaxosNode<?, ?>>> listeners = new ArrayList<>();
+  private boolean isClosed;
+
+  synchronized void requireFree(String group) {
+    String other = taken.get(group);
+    if (isClosed) {
+      throw new IllegalStateException(
+          "cannot start the group '" + group + "': its host has stopped");
+    } else if (other != null) {
+      GroupNames.requireSameCase(group, other);
+      throw new IllegalStateException(
+          "the group '"
+              + group
+              + "' was started on this host already; give each state machine a name of its own. A"
+              + " group that has failed starts again with the host");
+    } else if (taken.size() >= PaxosHost.MAX_GROUPS) {
+      throw new IllegalStateException(
+          "cannot start the group '%s': a host runs at most %d groups; close one, or keep more state in each"
+              .formatted(group, PaxosHost.MAX_GROUPS));
+    }
+  }
+
+  synchronized void reserve(String group) {
+    requireFree(group);
+    taken.put(group, group);
+  }
+
+  void add(String group, PaxosNode<?, ?> node) {
+    List<BiConsumer<String, PaxosNode<?, ?>>> waiting;
+    synchronized (this) {
+      nodes.put(group, node);
+      waiting = List.copyOf(listeners);
+    }
+    waiting.forEach(it -> it.accept(group, node));
+  }
+
+  synchronized void remove(String group) {
+    nodes.remove(group);
+    taken.remove(group);
+  }
+
+  void listen(BiConsumer<String, PaxosNode<?, ?>> listener) {
+    SortedMap<String, PaxosNode<?, ?>> earlier;
+    synchronized (this) {
+      listeners.add(listener);
+      earlier = all();
+    }
+    earlier.forEach(listener);
+  }
+
+  /** Returns a copy, with the main group first. */
+  synchronized SortedMap<String, PaxosNode<?, ?>> all() {
+    return new TreeMap<>(nodes);
+  }
+
+  synchronized void refuseMore() {
+    isClosed = true;
+  }
+}

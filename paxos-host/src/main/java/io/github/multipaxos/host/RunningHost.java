@@ -1,0 +1,316 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.shared.SharedLogs;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.host.Guest;
+import io.github.multipaxos.node.host.SharedThreads;
+import io.github.multipaxos.node.identity.FoundingGuard;
+import io.github.multipaxos.transport.netty.shared.SharedPort;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Owns what the replicas of a host share, gives it to each of them, and releases it. */
+final class RunningHost {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
+
+  private final HostOptions options;
+  private final Replicas replicas;
+  private final HostDirectory directory;
+  private final Founding founding;
+  private final SharedPort port;
+  private final SharedThreads threads;
+  private final SharedLogs logs;
+  private final Executor changes;
+  private final Upkeep upkeep;
+  private final Future<?> rounds;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile @Nullable String failure;
+  private volatile boolean isClosing;
+  private @Nullable MemberChange change; // guarded by this
+
+  static RunningHost start(HostOptions options, Replicas replicas) throws IOException {
+    HostDirectory directory = HostDirectory.open(options);
+    try {
+      return new RunningHost(options, replicas, directory);
+    } catch (IOException | RuntimeException e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  private RunningHost(HostOptions options, Replicas replicas, HostDirectory directory)
+      throws IOException {
+    this.options = options;
+    this.replicas = replicas;
+    this.directory = directory;
+    this.founding = new Founding(options, directory, replicas);
+    this.upkeep = new Upkeep(options, directory, replicas, founding);
+    this.port =
+        SharedPort.open(options.cluster(), options.self(), options.transportOf(PaxosHost.MAIN));
+    this.threads =
+        new SharedThreads(name(), options.config().with(options.settings()), this::onFatal);
+    this.logs = new SharedLogs(threads::pool, threads.timer());
+    this.changes = threads.pool("members", 1).lane("");
+    long period = upkeep.period().toNanos();
+    this.rounds =
+        threads.timer().scheduleWithFixedDelay(upkeep, period, period, TimeUnit.NANOSECONDS);
+  }
+
+  private String name() {
+    return options.cluster() + "-" + options.id();
+  }
+
+  void prepare(String group, PaxosNode.Builder<?, ?> node) {
+    replicas.requireFree(group);
+    Path path = options.directoryOf(group);
+    node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
+    options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
+    Replica replica = new Replica(group, node);
+    if (HostOptions.isMain(group)) {
+      node.log(FileLog.in(path, options.logOf(group)))
+          .transport(port.main())
+          .hostedBy(threads.tenancyApart(group, replica));
+    } else {
+      node.log(logs.in(group, path, options.logOf(group)))
+          .transport(port.group(group, options.transportOf(group)))
+          .hostedBy(threads.tenancy(group, replica));
+    }
+  }
+
+  /** Follows one replica from its start to its end. */
+  private final class Replica implements Guest<PaxosNode<?, ?>> {
+    private final String group;
+    private final PaxosNode.Builder<?, ?> builder;
+    private @Nullable GroupNote note;
+
+    Replica(String group, PaxosNode.Builder<?, ?> builder) {
+      this.group = group;
+      this.builder = builder;
+    }
+
+    @Override
+    public void starting() throws IOException {
+      replicas.reserve(group);
+      try {
+        Founding.Start start = founding.decide(group);
+        note = start.note();
+        builder.self(start.note().replica().value()).members(start.members());
+        if (start.joins()) {
+          builder.joins();
+        }
+        if (start.isExisting()) {
+          builder.existing();
+        }
+      } catch (IOException | RuntimeException e) {
+        replicas.remove(group);
+        throw e;
+      }
+    }
+
+    @Override
+    public boolean mayBeNew() {
+      return note != null && note.isAdded();
+    }
+
+    @Override
+    public void started(PaxosNode<?, ?> node) {
+      try {
+        directory.note(group, Objects.requireNonNull(note));
+      } catch (IOException e) {
+        node.close();
+        replicas.remove(group);
+        throw new UncheckedIOException(
+            "cannot write "
+                + directory.fileOf(group)
+                + "; check the disk, and start the host again",
+            e);
+      }
+      upkeep.onStarted(group);
+      try {
+        replicas.add(group, node);
+      } catch (RuntimeException e) {
+        LOG.warn("a listener of the host has thrown", e);
+      }
+    }
+
+    @Override
+    public void startFailed(Throwable cause) {
+      replicas.remove(group);
+    }
+
+    @Override
+    public void stopped(Optional<String> why) {
+      if (why.isEmpty()) {
+        replicas.remove(group);
+      }
+      wakeWaiters();
+    }
+  }
+
+  /** Returns why the main group, or else every group, has failed. */
+  private Optional<String> groupFailure() {
+    SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
+    boolean isServing =
+        nodes.containsKey(PaxosHost.MAIN)
+            || nodes.values().stream().anyMatch(it -> it.status().failure().isEmpty());
+    return nodes.entrySet().stream()
+        .findFirst()
+        .filter(it -> !isServing || HostOptions.isMain(it.getKey()))
+        .flatMap(
+            it ->
+                it.getValue()
+                    .status()
+                    .failure()
+                    .map(why -> "the group '" + it.getKey() + "' has stopped: " + why));
+  }
+
+  /** Returns why the host cannot become ready. */
+  Optional<String> obstacle() {
+    return failure()
+        .or(this::groupFailure)
+        .or(() -> isClosing ? Optional.of("the host is closed") : Optional.empty());
+  }
+
+  List<String> unstartedGroups() {
+    return List.copyOf(founding.unstarted());
+  }
+
+  MemberChange plan(Consumer<MembershipEdit> edit) {
+    return new MemberChange(replicas.all(), founding.unstarted(), edit);
+  }
+
+  CompletableFuture<Void> changeMembers(Consumer<MembershipEdit> edit) {
+    MemberChange next = isRunning() ? plan(edit) : null;
+    MemberChange earlier;
+    CompletableFuture<Void> result;
+    synchronized (this) {
+      if (next == null || isClosing) {
+        return CompletableFuture.failedFuture(
+            new RejectedException(RejectionReason.STOPPED, "the host has stopped"));
+      }
+      earlier = change;
+      change = next;
+      if (earlier != null) {
+        changes.execute(
+            () ->
+                earlier.abandon(
+                    UnknownOutcomeReason.MEMBERS_CHANGED,
+                    "another change was requested on this host"));
+      }
+      result = next.start(changes);
+    }
+    var unused = result.whenComplete((done, failed) -> forget(next));
+    return result;
+  }
+
+  /** The change refers to nodes, which may be closed later. */
+  private synchronized void forget(MemberChange ended) {
+    if (ended.equals(change)) {
+      change = null;
+    }
+  }
+
+  List<String> warnings() {
+    return upkeep.warnings();
+  }
+
+  boolean isRunning() {
+    return !isClosing && failure == null;
+  }
+
+  Optional<String> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  Optional<String> awaitStop() throws InterruptedException {
+    if (threads.isCurrent()) {
+      throw new IllegalStateException(
+          "awaitStop() was called on a thread of the host; call it on one of your own");
+    }
+    synchronized (this) {
+      while (!closed.isDone() && (isClosing || failure != null || groupFailure().isEmpty())) {
+        wait();
+      }
+    }
+    return failure().or(this::groupFailure);
+  }
+
+  private synchronized void wakeWaiters() {
+    notifyAll();
+  }
+
+  private void onFatal(String reason) {
+    failure = reason;
+    closeApart();
+  }
+
+  void close() {
+    if (threads.isCurrent()) {
+      closeApart();
+    } else if (beginClosing()) {
+      release();
+    } else {
+      closed.join();
+    }
+  }
+
+  private void closeApart() {
+    if (beginClosing()) {
+      Thread closer = new Thread(this::release, "paxos-" + name() + "-close");
+      closer.setDaemon(true);
+      closer.start();
+    }
+  }
+
+  private synchronized boolean beginClosing() {
+    boolean isFirst = !isClosing;
+    isClosing = true;
+    replicas.refuseMore();
+    return isFirst;
+  }
+
+  private void release() {
+    try (directory;
+        threads;
+        port) {
+      rounds.cancel(false);
+      MemberChange pending;
+      synchronized (this) {
+        pending = change;
+      }
+      if (pending != null) {
+        changes.execute(
+            () -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
+      }
+      threads.closeNodes();
+      String reason = failure;
+      if (reason != null && FoundingGuard.isRefusal(reason)) {
+        directory.noteRefusal(reason);
+      }
+    } catch (IOException e) {
+      LOG.warn("could not write to directory={}", options.data(), e);
+    } finally {
+      closed.complete(null);
+      wakeWaiters();
+    }
+  }
+}

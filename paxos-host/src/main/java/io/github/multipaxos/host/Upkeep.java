@@ -1,0 +1,238 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.host.GroupNote.Origin;
+import io.github.multipaxos.host.LeaderSpread.Led;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.Membership;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Looks at all groups of a host once per election timeout: spreads their leaders, completes the
+ * members of new ones, and logs what an operator should correct. Never blocks.
+ */
+final class Upkeep implements Runnable {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
+
+  /** How many election timeouts a host must be ready before it gets leaderships, as in rule E8. */
+  private static final int SPREAD_TIMEOUTS = 3;
+
+  /** For how many rounds a warning must hold before it is logged. */
+  private static final int PATIENCE = 5;
+
+  /** How many slots a host may lack and still take over a group. */
+  private static final long MAX_BEHIND = 256;
+
+  private final HostOptions options;
+  private final HostDirectory directory;
+  private final Replicas replicas;
+  private final Founding founding;
+  private final Duration period;
+  private final LeaderSpread spread;
+  private final Map<String, Boolean> spreads = new HashMap<>();
+  private final Map<String, Integer> warned = new HashMap<>();
+  private final Map<String, CompletableFuture<?>> requests = new HashMap<>();
+
+  /** The groups with settings that no started group has matched. */
+  private final Set<String> unmatched = ConcurrentHashMap.newKeySet();
+
+  Upkeep(HostOptions options, HostDirectory directory, Replicas replicas, Founding founding) {
+    this.options = options;
+    this.directory = directory;
+    this.replicas = replicas;
+    this.founding = founding;
+    this.period = options.sharedConfig().electionTimeout();
+    this.spread =
+        new LeaderSpread(options.id(), period.toNanos() * SPREAD_TIMEOUTS - period.toNanos() / 2);
+    unmatched.addAll(options.groupsWithSettings());
+  }
+
+  Duration period() {
+    return period;
+  }
+
+  void onStarted(String group) {
+    unmatched.removeIf(it -> it.equalsIgnoreCase(group.replaceAll("[._]", "-")));
+  }
+
+  @Override
+  public void run() {
+    try {
+      SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
+      SortedMap<String, NodeStatus> groups = statusOf(nodes);
+      requests.values().removeIf(CompletableFuture::isDone);
+      spreads.keySet().retainAll(nodes.keySet());
+      Optional<Hosts> model =
+          modelOf(groups).map(it -> founding.hostsOf(it.getKey(), it.getValue().members()));
+      Map<String, Integer> moves = spread.due(leadersOf(groups), System.nanoTime());
+      if (!moves.isEmpty()) {
+        LOG.info(
+            "hands over groups to spread their leaders count={} hosts={}",
+            moves.size(),
+            new TreeSet<>(moves.values()));
+      }
+      nodes.forEach((group, node) -> tend(group, node, groups.get(group), moves.get(group), model));
+      report(warnings(groups));
+    } catch (RuntimeException e) { // or the timer would drop this task
+      LOG.warn("could not look after the groups", e);
+    }
+  }
+
+  private static SortedMap<String, NodeStatus> statusOf(SortedMap<String, PaxosNode<?, ?>> nodes) {
+    SortedMap<String, NodeStatus> groups = new TreeMap<>(Replicas.MAIN_FIRST);
+    nodes.forEach((group, node) -> groups.put(group, node.status()));
+    groups.values().removeIf(it -> it.role() == Role.STOPPED || it.failure().isPresent());
+    return groups;
+  }
+
+  private Optional<Map.Entry<String, NodeStatus>> modelOf(SortedMap<String, NodeStatus> groups) {
+    return groups.entrySet().stream()
+        .filter(it -> founding.standsForHost(it.getKey(), it.getValue()))
+        .findFirst();
+  }
+
+  private void tend(
+      String group,
+      PaxosNode<?, ?> node,
+      @Nullable NodeStatus status,
+      @Nullable Integer nextLeader,
+      Optional<Hosts> model) {
+    if (status == null || status.role() != Role.LEADER || requests.containsKey(group)) {
+      return;
+    }
+    GroupNote note = directory.notes().get(group);
+    try {
+      if (note != null && note.origin() == Origin.PARTIAL) {
+        model
+            .flatMap(it -> it.nextStepOf(status.members()))
+            .ifPresent(step -> requests.put(group, node.changeMembers(step)));
+      }
+      if (nextLeader != null && !requests.containsKey(group)) {
+        status.members().membership().leaders().stream()
+            .filter(it -> ReplicaIds.hostOf(it) == nextLeader)
+            .findFirst()
+            .ifPresent(it -> requests.put(group, node.transferLeadership(it)));
+      }
+    } catch (IllegalArgumentException e) { // the members have just changed; the next round sees it
+      LOG.debug("left group={} as it is: {}", group, e.getMessage());
+    }
+  }
+
+  private List<Led> leadersOf(SortedMap<String, NodeStatus> groups) {
+    List<Led> leaders = new ArrayList<>();
+    groups.forEach(
+        (group, status) ->
+            status
+                .leader()
+                .ifPresent(
+                    leader -> {
+                      boolean mayMove =
+                          spreads.computeIfAbsent(group, options::spreads)
+                              && !status.members().isChanging();
+                      leaders.add(
+                          new Led(
+                              group,
+                              ReplicaIds.hostOf(leader),
+                              mayMove ? candidatesOf(status) : Set.of()));
+                    }));
+    return leaders;
+  }
+
+  /** Names only voters of the highest priority, from which rule E8 takes no leadership. */
+  static Set<Integer> candidatesOf(NodeStatus status) {
+    Membership members = status.members().membership();
+    int highest =
+        members.voters().stream().mapToInt(it -> members.settings(it).priority()).max().orElse(0);
+    Set<Integer> hosts = new HashSet<>();
+    for (NodeId voter : members.leaders()) {
+      PeerStatus peer = status.peers().get(voter);
+      boolean isReady =
+          peer == null
+              ? voter.equals(status.identity().node())
+              : peer.isConnected()
+                  && (status.role() != Role.LEADER
+                      || peer.behind().orElse(Long.MAX_VALUE) <= MAX_BEHIND);
+      if (isReady && members.settings(voter).priority() == highest) {
+        hosts.add(ReplicaIds.hostOf(voter));
+      }
+    }
+    return hosts;
+  }
+
+  private void report(List<String> warnings) {
+    warned.keySet().retainAll(warnings);
+    for (String warning : warnings) {
+      if (warned.merge(warning, 1, Integer::sum) == PATIENCE) {
+        LOG.warn("{}", warning);
+      }
+    }
+  }
+
+  /** Called by any thread. */
+  List<String> warnings() {
+    return warnings(statusOf(replicas.all()));
+  }
+
+  private List<String> warnings(SortedMap<String, NodeStatus> groups) {
+    List<String> warnings = new ArrayList<>();
+    for (String group : new TreeSet<>(unmatched)) {
+      var own = options.settings().group(group);
+      warnings.add(
+          own.givenKeys().stream().map(own::nameOf).toList()
+              + " have no effect, because no group of that name has been started; correct the name, or remove them");
+    }
+    Set<Integer> hosts = modelOf(groups).map(it -> hostsIn(it.getValue())).orElse(Set.of());
+    List<String> others = new ArrayList<>();
+    groups.forEach(
+        (group, status) -> {
+          if (!hosts.isEmpty() && status.members().lastId() > 0 && !hostsIn(status).equals(hosts)) {
+            others.add(group);
+          }
+          for (NodeId joining : status.members().all(Kind.JOINING)) {
+            if (ReplicaIds.generationOf(joining) > 0
+                && !status.connected().getOrDefault(joining, true)) {
+              warnings.add(
+                  "the group '%s' waits for replica %s; start host %d with groups.%s.generation=%d, and without a directory of that group"
+                      .formatted(
+                          group,
+                          joining,
+                          ReplicaIds.hostOf(joining),
+                          group,
+                          ReplicaIds.generationOf(joining)));
+            }
+          }
+        });
+    if (!others.isEmpty()) {
+      warnings.add(
+          "the groups %s do not have the hosts %s; unless a change of the members is running, repeat it"
+              .formatted(others, hosts));
+    }
+    return warnings;
+  }
+
+  private static Set<Integer> hostsIn(NodeStatus status) {
+    Set<Integer> hosts = new TreeSet<>();
+    status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
+    return hosts;
+  }
+}

@@ -1,0 +1,183 @@
+package io.github.multipaxos.host;
+
+import static io.github.multipaxos.host.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FoundingTest {
+
+  @TempDir private Path root;
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {"main", "old"})
+  void addsAGroupHostByHostAfterTheMembersHaveChanged(String old) throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 3).found(old)) {
+      hosts.stop(3);
+      hosts.start(4, old);
+      hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4))).join();
+      await()
+          .until(
+              () ->
+                  List.of(2, 4).stream()
+                      .allMatch(it -> hosts.voters(it, old).equals(List.of(1, 2, 4))));
+
+      hosts.start(1, "new " + old, "existing=true"); // reads the members from the disk
+      hosts.start(1, old + " new", "existing=true"); // with a log that is still empty
+      hosts.start(2, old + " new"); // with the options of its first start
+      hosts.add(4, "new"); // which has joined, and still runs
+
+      assertThat(hosts.plus(4, "new", 5)).isEqualTo(5);
+      assertThat(hosts.voters(1, "new")).containsExactly(1, 2, 4);
+      assertThat(hosts.node(1, "new").warnings()).isEmpty();
+      hosts.start(4, "new " + old);
+      assertThat(hosts.plus(4, "new", 1)).isEqualTo(6);
+    }
+  }
+
+  @Test
+  void givesANewGroupTheWitnessAndTheSettingsOfTheOthers() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1, 2).found("main")) {
+      hosts.start(2, "main");
+      hosts.start(3, "main");
+      hosts
+          .host(1)
+          .changeMembers(to -> to.addWitness(2, hosts.address(2)).add(3, hosts.address(3)))
+          .join();
+      hosts.host(1).changeMembers(to -> to.votes(3, 2).priority(1, 5)).join();
+
+      for (int id = 1; id <= 3; id++) {
+        int host = id;
+        await().until(() -> hosts.node(host, "main").status().members().quorums().votes() == 4);
+        hosts.add(id, "new");
+      }
+
+      await().until(() -> hosts.voters(2, "new").equals(List.of(1, 3, 10_002)));
+      ClusterConfiguration members = hosts.node(2, "new").status().members();
+      assertThat(members.membership().settings(NodeId.of(10_002)).isWitness()).isTrue();
+      assertThat(members.membership().settings(NodeId.of(3)).weight()).isEqualTo(2);
+      assertThat(members.membership().settings(NodeId.of(1)).priority()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void refusesAGroupWhoseDirectoryIsLostEvenOnEveryHost() throws IOException {
+    String disk = "groups.far.data=" + root.resolve("disk");
+    try (TestHosts hosts = new TestHosts(root, 1).found("main near far", disk)) {
+      assertThat(Files.readString(hosts.data(1).resolve("host/near.group")))
+          .isEqualTo("format=1\nreplica=1\nmembers=1=" + hosts.address(1) + "\norigin=FIRST\n");
+      hosts.lose(1, "groups");
+      hosts.lose(1, "../disk");
+
+      hosts.start(1, "main", disk, "groups.near.existing=false");
+
+      for (String group : List.of("near", "far")) {
+        assertThatIOException()
+            .isThrownBy(() -> hosts.add(1, group))
+            .withMessageContainingAll("volume is mounted", "groups." + group + ".generation=1");
+      }
+      assertThat(hosts.data(1).resolve("groups")).doesNotExist();
+      Files.delete(hosts.data(1).resolve("host/near.group"));
+      hosts.add(1, "near");
+      assertThat(hosts.plus(1, "near", 2)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void refusesAnEmptyVolumeAndWhatAFirstStartLeftOnItIfToldToUseAnExistingOne() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2)) {
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(1, "", "existing=true"))
+          .withMessageContaining("volume is mounted");
+      assertThat(hosts.data(1)).doesNotExist();
+
+      hosts.start(1, "a b");
+      hosts.start(1, "", "bootstrap=false");
+
+      assertThatIOException().isThrownBy(() -> hosts.add(1, "b")).withMessageContaining("is empty");
+      assertThatIOException()
+          .isThrownBy(() -> hosts.add(1, "c"))
+          .withMessageContaining("none of its groups has ever had a leader");
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void foundsNothingOnAMajorityOfLostVolumes() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 3).found("main a")) {
+      hosts.lose(1, "");
+      hosts.lose(2, "");
+
+      hosts.start(1, "main a");
+      hosts.start(2, "main a");
+
+      for (String group : List.of("main", "a")) {
+        await()
+            .until(
+                () ->
+                    hosts.node(1, group).status().failure().isPresent()
+                        || hosts
+                            .node(1, group)
+                            .status()
+                            .peers()
+                            .get(NodeId.of(3))
+                            .problem()
+                            .isPresent());
+        assertThat(hosts.node(1, group).status().awaited()).contains(NodeId.of(3));
+        assertThat(hosts.node(1, group).status().chosenSlot()).isZero();
+      }
+    }
+  }
+
+  /** Rule G1. The peer has only one of the groups, as if its other calls were late. */
+  @Test
+  void stopsAllGroupsWhenAPeerShowsThatOneHasLostItsDirectory() throws Exception {
+    try (TestHosts hosts = new TestHosts(root, 1).found("a b")) {
+      hosts.start(2, "a b");
+      hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2))).join();
+      hosts.lose(1, "");
+      hosts.node(2, "a").close();
+
+      PaxosHost lost = hosts.start(1, "a b", "max-reconnect=1m");
+
+      assertThat(lost.awaitStop()).get().asString().contains("knows another data directory");
+      assertThat(lost.groups().get("a").status().failure()).isPresent();
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(1, ""))
+          .withMessageContaining("stopped after an earlier start");
+    }
+  }
+
+  @Test
+  void refusesTheDirectoryOfARunningHostAndOfAnotherOne() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2)) {
+      hosts.start(1, "a");
+      String taken = "data=" + hosts.data(1);
+
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(2, "", taken))
+          .withMessageContaining("in use");
+      hosts.stop(1);
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(2, "", taken))
+          .withMessageContaining("belongs to host 1, not to host 2");
+      for (String group : List.of("a", "new")) {
+        assertThatIOException()
+            .isThrownBy(() -> hosts.start(1, group, "cluster=other"))
+            .withMessageContaining("of cluster shop.a, not to host 1 of cluster other.a");
+      }
+    }
+  }
+}

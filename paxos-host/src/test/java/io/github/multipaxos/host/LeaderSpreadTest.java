@@ -1,0 +1,115 @@
+package io.github.multipaxos.host;
+
+import static io.github.multipaxos.host.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.host.LeaderSpread.Led;
+import io.github.multipaxos.model.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaderSpreadTest {
+
+  private static final long WAIT = 3;
+
+  private final Map<String, Integer> leaders = new TreeMap<>();
+  private final Map<Integer, LeaderSpread> spreads = new TreeMap<>();
+
+  /** Lets each host look at the groups in turn, and returns how many have moved. */
+  private int round(Set<Integer> hosts, long now) {
+    int moved = 0;
+    for (int host : hosts) {
+      List<Led> groups = new ArrayList<>();
+      leaders.forEach(
+          (group, leader) ->
+              groups.add(new Led(group, leader, group.equals("main") ? Set.of() : hosts)));
+      Map<String, Integer> moves =
+          spreads.computeIfAbsent(host, it -> new LeaderSpread(it, WAIT)).due(groups, now);
+      leaders.putAll(moves);
+      moved += moves.size();
+    }
+    return moved;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 3, 1, 2", "100, 3, 1, 66", "100, 3, 2, 33", "100, 5, 3, 40", "4, 3, 3, 0"})
+  void evensOutWithTheFewestMoves(int groups, int size, int leading, int moves) {
+    Set<Integer> hosts = IntStream.rangeClosed(1, size).boxed().collect(Collectors.toSet());
+    IntStream.range(0, groups)
+        .forEach(it -> leaders.put(it == 0 ? "main" : "g" + it, 1 + it % leading));
+
+    assertThat(IntStream.range(0, 3).map(now -> round(hosts, now)).sum()).isZero();
+    assertThat(IntStream.range(3, 100).map(now -> round(hosts, now)).sum()).isEqualTo(moves);
+
+    assertThat(leaders).containsEntry("main", 1);
+    assertThat(hosts)
+        .allSatisfy(
+            it ->
+                assertThat(Collections.frequency(leaders.values(), it))
+                    .isBetween(groups / size, groups / size + 1));
+  }
+
+  @Test
+  void triesEverLessOftenIfAHostDoesNotKeepItsGroups() {
+    int moves = 0;
+    for (int now = 0; now < 1000; now++) {
+      leaders.putAll(Map.of("a", 1, "b", 1));
+      moves += round(Set.of(1, 2), now);
+    }
+
+    assertThat(moves).isBetween(5, 10);
+  }
+
+  @Test
+  void leavesTheGroupThatAnOperatorHasMoved() {
+    leaders.putAll(Map.of("a", 2, "b", 1));
+    round(Set.of(1, 2), 0);
+
+    leaders.put("a", 1);
+    round(Set.of(1, 2), WAIT);
+
+    assertThat(leaders).isEqualTo(Map.of("a", 1, "b", 2));
+  }
+
+  @Tag("full")
+  @Test
+  void givesARestartedHostItsShareAndRespectsPriorities(@TempDir Path root) throws IOException {
+    try (TestHosts hosts =
+        new TestHosts(root, 3).found("main a b", "spread-leaders=true", "close-timeout=3s")) {
+      hosts.start(3, "main a b", "spread-leaders=true");
+      await().until(() -> IntStream.of(1, 2, 3).allMatch(id -> led(hosts, id) == 1));
+
+      await()
+          .ignoreExceptions()
+          .until(
+              () ->
+                  hosts
+                      .host(1)
+                      .changeMembers(to -> to.priority(2, 1))
+                      .thenApply(it -> true)
+                      .join());
+      await().until(() -> led(hosts, 2) == 3);
+
+      assertThat(Upkeep.candidatesOf(hosts.node(2, "a").status())).containsExactly(2);
+    }
+  }
+
+  private static long led(TestHosts hosts, int id) {
+    return hosts.host(id).groups().values().stream()
+        .filter(it -> it.status().role() == Role.LEADER)
+        .count();
+  }
+}

@@ -1,0 +1,117 @@
+package io.github.multipaxos.host;
+
+import static io.github.multipaxos.host.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.OutcomeUnknownException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberChangeTest {
+
+  private static final String SIX = "main a b c d e";
+
+  @TempDir private Path root;
+
+  @Test
+  void changesTheOtherGroupsIfOneHasStoppedAndCompletesWhenRepeated() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 3).found(SIX)) {
+      hosts.plus(1, "b", 7);
+      hosts.stop(3);
+      hosts.start(4, SIX);
+      Consumer<MembershipEdit> edit = to -> to.replace(3, 4, hosts.address(4));
+      hosts.node(2, "b").close();
+
+      assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
+          .hasCauseInstanceOf(OutcomeUnknownException.class)
+          .hasMessageContainingAll("1 of 6 groups", "[b]");
+      assertThat(hosts.voters(1, "main")).containsExactly(1, 2, 4);
+      assertThat(hosts.host(1).warnings()).singleElement().asString().contains("[b]");
+      long epoch = hosts.node(1, "a").status().members().epoch();
+      hosts.add(2, "b");
+      hosts.plus(1, "b", 0);
+      hosts.host(1).changeMembers(edit).join();
+
+      assertThat(hosts.plus(4, "b", 1)).isEqualTo(8);
+      assertThat(hosts.node(1, "a").status().members().epoch()).isEqualTo(epoch);
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> hosts.host(1).changeMembers(to -> to.remove(9)).join())
+          .withMessageContaining("node 9 is not a member");
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void correctsAChangeThatOnlySomeGroupsHaveBegun() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2).found(SIX)) {
+      CompletableFuture<Void> mistaken =
+          hosts.host(1).changeMembers(to -> to.replace(2, 3, hosts.address(3)));
+      await()
+          .until(
+              () ->
+                  hosts.host(1).groups().values().stream()
+                          .filter(it -> it.status().members().isChanging())
+                          .count()
+                      == 4);
+      hosts.start(4, SIX);
+
+      hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4))).join();
+
+      assertThatThrownBy(mistaken::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+      for (String group : SIX.split(" ", -1)) {
+        assertThat(hosts.voters(1, group)).as(group).containsExactly(1, 4);
+      }
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void letsANewHostJoinAGroupThatItStartsLate() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1).found("main a late")) {
+      hosts.plus(1, "late", 3);
+      hosts.start(2, "main a");
+      CompletableFuture<Void> change =
+          hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
+      await().until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
+
+      hosts.start(2, "late main a");
+      change.join();
+
+      assertThat(hosts.plus(2, "late", 1)).isEqualTo(4);
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void translatesTheIdsOfAGroupInWhichAReplicaWasReplaced() throws IOException {
+    String generation = "groups.a.generation=1";
+    try (TestHosts hosts = new TestHosts(root, 3).found("main a")) {
+      hosts.plus(1, "a", 7);
+      hosts.lose(3, "groups/a");
+      hosts.start(3, "main a", generation);
+      hosts.node(1, "a").changeMembers(to -> to.replace(3, 10_003, hosts.address(3))).join();
+      assertThat(hosts.plus(3, "a", 1)).isEqualTo(8);
+
+      CompletableFuture<Void> change =
+          hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
+      await()
+          .until(() -> hosts.host(1).warnings().toString().contains("host 4 with " + generation));
+      hosts.start(4, "main a", generation);
+      change.join();
+
+      assertThat(hosts.voters(1, "main")).containsExactly(1, 2, 4);
+      assertThat(hosts.voters(1, "a")).containsExactly(1, 2, 10_004);
+      hosts.start(4, "main a");
+      assertThat(hosts.plus(4, "a", 1)).isEqualTo(9);
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** Hosts in this process, with short timers and unsynced logs. Each group is a {@link Total}. */
+final class TestHosts implements AutoCloseable {
+
+  private static final Map<String, String> QUICK =
+      Map.of(
+          "cluster", "shop",
+          "tick", "10ms",
+          "heartbeat", "30ms",
+          "election-timeout", "200ms",
+          "retransmit", "50ms",
+          "operation-timeout", "60s",
+          "min-reconnect", "10ms",
+          "max-reconnect", "20ms",
+          "durability", "UNSAFE_NO_SYNC",
+          "segment-bytes", "64k");
+
+  /** Ends the command {@link Total#HANG}. */
+  final CompletableFuture<Void> release = new CompletableFuture<>();
+
+  private final Path root;
+  private final int firstHosts;
+  private final Map<Integer, String> addresses = new HashMap<>();
+  private final Map<Integer, PaxosHost> running = new TreeMap<>();
+  private final Set<Integer> witnesses;
+
+  TestHosts(Path root, int firstHosts, Integer... witnesses) {
+    this.root = root;
+    this.firstHosts = firstHosts;
+    this.witnesses = Set.of(witnesses);
+  }
+
+  static ConditionFactory await() {
+    return Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(Duration.ofSeconds(60));
+  }
+
+  String address(int id) {
+    return addresses.computeIfAbsent(id, it -> "127.0.0.1:" + Loopback.freePort());
+  }
+
+  Path data(int id) {
+    return root.resolve("host-" + id);
+  }
+
+  /** Returns the settings of a host's first start, with further ones as {@code key=value}. */
+  Settings settings(int id, String... more) {
+    Map<String, Object> values = new HashMap<>(QUICK);
+    values.putAll(
+        Map.of("id", id, "data", data(id), "spread-leaders", false, "close-timeout", "0"));
+    if (id > firstHosts || List.of(more).contains("join=true")) {
+      values.put("join-as", address(id));
+    } else {
+      values.put(
+          "members",
+          IntStream.rangeClosed(1, firstHosts)
+              .mapToObj(it -> it + "=" + address(it))
+              .collect(Collectors.joining(",")));
+    }
+    for (String setting : more) {
+      values.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+    }
+    return Settings.of(values);
+  }
+
+  /** Starts or restarts a host, and then its groups, whose names are separated by spaces. */
+  PaxosHost start(int id, String groups, String... more) throws IOException {
+    stop(id);
+    PaxosHost host = PaxosHost.builder().settings(settings(id, more)).start();
+    running.put(id, host);
+    for (String group : groups.isEmpty() ? new String[0] : groups.split(" ", -1)) {
+      add(id, group);
+    }
+    return host;
+  }
+
+  /** Starts the first hosts, and waits until they are ready. */
+  TestHosts found(String groups, String... more) throws IOException {
+    for (int id = 1; id <= firstHosts; id++) {
+      start(id, groups, more);
+    }
+    running.values().forEach(it -> it.whenReady().join());
+    return this;
+  }
+
+  PaxosNode<Long, Long> add(int id, String group) throws IOException {
+    PaxosNode.Builder<Long, Long> node =
+        witnesses.contains(id)
+            ? PaxosNode.witness()
+            : PaxosNode.builder(new Total(release), Codec.longs());
+    host(id).group(group).accept(node);
+    return node.start();
+  }
+
+  PaxosHost host(int id) {
+    return running.get(id);
+  }
+
+  @SuppressWarnings("unchecked") // see add
+  PaxosNode<Long, Long> node(int id, String group) {
+    return (PaxosNode<Long, Long>) host(id).groups().get(group);
+  }
+
+  /** Adds to a group's total, and returns it. */
+  long plus(int id, String group, long amount) {
+    node(id, group).whenReady().join();
+    return node(id, group).propose(amount).join();
+  }
+
+  /** Returns the voters of a group, as a host knows them. */
+  List<Integer> voters(int id, String group) {
+    return node(id, group).status().members().membership().voters().stream()
+        .map(NodeId::value)
+        .toList();
+  }
+
+  void stop(int... ids) {
+    for (int id : ids) {
+      PaxosHost host = running.remove(id);
+      if (host != null) {
+        host.close();
+      }
+    }
+  }
+
+  /** Stops a host, and deletes a directory below its data. */
+  void lose(int id, String directory) throws IOException {
+    stop(id);
+    FileTrees.delete(data(id).resolve(directory));
+  }
+
+  @Override
+  public void close() {
+    release.complete(null);
+    running.values().forEach(PaxosHost::close);
+  }
+}

@@ -1,0 +1,47 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+
+/** A running total, with a command that throws and one that hangs. */
+final class Total implements StateMachine<Long, Long> {
+
+  static final long THROW = -1;
+  static final long HANG = -2;
+
+  private final CompletableFuture<?> release;
+  private long total;
+
+  Total(CompletableFuture<?> release) {
+    this.release = release;
+  }
+
+  @Override
+  public Long apply(Long command, Moment at) {
+    if (command == THROW) {
+      throw new IllegalStateException("a bad command");
+    } else if (command == HANG) {
+      release.join();
+      return total;
+    }
+    total += command;
+    return total;
+  }
+
+  @Override
+  public Snapshot snapshot() {
+    long copy = total;
+    return out -> new DataOutputStream(out).writeLong(copy);
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    total = new DataInputStream(in).readLong();
+  }
+}
