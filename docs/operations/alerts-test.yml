@@ -247,3 +247,191 @@ tests:
             exp_annotations:
               summary: "A transaction of cluster a has been in doubt for more than a minute"
               runbook: docs/operate/runbook.md#paxostransactionindoubt
+
+  - name: a host with several groups is lost
+    interval: 1m
+    input_series:
+      - {series: 'paxos_peer_connected{cluster="a",node="1",group="main",host_cluster="a",peer="3"}', values: '1x4 0x10'}
+      - {series: 'paxos_peer_connected{cluster="a.x",node="1",group="x",host_cluster="a",peer="3"}', values: '1x4 0x10'}
+      - {series: 'paxos_peer_connected{cluster="a.y",node="1",group="y",host_cluster="a",peer="3"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.x",node="2",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.y",node="1",group="y",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.y",node="2",group="y",host_cluster="a"}', values: '1x4 0x10'}
+    alert_rule_test:
+      - alertname: PaxosMemberUnreachable
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", peer: "3"}
+            exp_annotations:
+              summary: "No node of cluster a has reached node 3 for 5 minutes"
+              runbook: docs/operate/runbook.md#paxosmemberunreachable
+      - alertname: PaxosNoSpareVoter
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a stops if one more voter fails"
+              runbook: docs/operate/runbook.md#paxosnosparevoter
+
+  - name: hosts without a main group lose their quorum, and then vanish
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x9 stale'}
+      - {series: 'paxos_ready{cluster="a.y",node="1",group="y",host_cluster="a"}', values: '1x4 0x9 stale'}
+      - {series: 'paxos_groups{cluster="a",node="1"}', values: '2x14 stale'}
+      - {series: 'paxos_groups_ready{cluster="a",node="1"}', values: '2x4 0x9 stale'}
+    alert_rule_test:
+      - {alertname: PaxosNoNodeReady, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosNoNodeReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/operate/runbook.md#paxosnonodeready
+      - {alertname: PaxosGroupNotReady, eval_time: 12m, exp_alerts: []}
+      - alertname: PaxosNodeNotReady
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has not been ready for 5 minutes"
+              runbook: docs/operate/runbook.md#paxosnodenotready
+      - alertname: PaxosNoNodeReady
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/operate/runbook.md#paxosnonodeready
+
+  - name: a group stops on two hosts
+    interval: 1m
+    input_series:
+      - {series: 'paxos_live{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_live{cluster="a.x",node="2",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_ready{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_ready{cluster="a.x",node="2",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_ready{cluster="a.x",node="3",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_peer_connected{cluster="a.x",node="3",group="x",host_cluster="a",peer="1"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_voters_spare{cluster="a.x",node="3",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_groups{cluster="a",node="1"}', values: '2x15'}
+      - {series: 'paxos_groups_live{cluster="a",node="1"}', values: '2x4 1x10'}
+      - {series: 'paxos_groups_ready{cluster="a",node="1"}', values: '2x4 1x10'}
+    alert_rule_test:
+      - {alertname: PaxosGroupStopped, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosGroupStopped
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", group: "x"}
+            exp_annotations:
+              summary: "Group x of cluster a has stopped or is blocked on a host"
+              runbook: docs/operate/runbook.md#paxosgroupstopped
+      - {alertname: PaxosNodeStopped, eval_time: 12m, exp_alerts: []}
+      - {alertname: PaxosNodeNotReady, eval_time: 12m, exp_alerts: []}
+      - {alertname: PaxosNoNodeReady, eval_time: 12m, exp_alerts: []}
+      - {alertname: PaxosGroupNotReady, eval_time: 12m, exp_alerts: []}
+      - {alertname: PaxosMemberUnreachable, eval_time: 12m, exp_alerts: []}
+      - {alertname: PaxosNoSpareVoter, eval_time: 12m, exp_alerts: []}
+
+  - name: all groups of a host stop
+    interval: 1m
+    input_series:
+      - {series: 'paxos_live{cluster="a",node="1",group="main",host_cluster="a"}', values: '0x5'}
+      - {series: 'paxos_live{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '0x5'}
+      - {series: 'paxos_live{cluster="a.y",node="1",group="y",host_cluster="a"}', values: '0x5'}
+      - {series: 'paxos_groups{cluster="a",node="1"}', values: '3x5'}
+      - {series: 'paxos_groups_live{cluster="a",node="1"}', values: '0x5'}
+    alert_rule_test:
+      - {alertname: PaxosGroupStopped, eval_time: 3m, exp_alerts: []}
+      - alertname: PaxosNodeStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has stopped or is blocked"
+              runbook: docs/operate/runbook.md#paxosnodestopped
+
+  - name: many groups of a host stop
+    interval: 1m
+    input_series:
+      - {series: 'paxos_live{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '0x5'}
+      - {series: 'paxos_groups{cluster="a",node="1"}', values: '256x5'}
+      - {series: 'paxos_groups_live{cluster="a",node="1"}', values: '128x5'}
+    alert_rule_test:
+      - {alertname: PaxosGroupStopped, eval_time: 3m, exp_alerts: []}
+      - alertname: PaxosNodeStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has stopped or is blocked"
+              runbook: docs/operate/runbook.md#paxosnodestopped
+
+  - name: the main group stops
+    interval: 1m
+    input_series:
+      - {series: 'paxos_live{cluster="a",node="1",group="main",host_cluster="a"}', values: '0x5'}
+      - {series: 'paxos_groups{cluster="a",node="1"}', values: '2x5'}
+      - {series: 'paxos_groups_live{cluster="a",node="1"}', values: '1x5'}
+    alert_rule_test:
+      - {alertname: PaxosGroupStopped, eval_time: 3m, exp_alerts: []}
+      - alertname: PaxosNodeStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has stopped or is blocked"
+              runbook: docs/operate/runbook.md#paxosnodestopped
+
+  - name: one group has no leader
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_ready{cluster="a.x",node="2",group="x",host_cluster="a"}', values: '1x4 0x10'}
+      - {series: 'paxos_ready{cluster="a.y",node="1",group="y",host_cluster="a"}', values: '1x15'}
+      - {series: 'paxos_ready{cluster="a.y",node="2",group="y",host_cluster="a"}', values: '0x15'}
+      - {series: 'paxos_groups_ready{cluster="a",node="1"}', values: '2x4 1x10'}
+    alert_rule_test:
+      - {alertname: PaxosGroupNotReady, eval_time: 6m, exp_alerts: []}
+      - alertname: PaxosGroupNotReady
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", group: "x"}
+            exp_annotations:
+              summary: "Group x of cluster a answers no commands"
+              runbook: docs/operate/runbook.md#paxosgroupnotready
+
+  - name: the disk of a host fills and damages records, and its leaders change
+    interval: 1m
+    input_series:
+      - {series: 'paxos_storage_short{cluster="a",node="1",group="main",host_cluster="a"}', values: '1x10'}
+      - {series: 'paxos_storage_short{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x10'}
+      - {series: 'paxos_log_damaged_records_total{cluster="a",node="1",group="main",host_cluster="a"}', values: '1x10'}
+      - {series: 'paxos_log_damaged_records_total{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '1x10'}
+      - {series: 'paxos_leader_changes_total{cluster="a",node="1",group="main",host_cluster="a"}', values: '0+1x10'}
+      - {series: 'paxos_leader_changes_total{cluster="a.x",node="1",group="x",host_cluster="a"}', values: '0+1x10'}
+    alert_rule_test:
+      - alertname: PaxosStorageShort
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a rejects commands for lack of disk space or file descriptors"
+              runbook: docs/operate/runbook.md#paxosstorageshort
+      - alertname: PaxosLogDamaged
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has found damaged records in its log"
+              runbook: docs/operate/runbook.md#paxoslogdamaged
+      - alertname: PaxosLeaderChangesOften
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has changed its leader more than four times in 15 minutes"
+              runbook: docs/operate/runbook.md#paxosleaderchangesoften

@@ -1,4 +1,7 @@
 # Alert rules for Prometheus. Each has a section in ../operate/runbook.md, and a test in alerts-test.yml.
+#
+# The series of a host's groups have the labels group and host_cluster. Rules copy host_cluster to cluster, so that a
+# cause fires one alert however many groups it affects. They leave a stopped group to PaxosGroupStopped.
 groups:
   - name: paxos
     rules:
@@ -8,10 +11,11 @@ groups:
       - alert: PaxosNoNodeReady
         expr: >-
           (
-            group by (cluster) (last_over_time(paxos_ready{cluster!~"RETIRED"}[1d]))
+            group by (cluster) (last_over_time(paxos_ready{group="", cluster!~"RETIRED"}[1d]))
+            or group by (cluster) (last_over_time(paxos_groups{cluster!~"RETIRED"}[1d]))
             or group by (cluster) (ALERTS{alertname="PaxosNoNodeReady", cluster!~"RETIRED"})
           )
-          unless on (cluster) paxos_ready == 1
+          unless on (cluster) (paxos_ready{group=""} == 1 or paxos_groups_ready > 0)
         for: 30s
         labels:
           severity: critical
@@ -29,7 +33,11 @@ groups:
           runbook: docs/operate/runbook.md#paxosnometrics
 
       - alert: PaxosMemberUnreachable
-        expr: max by (cluster, peer) (paxos_peer_connected) == 0
+        expr: >-
+          min by (cluster, peer) (label_replace(
+            max by (cluster, host_cluster, group, peer) (paxos_peer_connected)
+            unless on (cluster) paxos_live{group!=""} == 0,
+            "cluster", "$1", "host_cluster", "(.+)")) == 0
         for: 5m
         labels:
           severity: warning
@@ -38,7 +46,11 @@ groups:
           runbook: docs/operate/runbook.md#paxosmemberunreachable
 
       - alert: PaxosNodeStopped
-        expr: paxos_live == 0
+        expr: >-
+          paxos_live{group=""} == 0
+          or max without (group, host_cluster) (paxos_live{group="main"}) == 0
+          or paxos_groups - paxos_groups_live > 10
+          or paxos_groups_live == 0 and paxos_groups > 1
         for: 30s
         labels:
           severity: critical
@@ -46,8 +58,36 @@ groups:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has stopped or is blocked"
           runbook: docs/operate/runbook.md#paxosnodestopped
 
+      # If all groups of a host have stopped, or more than ten, PaxosNodeStopped fires instead.
+      - alert: PaxosGroupStopped
+        expr: >-
+          group by (cluster, group) (
+            label_replace(paxos_live{group!~"|main"} == 0, "cluster", "$1", "host_cluster", "(.+)")
+            unless on (cluster, node) (paxos_groups - paxos_groups_live > 10 or paxos_groups_live == 0 and paxos_groups > 1)
+          )
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Group {{ $labels.group }} of cluster {{ $labels.cluster }} has stopped or is blocked on a host"
+          runbook: docs/operate/runbook.md#paxosgroupstopped
+
+      # The wait outlasts the start of a host with many groups.
+      - alert: PaxosGroupNotReady
+        expr: >-
+          group by (cluster, group) (label_replace(
+            max by (cluster, host_cluster, group) (paxos_ready{group!=""}) == 0 unless on (cluster) paxos_live == 0,
+            "cluster", "$1", "host_cluster", "(.+)"))
+          and on (cluster) paxos_groups_ready > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Group {{ $labels.group }} of cluster {{ $labels.cluster }} answers no commands"
+          runbook: docs/operate/runbook.md#paxosgroupnotready
+
       - alert: PaxosStorageShort
-        expr: paxos_storage_short == 1
+        expr: max without (group, host_cluster) (label_replace(paxos_storage_short, "cluster", "$1", "host_cluster", "(.+)")) == 1
         for: 30s
         labels:
           severity: critical
@@ -56,7 +96,10 @@ groups:
           runbook: docs/operate/runbook.md#paxosstorageshort
 
       - alert: PaxosNodeNotReady
-        expr: paxos_ready == 0
+        expr: >-
+          max without (group, host_cluster) (label_replace(
+            paxos_ready == 0 unless on (cluster) paxos_live{group!=""} == 0,
+            "cluster", "$1", "host_cluster", "(.+)"))
         for: 5m
         labels:
           severity: warning
@@ -66,8 +109,13 @@ groups:
 
       - alert: PaxosNoSpareVoter
         expr: >-
-          max by (cluster) (paxos_voters_spare) == 0 and count by (cluster) (paxos_voters_spare) > 1
-          or min by (cluster) (paxos_voters_spare and paxos_storage_short == 1) == 0
+          max by (cluster) (label_replace(
+            (
+              max by (cluster, host_cluster, group) (paxos_voters_spare) == 0
+              and count by (cluster, host_cluster, group) (paxos_voters_spare) > 1
+              or min by (cluster, host_cluster, group) (paxos_voters_spare and paxos_storage_short == 1) == 0
+            ) unless on (cluster) paxos_live{group!=""} == 0,
+            "cluster", "$1", "host_cluster", "(.+)"))
         for: 2m
         labels:
           severity: warning
@@ -76,7 +124,9 @@ groups:
           runbook: docs/operate/runbook.md#paxosnosparevoter
 
       - alert: PaxosLeaderChangesOften
-        expr: max by (cluster) (increase(paxos_leader_changes_total[15m])) > 4
+        expr: >-
+          max by (cluster) (
+            label_replace(increase(paxos_leader_changes_total[15m]), "cluster", "$1", "host_cluster", "(.+)")) > 4
         labels:
           severity: warning
         annotations:
@@ -93,7 +143,9 @@ groups:
           runbook: docs/operate/runbook.md#paxosslowdisk
 
       - alert: PaxosLogDamaged
-        expr: paxos_log_damaged_records_total > 0
+        expr: >-
+          sum without (group, host_cluster) (
+            label_replace(paxos_log_damaged_records_total, "cluster", "$1", "host_cluster", "(.+)")) > 0
         labels:
           severity: warning
         annotations:

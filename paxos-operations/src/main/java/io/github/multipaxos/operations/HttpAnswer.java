@@ -1,6 +1,8 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.operations.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
  * An answer to a request.
@@ -16,5 +18,13 @@ record HttpAnswer(int code, String type, byte[] body) {
 
   HttpAnswer(int code, String type, String body) {
     this(code, type, body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static HttpAnswer text(String body) {
+    return new HttpAnswer(200, TEXT, body);
+  }
+
+  static HttpAnswer json(Map<String, ?> body) {
+    return new HttpAnswer(200, JSON, Json.of(body));
   }
 }

@@ -51,7 +51,9 @@ public final class InDoubtStatus implements AutoCloseable {
         "Transactions in doubt", InDoubtTable.COLUMNS, () -> InDoubtTable.rows(reader.read()));
     Optional<PrometheusMetrics> own = page.ownMetrics();
     if (own.isPresent()) {
-      metrics.add(own.get().addInDoubt(reader::read));
+      Optional<String> cluster =
+          coordination.endpoint().map(it -> it.node().status().identity().cluster().name());
+      metrics.add(own.get().addInDoubt(reader::read, cluster));
     }
     return this;
   }

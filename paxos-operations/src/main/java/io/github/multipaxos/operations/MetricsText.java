@@ -1,6 +1,5 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.PaxosNode;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -22,11 +21,11 @@ final class MetricsText implements AutoCloseable {
     this.own = own;
   }
 
-  static MetricsText of(PaxosNode<?, ?> node, OperationsOptions options, RequestThreads threads) {
+  static MetricsText of(OperationsOptions options, Supplier<PrometheusMetrics> own) {
     if (options.metrics().isPresent() || !hasMicrometer()) {
       return new MetricsText(options.metrics(), Optional.empty());
     }
-    PrometheusMetrics metrics = new PrometheusMetrics(node, options.data(), threads::eachSecond);
+    PrometheusMetrics metrics = own.get();
     return new MetricsText(Optional.of(metrics::scrape), Optional.of(metrics));
   }
 

@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,24 +32,29 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeMetrics implements AutoCloseable {
 
+  static final String CERTIFICATE = "paxos.certificate.valid";
+  static final String CERTIFICATE_MEANING =
+      "how long the certificate of the node is still valid; no value without TLS";
+
   private final PaxosNode<?, ?> node;
   private final MeterRegistry registry;
   private final Tags tags;
+  private final ToIntFunction<NodeId> peerTag;
   private final EventHistory history = new EventHistory(InstantSource.system());
   private final List<Meter> meters = new ArrayList<>();
   private final Map<NodeId, List<Meter>> peers = new HashMap<>();
-  private final DurationMetrics durations;
+  private @Nullable DurationMetrics durations; // null in a group, whose host has them
   private boolean isClosed;
 
-  private NodeMetrics(PaxosNode<?, ?> node, MeterRegistry registry) {
+  private NodeMetrics(
+      PaxosNode<?, ?> node, MeterRegistry registry, Tags tags, ToIntFunction<NodeId> peerTag) {
     this.node = node;
     this.registry = registry;
-    this.tags =
-        Tags.of(
-            "cluster",
-            node.status().identity().cluster().name(),
-            "node",
-            node.status().identity().node().toString());
+    this.tags = tags;
+    this.peerTag = peerTag;
+  }
+
+  private static void requireUnbound(MeterRegistry registry, Tags tags) {
     if (registry.find("paxos.live").tags(tags).meter() != null) {
       // Micrometer would keep the earlier gauges, which describe a node that may be closed.
       throw new IllegalStateException(
@@ -55,7 +62,6 @@ public final class NodeMetrics implements AutoCloseable {
               + tags
               + "; close the NodeMetrics that the earlier bind(…) returned");
     }
-    this.durations = new DurationMetrics(registry, tags);
   }
 
   /**
@@ -65,12 +71,33 @@ public final class NodeMetrics implements AutoCloseable {
    * @throws IllegalStateException if the registry has the metrics of that cluster and node id
    */
   public static NodeMetrics bind(PaxosNode<?, ?> node, MeterRegistry registry) {
-    NodeMetrics metrics = new NodeMetrics(node, registry);
+    Tags tags =
+        Tags.of(
+            "cluster",
+            node.status().identity().cluster().name(),
+            "node",
+            node.status().identity().node().toString());
+    requireUnbound(registry, tags);
+    NodeMetrics metrics = ofGroup(node, registry, tags, NodeId::value);
+    metrics.gauge(
+        CERTIFICATE,
+        CERTIFICATE_MEANING,
+        "seconds",
+        it -> it.certificateValidity().map(left -> (double) left.toSeconds()).orElse(Double.NaN));
+    DurationMetrics durations = new DurationMetrics(registry, tags);
+    metrics.durations = durations;
+    node.addTimings(durations);
+    return metrics;
+  }
+
+  /** Adds the metrics that each group of a host has for itself. */
+  static NodeMetrics ofGroup(
+      PaxosNode<?, ?> node, MeterRegistry registry, Tags tags, ToIntFunction<NodeId> peerTag) {
+    NodeMetrics metrics = new NodeMetrics(node, registry, tags, peerTag);
     metrics.addHealth();
     metrics.addSlots();
     metrics.addOperations();
     metrics.addPeers();
-    node.addTimings(metrics.durations);
     NodeStatus status = node.status();
     if (status.leader().isPresent()) {
       metrics.history.startWithLeader(status.ballot());
@@ -82,6 +109,10 @@ public final class NodeMetrics implements AutoCloseable {
   /** Returns the tags that name the node. */
   Tags tags() {
     return tags;
+  }
+
+  NodeStatus status() {
+    return node.status();
   }
 
   private void addHealth() {
@@ -99,11 +130,6 @@ public final class NodeMetrics implements AutoCloseable {
         "paxos.voters.spare",
         "how many more voters may fail, as this node sees it; -1 without a quorum",
         NodeStatus::spareVoters);
-    gauge(
-        "paxos.certificate.valid",
-        "how long the certificate of the node is still valid; no value without TLS",
-        "seconds",
-        it -> it.certificateValidity().map(left -> (double) left.toSeconds()).orElse(Double.NaN));
     count("paxos.elections", "how often the node asked for votes", history::elections);
     count(
         "paxos.leader.changes",
@@ -147,22 +173,29 @@ public final class NodeMetrics implements AutoCloseable {
     if (isClosed) {
       return;
     }
-    Map<NodeId, PeerStatus> now = node.status().peers();
-    now.keySet().forEach(peer -> peers.computeIfAbsent(peer, this::peerMeters));
+    // While a replica replaces another on the same host, the later one has the tag.
+    Map<Integer, NodeId> byTag = new HashMap<>();
+    node.status().peers().keySet().forEach(peer -> byTag.put(peerTag.applyAsInt(peer), peer));
+    Set<NodeId> now = Set.copyOf(byTag.values());
     peers
         .entrySet()
         .removeIf(
             entry -> {
-              boolean isFormer = !now.containsKey(entry.getKey());
+              boolean isFormer = !now.contains(entry.getKey());
               if (isFormer) {
                 entry.getValue().forEach(registry::remove);
               }
               return isFormer;
             });
+    now.forEach(peer -> peers.computeIfAbsent(peer, this::peerMeters));
+  }
+
+  private Tags tagsOf(NodeId peer) {
+    return tags.and("peer", String.valueOf(peerTag.applyAsInt(peer)));
   }
 
   private List<Meter> peerMeters(NodeId peer) {
-    Tags ofPeer = tags.and("peer", peer.toString());
+    Tags ofPeer = tagsOf(peer);
     return List.of(
         Gauge.builder("paxos.peer.connected", node, it -> oneIf(isConnected(peer, it.status())))
             .description("1 if the node can exchange messages with the peer")
@@ -187,7 +220,7 @@ public final class NodeMetrics implements AutoCloseable {
             name, node, it -> value.applyAsDouble(traffic(peer, it.status())))
         .description(description)
         .baseUnit("bytes")
-        .tags(tags.and("peer", peer.toString()))
+        .tags(tagsOf(peer))
         .register(registry);
   }
 
@@ -240,7 +273,9 @@ public final class NodeMetrics implements AutoCloseable {
     }
     isClosed = true;
     meters.forEach(registry::remove);
-    durations.meters().forEach(registry::remove);
+    if (durations != null) {
+      durations.meters().forEach(registry::remove);
+    }
     peers.values().forEach(ofPeer -> ofPeer.forEach(registry::remove));
   }
 }

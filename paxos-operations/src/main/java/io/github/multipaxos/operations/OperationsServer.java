@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,8 @@ import java.util.function.Supplier;
  *   <li>{@code /metrics} has the metrics, in the format of Prometheus
  * </ul>
  *
+ * <p>{@code HostOperations} starts a server for a host with several groups.
+ *
  * <p>Nothing can be changed through it, unless {@link OperationsOptions#withChanges} allows the
  * command {@code paxos} to do so. It answers 16 requests at the same time. A client has ten seconds
  * to send its request, and ten to take the answer. Of more than 80 slow or 200 idle connections,
@@ -33,6 +36,9 @@ public final class OperationsServer implements AutoCloseable {
   /** The header of a status that says whether the node is ready: {@code true} or {@code false}. */
   public static final String READY_HEADER = "Paxos-Ready";
 
+  /** The header of {@code /groups.txt} that marks the answer of a host: how many groups it has. */
+  public static final String GROUPS_HEADER = "Paxos-Groups";
+
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
 
   private final HttpListener server;
@@ -41,6 +47,7 @@ public final class OperationsServer implements AutoCloseable {
   private final MetricsText metrics;
   private final BackupTransfers backups;
   private final StatusTables tables;
+  private final Routes routes;
 
   private OperationsServer(
       HttpListener server,
@@ -48,7 +55,9 @@ public final class OperationsServer implements AutoCloseable {
       RequestThreads threads,
       MetricsText metrics,
       BackupTransfers backups,
-      StatusTables tables) {
+      StatusTables tables,
+      Routes routes) {
+    this.routes = routes;
     this.tables = tables;
     this.backups = backups;
     this.server = server;
@@ -65,22 +74,38 @@ public final class OperationsServer implements AutoCloseable {
    */
   public static OperationsServer start(PaxosNode<?, ?> node, OperationsOptions options)
       throws IOException {
+    return start(
+        options,
+        tables -> new NodeRoutes(node, options.data(), tables),
+        timer -> new PrometheusMetrics(node, options.data(), timer));
+  }
+
+  static OperationsServer forHost(HostView host, OperationsOptions options) throws IOException {
+    return start(
+        options,
+        tables -> new HostRoutes(host, options.data(), tables),
+        timer ->
+            new PrometheusMetrics(
+                host, options.data().or(() -> host.directoryOf(HostView.MAIN)), timer));
+  }
+
+  private static OperationsServer start(
+      OperationsOptions options,
+      Function<StatusTables, Routes> routesOf,
+      Function<Consumer<Runnable>, PrometheusMetrics> own)
+      throws IOException {
     RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
     HttpListener server = listen(options, threads);
-    EventHistory history = new EventHistory(InstantSource.system());
-    node.addListener(history);
-    MetricsText metrics = MetricsText.of(node, options, threads);
-    SlotRates rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
-    threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
     StatusTables tables = new StatusTables();
-    StatusReport report =
-        new StatusReport(history, rates, options.data().map(DataDirectory::new), tables);
+    Routes routes = routesOf.apply(tables);
+    MetricsText metrics = MetricsText.of(options, () -> own.apply(threads::eachSecond));
+    threads.eachSecond(routes::sample);
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
-    OperatorRequests requests = new OperatorRequests(node, options, backups);
-    server.start(new RequestHandler(node::details, report, metrics, options, requests)::handle);
+    OperatorRequests requests = new OperatorRequests(options, backups);
+    server.start(new RequestHandler(routes, metrics, options, requests)::handle);
     String scheme = options.tls().isPresent() ? "https" : "http";
-    return new OperationsServer(server, scheme, threads, metrics, backups, tables);
+    return new OperationsServer(server, scheme, threads, metrics, backups, tables, routes);
   }
 
   private static HttpListener listen(OperationsOptions options, RequestThreads threads)
@@ -139,6 +164,7 @@ public final class OperationsServer implements AutoCloseable {
     server.close();
     backups.close();
     tables.close();
+    routes.close();
     threads.close();
     metrics.close();
   }

@@ -2,11 +2,8 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.text.TextFile;
-import io.github.multipaxos.text.Values;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +26,18 @@ final class OperatorRequests {
 
   private static final int MAX_BYTES = 1 << 14;
 
-  private final PaxosNode<?, ?> node;
   private final AccessControl access;
   private final boolean isEnabled;
   private final BackupTransfers backups;
 
-  OperatorRequests(PaxosNode<?, ?> node, OperationsOptions options, BackupTransfers backups) {
-    this.node = node;
+  OperatorRequests(OperationsOptions options, BackupTransfers backups) {
     this.access = new AccessControl(options.password());
     this.isEnabled = options.allowsChanges();
     this.backups = backups;
   }
 
   /** Begins to carry out a request, and answers it later. */
-  void handle(Exchange exchange) {
+  void handle(Exchange exchange, Target target) {
     Optional<HttpAnswer> refusal = refusal(exchange);
     if (refusal.isPresent()) {
       exchange.send(refusal.get());
@@ -55,9 +50,15 @@ final class OperatorRequests {
     }
     String text = TextFile.decode(body).replaceAll("\\h", " ").strip();
     List<String> words = text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
-    String path = exchange.path();
+    if (target.routes().isEmpty()) {
+      answer(exchange, new HttpResult(404, target.problem(), Optional.empty()));
+      return;
+    }
+    Routes routes = target.routes().get();
+    String path = target.path();
     if (path.equals("/backup")) {
-      node.backup()
+      routes
+          .backup()
           .whenComplete(
               (in, failure) -> {
                 if (failure == null) {
@@ -68,7 +69,7 @@ final class OperatorRequests {
               });
       return;
     }
-    begin(path, words)
+    begin(routes, path, words)
         .handle(
             (done, failure) ->
                 failure == null ? new HttpResult(200, done, Optional.empty()) : failed(failure))
@@ -108,42 +109,12 @@ final class OperatorRequests {
     return new HttpAnswer(code, HttpAnswer.TEXT, sentence + "\n");
   }
 
-  private CompletableFuture<String> begin(String path, List<String> words) {
+  private static CompletableFuture<String> begin(Routes routes, String path, List<String> words) {
     try {
-      return switch (path) {
-        case "/members" ->
-            node.changeMembers(MembershipWords.parse(words))
-                .thenApply(
-                    now ->
-                        "the members are "
-                            + now.members().keySet()
-                            + ", with "
-                            + MembersText.versions(now));
-        case "/members/preview" ->
-            CompletableFuture.completedFuture(
-                MembersText.preview(node.previewMembers(MembershipWords.parse(words))));
-        case "/transfer" -> transfer(words);
-        case "/snapshot" -> node.snapshot().thenApply(slot -> "took a snapshot of slot " + slot);
-        default ->
-            throw new IllegalArgumentException(
-                "there is no such request; use /members, /members/preview, /transfer, /snapshot or"
-                    + " /backup");
-      };
-    } catch (IllegalArgumentException e) {
+      return routes.change(path, words);
+    } catch (IllegalArgumentException | IllegalStateException e) {
       return CompletableFuture.failedFuture(e);
     }
-  }
-
-  private CompletableFuture<String> transfer(List<String> words) {
-    NodeId target;
-    try {
-      target =
-          NodeId.of(
-              (int) Values.number(words.size() == 1 ? words.get(0) : "", 1, Integer.MAX_VALUE));
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("name the node that is to lead, for instance 2", e);
-    }
-    return node.transferLeadership(target).thenApply(done -> "node " + target + " leads");
   }
 
   private static HttpResult failed(Throwable failure) {

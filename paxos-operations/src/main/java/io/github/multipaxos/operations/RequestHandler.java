@@ -1,15 +1,15 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.model.Role;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /** Answers the requests to an {@link OperationsServer}. */
 final class RequestHandler {
@@ -17,21 +17,15 @@ final class RequestHandler {
   private static final String TEXT = HttpAnswer.TEXT;
   private static final int PAUSE_CHECKS = 20;
 
-  private final Supplier<NodeDetails> node;
-  private final StatusReport report;
+  private final Routes root;
   private final MetricsText metrics;
   private final AccessControl access;
   private final OperatorRequests requests;
   private final Map<String, HttpAnswer> files;
 
   RequestHandler(
-      Supplier<NodeDetails> node,
-      StatusReport report,
-      MetricsText metrics,
-      OperationsOptions options,
-      OperatorRequests requests) {
-    this.node = node;
-    this.report = report;
+      Routes root, MetricsText metrics, OperationsOptions options, OperatorRequests requests) {
+    this.root = root;
     this.metrics = metrics;
     this.requests = requests;
     this.access = new AccessControl(options.password());
@@ -54,7 +48,7 @@ final class RequestHandler {
 
   void handle(Exchange exchange) {
     switch (exchange.method()) {
-      case "POST" -> requests.handle(exchange);
+      case "POST" -> requests.handle(exchange, Target.of(root, exchange.path()));
       case "GET", "HEAD" -> exchange.send(answer(exchange));
       default -> {
         exchange.setHeader("Allow", "GET, HEAD, POST");
@@ -64,46 +58,39 @@ final class RequestHandler {
   }
 
   private HttpAnswer answer(Exchange exchange) {
-    String path = exchange.path();
+    Target target = Target.of(root, exchange.path());
+    String path = target.path();
+    Optional<Routes> routes = target.routes();
     boolean isAllowed = access.isAllowed(exchange);
-    if (path.equals("/live") || path.equals("/ready")) {
-      return probe(path.substring(1), isAllowed);
+    if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
+      return probe(routes.get(), path.substring(1), isAllowed);
     }
     if (!isAllowed) {
       exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
       return new HttpAnswer(401, TEXT, access.requirement(exchange) + "\n");
     }
-    HttpAnswer file = files.get(path);
-    if (file != null) {
-      return file;
+    if (routes.isEmpty()) {
+      return new HttpAnswer(404, TEXT, target.problem() + "\n");
     }
-    return switch (path) {
-      case "/status" -> new HttpAnswer(200, HttpAnswer.JSON, report.json(status(exchange)));
-      case "/status.txt" -> new HttpAnswer(200, TEXT, report.text(status(exchange)));
-      case "/members" ->
-          exchange.wantsJson()
-              ? new HttpAnswer(200, HttpAnswer.JSON, report.membersJson(node.get()))
-              : new HttpAnswer(200, TEXT, MembersText.of(node.get()));
-      case "/metrics" ->
-          metrics
-              .scrape()
-              .map(text -> new HttpAnswer(200, MetricsText.TYPE, text))
-              .orElseGet(() -> new HttpAnswer(404, TEXT, MetricsText.MISSING));
-      default -> new HttpAnswer(404, TEXT, "not found; / is the status page\n");
-    };
-  }
-
-  /** Returns the status, and says in a header whether the node is ready, as the content does. */
-  private NodeDetails status(Exchange exchange) {
-    NodeDetails status = node.get();
-    String isReady = String.valueOf(status.health().isReady());
-    exchange.setHeader(OperationsServer.READY_HEADER, isReady);
-    return status;
+    if (path.isEmpty() && exchange.path().startsWith("/groups/")) { // the page has relative links
+      String name = exchange.path().substring("/groups/".length());
+      exchange.setHeader("Location", URLEncoder.encode(name, StandardCharsets.UTF_8) + "/");
+      return new HttpAnswer(302, TEXT, "add a slash to the path\n");
+    }
+    if (path.equals("/metrics")) {
+      return metrics
+          .scrape()
+          .map(text -> new HttpAnswer(200, MetricsText.TYPE, text))
+          .orElseGet(() -> new HttpAnswer(404, TEXT, MetricsText.MISSING));
+    }
+    return Optional.ofNullable(files.get(path))
+        .or(() -> routes.get().read(path, exchange))
+        .orElseGet(() -> new HttpAnswer(404, TEXT, "not found; / is the status page\n"));
   }
 
   /** Answers a probe. Probes need no password, but then do not learn the reasons. */
-  private HttpAnswer probe(String what, boolean isAllowed) {
-    NodeHealth health = afterPause().health();
+  private static HttpAnswer probe(Routes routes, String what, boolean isAllowed) {
+    NodeHealth health = afterPause(routes);
     boolean isWell = what.equals("live") ? health.isLive() : health.isReady();
     List<String> reasons = isAllowed ? health.reasons() : List.of();
     String text = (isWell ? what : "not " + what) + "\n" + String.join("\n", reasons);
@@ -111,23 +98,21 @@ final class RequestHandler {
   }
 
   /**
-   * Returns the status. If the whole process was paused, gives the node half a second to process
+   * Returns the health. If the whole process was paused, gives the node half a second to process
    * events again: otherwise the first probe after a pause would have it restarted.
    */
-  private NodeDetails afterPause() {
-    NodeDetails status = node.get();
+  private static NodeHealth afterPause(Routes routes) {
+    NodeHealth health = routes.health();
+    if (health.isLive()) {
+      return health;
+    }
     try {
-      for (int attempt = 0; attempt < PAUSE_CHECKS && isBlocked(status); attempt++) {
+      for (int attempt = 0; attempt < PAUSE_CHECKS && routes.isBlocked(); attempt++) {
         Thread.sleep(25);
-        status = node.get();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return status;
-  }
-
-  private static boolean isBlocked(NodeDetails details) {
-    return details.status().role() != Role.STOPPED && !details.health().isLive();
+    return routes.health();
   }
 }

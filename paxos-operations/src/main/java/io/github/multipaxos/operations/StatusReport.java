@@ -10,7 +10,6 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.spi.ConnectionProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +43,7 @@ final class StatusReport {
     return text.toString();
   }
 
-  String json(NodeDetails details) {
+  Map<String, Object> json(NodeDetails details) {
     NodeStatus status = details.status();
     NodeHealth health = details.health();
     Map<String, Object> report = new LinkedHashMap<>();
@@ -86,7 +85,7 @@ final class StatusReport {
     if (!contents.isEmpty()) {
       report.put("tables", contents.stream().map(StatusTables.Content::json).toList());
     }
-    return Json.of(report);
+    return report;
   }
 
   private static Map<String, Object> skipped(SkippedCommand command) {
@@ -98,13 +97,13 @@ final class StatusReport {
   }
 
   /** Returns only the members, as the command {@code paxos members} prints them for scripts. */
-  String membersJson(NodeDetails details) {
+  static Map<String, Object> membersJson(NodeDetails details) {
     NodeStatus status = details.status();
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("epoch", status.members().epoch());
     report.put("changing", status.members().isChanging());
     report.put("members", members(details));
-    return Json.of(report);
+    return report;
   }
 
   private static List<Map<String, Object>> members(NodeDetails details) {

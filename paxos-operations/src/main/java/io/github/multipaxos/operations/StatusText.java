@@ -33,7 +33,7 @@ final class StatusText {
         "node %s of cluster %s is %s\n",
         status.identity().node(),
         status.identity().cluster().name(),
-        !health.isLive() ? "not live" : health.isReady() ? "ready" : "not ready");
+        verdict(health));
     health.reasons().forEach(reason -> add(text, "%s\n", reason));
     add(text, "\n" + ROW, "NODE", "ROLE", "CONNECTION", "BEHIND", "ADDRESS");
     status.members().members().forEach((node, member) -> addMember(text, node, member, details));
@@ -67,6 +67,10 @@ final class StatusText {
       add(text, "%s  %s%s\n", TIME.format(event.time()), event.text(), times);
     }
     return text.toString();
+  }
+
+  static String verdict(NodeHealth health) {
+    return !health.isLive() ? "not live" : health.isReady() ? "ready" : "not ready";
   }
 
   private static String validity(Duration left) {

@@ -8,6 +8,7 @@ const WIDTH = 600;
 const number = new Intl.NumberFormat('en');
 let answered = null; // when the node last answered
 let shownTables = ''; // as JSON
+let shownGroups = ''; // likewise
 
 const byId = (id) => document.getElementById(id);
 
@@ -108,6 +109,36 @@ function members(status) {
   }));
 }
 
+function hostHealth(host) {
+  const reasons = host.reasons.map((it) => it.charAt(0).toUpperCase() + it.slice(1) + '.');
+  const verdict = !host.live ? 'This host does not work' : !host.ready ? 'Not ready'
+    : reasons.length ? 'Ready, but needs attention' : 'Ready';
+  showHealth(!host.ready ? 'bad' : reasons.length ? 'warn' : 'good', verdict, reasons, '');
+}
+
+/** Shows the groups of a host. The rows stay while they are the same, and with them the focus. */
+function groups(status) {
+  const all = status.groups;
+  const ready = all.filter((it) => it.ready).length;
+  const led = all.filter((it) => it.role === 'leader').length;
+  byId('host').hidden = false;
+  text('groups-summary', `${plural(all.length, 'group')}, ${ready} ready, ${led} led by this host`);
+  text('members-title', 'Members of the main group');
+  const now = JSON.stringify(all.map((it) => [it.name, it.state, it.leader, it.reason]));
+  if (now === shownGroups) {
+    return;
+  }
+  shownGroups = now;
+  byId('groups').replaceChildren(...all.map((group) => {
+    const link = element('a', group.name);
+    link.href = `groups/${encodeURIComponent(group.name)}/`;
+    const state = element('td', [
+      element('span', group.state, group.ready ? '' : 'down'), element('span', group.reason ?? '', 'address')]);
+    const leader = element('td', `${group.leader ?? '–'}`, group.role === 'leader' ? 'leader' : '');
+    return element('tr', [element('td', link), state, leader]);
+  }));
+}
+
 /** Draws the slots per second of the last five minutes. */
 function rate(status) {
   const rates = status.slotsPerSecond;
@@ -193,14 +224,23 @@ async function update() {
     }
     const status = await answer.json();
     answered = new Date();
-    text('node', `Node ${status.node}`);
-    text('cluster', `cluster ${status.cluster}`);
-    health(status);
-    members(status);
+    text('node', status.host ? `Host ${status.host.node}` : `Node ${status.node}`);
+    text('cluster', `cluster ${(status.host ?? status).cluster}`);
+    if (status.host) {
+      hostHealth(status.host);
+      groups(status);
+    } else {
+      health(status);
+    }
     tables(status);
-    rate(status);
-    facts(status);
-    events(status);
+    // A host may have no main group.
+    document.querySelectorAll('.of-node').forEach((it) => { it.hidden = !status.members; });
+    if (status.members) {
+      members(status);
+      rate(status);
+      facts(status);
+      events(status);
+    }
     text('updated', `Updated ${answered.toLocaleTimeString('en-GB')}`);
   } catch (e) {
     const since = answered ? ` since ${answered.toLocaleTimeString('en-GB')}` : '';

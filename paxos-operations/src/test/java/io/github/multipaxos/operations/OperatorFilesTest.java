@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +48,10 @@ class OperatorFilesTest {
   @ValueSource(strings = {"alerts.yml", "dashboard.json"})
   void usesMetricsThatExist(String file, @TempDir Path data) throws IOException {
     String text = Files.readString(DOCS.resolve("operations").resolve(file));
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(2);
-        PrometheusMetrics metrics =
-            new PrometheusMetrics(cluster.node(1), Optional.of(data), task -> {})) {
-      var unused = metrics.addInDoubt(List::of);
+    try (MemoryHost host = new MemoryHost();
+        PrometheusMetrics metrics = new PrometheusMetrics(host, Optional.of(data), task -> {})) {
+      host.start("orders", 1, "1=memory:1,2=memory:2");
+      var unused = metrics.addInDoubt(List::of, Optional.empty());
       assertThat(namesIn(text, METRIC)).isNotEmpty().isSubsetOf(namesIn(metrics.scrape(), METRIC));
     }
   }
@@ -68,7 +67,7 @@ class OperatorFilesTest {
             query ->
                 assertThat(namesIn(query, selector))
                     .isNotEmpty()
-                    .allMatch(series -> series.contains("cluster=\\\"$cluster\\\"")));
+                    .allMatch(series -> series.matches(".*cluster=..[$](cluster|group)\\b.*")));
   }
 
   /** Returns the main sources of the modules in which a node can fail. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +88,24 @@ class StatusPageTest {
                     .contains("refused", "unreachable\nConnection refused");
               });
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
+    }
+  }
+
+  @Test
+  void leadsFromAHostToItsGroups(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (MemoryHost host = new MemoryHost().start("orders", "x".repeat(59));
+        OperationsServer server = host.serve(OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      host.fail("orders");
+      browser.open(server.page(), 375, 812, true);
+
+      awaitText(browser, "verdict", "Ready, but needs attention");
+      assertThat(textOf(browser, "groups")).startsWith("orders").contains("<b>negative</b>");
+      assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
+      String link = browser.evaluate("document.querySelector('#groups a').href");
+      browser.open(URI.create(link), 375, 812, true);
+      awaitText(browser, "cluster", "cluster shop.orders");
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.text.TerminalText;
 import io.github.multipaxos.text.Secret;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,8 @@ final class Endpoint {
   static final int REJECTED = 75;
   static final int UNKNOWN = 76;
   static final int NOT_ALLOWED = 77;
+
+  static final String GROUP_NAMES = "/groups.txt";
 
   private static final String PASSWORD = "PAXOS_STATUS_PASSWORD";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -125,7 +128,7 @@ final class Endpoint {
     return !text.equals(text.stripTrailing());
   }
 
-  /** Returns the response to a query. Its status is 200, or 503 for a probe. */
+  /** Returns the response to a query. Its status is 200, 503 for a probe, or 404 for no host. */
   HttpResponse<String> get(String path) throws Failure, IOException, InterruptedException {
     HttpRequest request = request(path).build();
     Future<HttpResponse<String>> pending = client().sendAsync(request, BodyHandlers.ofString());
@@ -144,7 +147,13 @@ final class Endpoint {
       return get(path);
     }
     requireAllowed(status, answer.body());
-    if (status != 200 && !(status == 503 && (path.equals("/live") || path.equals("/ready")))) {
+    if (status == 404 && path.startsWith("/groups/")) {
+      throw new Failure(REJECTED, TerminalText.line(answer.body().strip()));
+    }
+    boolean isProbe = path.endsWith("/live") || path.endsWith("/ready");
+    if (status != 200
+        && !(status == 503 && isProbe)
+        && !(status == 404 && path.equals(GROUP_NAMES))) {
       throw unreachable("something else answers there, with the HTTP status " + status);
     }
     return answer;

@@ -22,13 +22,14 @@ final class LeadershipTransferCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;
+  @Mixin private final GroupOption group = new GroupOption();
 
   @Parameters(paramLabel = "NODE", description = "The id of the node that is to lead.")
   private String target = "";
 
   @Override
   public Integer call() throws Exception {
-    String answer = node.post("/transfer", List.of(target), () -> {});
+    String answer = node.post(group.prefix(node) + "/transfer", List.of(target), () -> {});
     spec.commandLine().getOut().println(answer.strip());
     return 0;
   }

@@ -42,15 +42,23 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  paxos members",
       "  paxos members add 4 host-d:7001 add 5 host-e:7001",
+      "  paxos members --all replace 3 4 host-d:7001",
       "  paxos members --dry-run remove 3"
     })
 final class MembersCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;
+  @Mixin private final GroupOption group = new GroupOption();
 
   @Option(names = "--dry-run", description = "Show what the change would lead to.")
   private boolean isPreview;
+
+  @Option(
+      names = "--all",
+      description =
+          "On a host, change every group, with the ids of hosts. Repeat the command if it fails.")
+  private boolean isAll;
 
   @Parameters(arity = "0..*", paramLabel = "EDIT", description = "See below.")
   private List<String> edits = List.of();
@@ -60,22 +68,39 @@ final class MembersCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     PrintWriter out = spec.commandLine().getOut();
+    boolean isAllOfHost = isAll && group.all(node).isHost();
     if (edits.isEmpty()) {
-      out.println(node.get("/members").body().strip());
+      out.println(node.get(group.prefix(node) + "/members").body().strip());
+      return 0;
+    }
+    String path = isPreview ? "/members/preview" : "/members";
+    if (isAllOfHost) {
+      out.println(node.post("/all" + path, edits, this::showProgressOfAll).strip());
     } else {
-      String path = isPreview ? "/members/preview" : "/members";
-      out.println(node.post(path, edits, this::showProgress).strip());
+      String prefix = group.requiredPrefix(node);
+      out.println(node.post(prefix + path, edits, () -> showProgress(prefix)).strip());
     }
     return 0;
   }
 
-  /** Prints what the change waits for, whenever that changes. */
-  private void showProgress() throws Failure, IOException, InterruptedException {
-    HttpResponse<String> ready = node.get("/ready");
-    String progress =
+  private void showProgressOfAll() throws Failure, IOException, InterruptedException {
+    String first = node.get("/members").body().lines().findFirst().orElse("");
+    show(
+        first.startsWith("waiting")
+            ? first
+            : "waiting for the groups; 'paxos members' names those that differ");
+  }
+
+  private void showProgress(String prefix) throws Failure, IOException, InterruptedException {
+    HttpResponse<String> ready = node.get(prefix + "/ready");
+    show(
         ready.statusCode() == 200
-            ? node.get("/members").body().lines().findFirst().orElse("")
-            : whileNotReady(ready.body());
+            ? node.get(prefix + "/members").body().lines().findFirst().orElse("")
+            : whileNotReady(ready.body()));
+  }
+
+  /** Prints what the change waits for, whenever that changes. */
+  private void show(String progress) {
     if (progress.startsWith("waiting") && !progress.equals(lastProgress)) {
       spec.commandLine().getErr().println(progress);
       spec.commandLine().getErr().flush();

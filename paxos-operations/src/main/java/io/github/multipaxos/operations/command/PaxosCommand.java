@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  paxos members replace 3 4 host-d:7001         replace a lost machine",
       "  paxos transfer 2                              before maintenance of the leader",
       "  paxos backup shop.backup                      save the whole cluster",
+      "  paxos backup --all shop-backups               save every group of a host",
       "  paxos restore shop.backup --to /data/new --cluster shop-2",
       "  paxos log verify /data/node                   look for damage",
       "  paxos lock billing -- ./nightly.sh            run a job on one machine at a time",

@@ -22,12 +22,15 @@ final class SnapshotCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;
+  @Mixin private final GroupOption group = new GroupOption();
 
   @Override
   public Integer call() throws Exception {
     spec.commandLine()
         .getOut()
-        .println(node.post("/snapshot", List.of(), () -> node.get("/live")).strip());
+        .println(
+            node.post(group.prefix(node) + "/snapshot", List.of(), () -> node.get("/live"))
+                .strip());
     return 0;
   }
 }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
       "Shows whether a node is ready, why not, and what to do.",
       "",
       "Also shows the members as this node sees them, how far each is behind, and recent events."
+          + " A host also has a line for each group."
           + " The exit code is 0 if the node is ready, and 1 if it is not.",
       ""
     })
@@ -25,10 +26,12 @@ final class StatusCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;
+  @Mixin private final GroupOption group = new GroupOption();
 
   @Override
   public Integer call() throws Exception {
-    HttpResponse<String> status = node.get(node.isJson() ? "/status" : "/status.txt");
+    HttpResponse<String> status =
+        node.get(group.prefix(node) + (node.isJson() ? "/status" : "/status.txt"));
     spec.commandLine().getOut().println(status.body().strip());
     boolean isReady =
         status

@@ -1,0 +1,96 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PaxosNode;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics that {@link HostMetrics} describes. */
+final class GroupMetrics implements AutoCloseable {
+
+  private final HostView host;
+  private final MeterRegistry registry;
+  private final Tags tags;
+  private final DurationMetrics durations;
+  private final PerGroup<NodeMetrics> groups;
+  private final List<Meter> meters;
+  private boolean isClosed;
+
+  GroupMetrics(HostView host, MeterRegistry registry) {
+    this.host = host;
+    this.registry = registry;
+    this.tags = Tags.of("cluster", host.cluster(), "node", String.valueOf(host.id()));
+    if (registry.find("paxos.apply").tags(tags).meter() != null) {
+      throw new IllegalStateException(
+          "the registry already has the metrics of "
+              + tags
+              + "; close the HostMetrics or NodeMetrics that the earlier bind(…) returned");
+    }
+    this.durations = new DurationMetrics(registry, tags);
+    this.groups = PerGroup.of(host, this::bind, NodeMetrics::close);
+    this.meters =
+        List.of(
+            count("paxos.groups", "the groups of the host, with stopped ones", it -> true),
+            count("paxos.groups.live", "groups that process events", it -> it.health().isLive()),
+            count("paxos.groups.ready", "groups that are ready", it -> it.health().isReady()),
+            gauge(
+                NodeMetrics.CERTIFICATE,
+                NodeMetrics.CERTIFICATE_MEANING,
+                "seconds",
+                this::certificateSeconds));
+  }
+
+  Tags tags() {
+    return tags;
+  }
+
+  private NodeMetrics bind(String name, PaxosNode<?, ?> node) {
+    String cluster = node.status().identity().cluster().name();
+    Tags ofGroup = tags.and("cluster", cluster, "group", name, "host_cluster", host.cluster());
+    node.addTimings(durations);
+    return NodeMetrics.ofGroup(node, registry, ofGroup, host::hostOf);
+  }
+
+  private Stream<NodeStatus> statuses() {
+    return groups.all().values().stream().map(NodeMetrics::status);
+  }
+
+  private double certificateSeconds() {
+    return statuses()
+        .flatMap(it -> it.certificateValidity().stream())
+        .mapToDouble(left -> (double) left.toSeconds())
+        .max() // that of a stopped group may be out of date
+        .orElse(Double.NaN);
+  }
+
+  private Meter count(String name, String description, Predicate<NodeStatus> condition) {
+    return gauge(name, description, null, () -> statuses().filter(condition).count());
+  }
+
+  private Meter gauge(
+      String name, String description, @Nullable String unit, Supplier<Number> value) {
+    return Gauge.builder(name, value)
+        .description(description)
+        .baseUnit(unit)
+        .tags(tags)
+        .register(registry);
+  }
+
+  @Override
+  public synchronized void close() {
+    if (isClosed) {
+      return; // the same names may belong to a restarted host by now
+    }
+    isClosed = true;
+    groups.close();
+    meters.forEach(registry::remove);
+    durations.meters().forEach(registry::remove);
+  }
+}

@@ -1,0 +1,74 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.operations.text.TerminalText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+
+/** Formats a line for each group of a host. Those that need attention come first. */
+final class GroupsReport {
+
+  static final String UNSTARTED =
+      "this host has its data, but has not started it. Start it, or move its directory away if the"
+          + " group is retired";
+
+  private static final List<String> STATES =
+      List.of("stopped", "blocked", "not started", "not ready", "ready");
+  private static final List<String> COLUMNS =
+      List.of("group", "state", "role", "leader", "applied", "behind", "reason");
+
+  private GroupsReport() {}
+
+  static List<Map<String, Object>> json(
+      SortedMap<String, NodeRoutes> groups, List<String> unstarted) {
+    List<Map<String, Object>> lines = new ArrayList<>();
+    groups.forEach((name, group) -> lines.add(line(name, group.details())));
+    for (String name : unstarted) {
+      lines.add(line(name, "not started", new NodeHealth(false, false, List.of(UNSTARTED))));
+    }
+    lines.sort(Comparator.comparingInt(it -> STATES.indexOf(String.valueOf(it.get("state")))));
+    return lines;
+  }
+
+  static String text(List<Map<String, Object>> lines) {
+    return TerminalText.table(
+        COLUMNS.stream().map(it -> it.toUpperCase(Locale.ROOT)).toList(),
+        lines.stream().map(line -> COLUMNS.stream().map(it -> cell(line, it)).toList()).toList());
+  }
+
+  private static String cell(Map<String, Object> line, String column) {
+    return String.valueOf(line.getOrDefault(column.equals("group") ? "name" : column, "-"));
+  }
+
+  private static Map<String, Object> line(String name, NodeDetails details) {
+    NodeStatus status = details.status();
+    NodeHealth health = details.health();
+    String running = !health.isLive() ? "blocked" : health.isReady() ? "ready" : "not ready";
+    Map<String, Object> line =
+        line(name, HostProbes.isStopped(details) ? "stopped" : running, health);
+    line.put("cluster", status.identity().cluster().name());
+    line.put("node", status.identity().node().value());
+    line.put("role", status.role().name().toLowerCase(Locale.ROOT));
+    status.leader().ifPresent(it -> line.put("leader", it.value()));
+    line.put("applied", status.appliedSlot());
+    line.put("behind", status.knownSlot() - status.appliedSlot());
+    return line;
+  }
+
+  private static Map<String, Object> line(String name, String state, NodeHealth health) {
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("name", name);
+    line.put("state", state);
+    line.put("live", health.isLive());
+    line.put("ready", health.isReady());
+    health.reasons().stream().findFirst().ifPresent(it -> line.put("reason", it));
+    return line;
+  }
+}

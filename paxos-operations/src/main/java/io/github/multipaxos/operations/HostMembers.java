@@ -1,0 +1,93 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.NodeDetails;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Shows and changes the members of all groups of a host. */
+final class HostMembers {
+
+  private final HostView host;
+
+  HostMembers(HostView host) {
+    this.host = host;
+  }
+
+  /** Returns the members of the main group, or else of the first, and which groups have others. */
+  HttpAnswer read(SortedMap<String, NodeRoutes> groups, boolean isJson) {
+    if (groups.isEmpty()) {
+      return isJson
+          ? HttpAnswer.json(Map.of("members", List.of()))
+          : HttpAnswer.text("no group has been started\n");
+    }
+    String shown = groups.containsKey(HostView.MAIN) ? HostView.MAIN : groups.firstKey();
+    NodeDetails details = Objects.requireNonNull(groups.get(shown)).details();
+    String hosts = hosts(details);
+    List<String> others =
+        groups.entrySet().stream()
+            .filter(it -> !it.getKey().equals(shown))
+            .filter(it -> !hosts(it.getValue().details()).equals(hosts))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (isJson) {
+      Map<String, Object> json = StatusReport.membersJson(details);
+      json.put("group", shown);
+      json.put("differingGroups", others);
+      return HttpAnswer.json(json);
+    }
+    String note =
+        others.isEmpty()
+            ? "all started groups have these hosts"
+            : "they differ in the %s, which --group NAME shows".formatted(HostProbes.names(others));
+    return HttpAnswer.text(
+        MembersText.of(details) + "\nthese are the members of group " + shown + "; " + note + "\n");
+  }
+
+  private String hosts(NodeDetails details) {
+    return details.status().members().members().entrySet().stream()
+        .map(it -> Map.entry(host.hostOf(it.getKey()), MembersText.kind(it.getValue())))
+        .sorted(Map.Entry.comparingByKey())
+        .map(it -> it.getKey() + " " + it.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  CompletableFuture<String> change(Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
+    requireAllStarted();
+    return host.changeMembers(edit)
+        .thenApply(done -> byText(groups.all(), it -> "the members are " + hosts(it.details())));
+  }
+
+  String preview(Consumer<MembershipEdit> edit) {
+    requireAllStarted();
+    String changes = byText(host.previewMembers(edit), MembersText::preview);
+    return changes.isEmpty() ? "nothing was changed. All groups have this result" : changes;
+  }
+
+  /** A group that missed a change would lose its quorum when the old hosts are switched off. */
+  private void requireAllStarted() {
+    List<String> unstarted = host.unstarted();
+    if (!unstarted.isEmpty()) {
+      throw new IllegalStateException(
+          "nothing was changed. " + HostProbes.names(unstarted) + ": " + GroupsReport.UNSTARTED);
+    }
+  }
+
+  /** Returns a line for each text, with the groups that have it. */
+  private static <T> String byText(SortedMap<String, T> groups, Function<T, String> text) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    groups.forEach(
+        (name, it) -> names.computeIfAbsent(text.apply(it), key -> new ArrayList<>()).add(name));
+    return names.entrySet().stream()
+        .map(it -> HostProbes.names(it.getValue()) + ": " + it.getKey())
+        .collect(Collectors.joining("\n"));
+  }
+}

@@ -1,0 +1,197 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.operations.text.TerminalText;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * The routes of a host. Those that a lone node has too belong to the main group, and say so where
+ * an operator could take them for all groups.
+ */
+final class HostRoutes implements Routes {
+
+  private final HostView host;
+  private final StatusTables tables;
+  private final HostProbes probes;
+  private final PerGroup<NodeRoutes> groups;
+  private final HostMembers members;
+
+  HostRoutes(HostView host, Optional<Path> data, StatusTables tables) {
+    this.host = host;
+    this.tables = tables;
+    this.probes = new HostProbes(host);
+    this.members = new HostMembers(host);
+    StatusTables none = new StatusTables();
+    this.groups =
+        PerGroup.of(
+            host,
+            (name, node) ->
+                name.equals(HostView.MAIN)
+                    ? new NodeRoutes(node, data.or(() -> host.directoryOf(name)), tables)
+                    : new NodeRoutes(node, host.directoryOf(name), none),
+            NodeRoutes::close);
+  }
+
+  @Override
+  public NodeHealth health() {
+    return probes.health();
+  }
+
+  @Override
+  public boolean isBlocked() {
+    return probes.isBlocked();
+  }
+
+  @Override
+  public Optional<HttpAnswer> read(String path, Exchange exchange) {
+    return Optional.ofNullable(
+        switch (path) {
+          case "/groups", "/groups/" ->
+              exchange.wantsJson()
+                  ? HttpAnswer.json(Map.of("groups", lines()))
+                  : HttpAnswer.text(GroupsReport.text(lines()));
+          case "/groups.txt" -> names(exchange);
+          case "/status" -> HttpAnswer.json(json(health(exchange)));
+          case "/status.txt" -> HttpAnswer.text(text(health(exchange)));
+          case "/members" -> members.read(groups.all(), exchange.wantsJson());
+          default -> null;
+        });
+  }
+
+  private List<Map<String, Object>> lines() {
+    return GroupsReport.json(groups.all(), host.unstarted());
+  }
+
+  /** Includes the groups that are not started, so that "all" never leaves out data in silence. */
+  private SortedSet<String> names() {
+    SortedSet<String> names = new TreeSet<>(host.unstarted());
+    names.addAll(groups.all().keySet());
+    return names;
+  }
+
+  private HttpAnswer names(Exchange exchange) {
+    SortedSet<String> names = names();
+    exchange.setHeader(OperationsServer.GROUPS_HEADER, String.valueOf(names.size()));
+    return HttpAnswer.text(names.stream().map(it -> it + "\n").collect(Collectors.joining()));
+  }
+
+  private NodeHealth health(Exchange exchange) {
+    NodeHealth health = health();
+    exchange.setHeader(OperationsServer.READY_HEADER, String.valueOf(health.isReady()));
+    return health;
+  }
+
+  private Optional<NodeRoutes> main() {
+    return Optional.ofNullable(groups.all().get(HostView.MAIN));
+  }
+
+  private Map<String, Object> json(NodeHealth health) {
+    Map<String, Object> own = new LinkedHashMap<>();
+    own.put("cluster", host.cluster());
+    own.put("node", host.id());
+    own.put("live", health.isLive());
+    own.put("ready", health.isReady());
+    own.put("reasons", health.reasons());
+    Optional<NodeRoutes> main = main();
+    Map<String, Object> json = new LinkedHashMap<>();
+    if (main.isPresent()) {
+      json.putAll(main.get().report().json(main.get().details()));
+    } else {
+      json.putAll(own);
+      json.put("tables", tables.read().stream().map(StatusTables.Content::json).toList());
+    }
+    json.put("host", own);
+    json.put("groups", lines());
+    return json;
+  }
+
+  private String text(NodeHealth health) {
+    List<String> parts = new ArrayList<>();
+    Optional<NodeRoutes> main = main();
+    main.ifPresent(it -> parts.add(it.report().text(it.details())));
+    StringBuilder own = new StringBuilder("host " + host.id() + " of cluster " + host.cluster());
+    own.append(" is ").append(StatusText.verdict(health)).append('\n');
+    health.reasons().forEach(it -> own.append(TerminalText.line(it)).append('\n'));
+    parts.add(own.toString());
+    parts.add(GroupsReport.text(lines()));
+    if (main.isEmpty()) {
+      tables.read().forEach(it -> parts.add(it.text()));
+    }
+    return String.join("\n", parts);
+  }
+
+  @Override
+  public CompletableFuture<String> change(String path, List<String> words) {
+    return switch (path) {
+      case "/all/members" -> members.change(MembershipWords.parse(words), groups);
+      case "/all/members/preview" ->
+          CompletableFuture.completedFuture(members.preview(MembershipWords.parse(words)));
+      default ->
+          main()
+              .orElseThrow(() -> withoutMain(path))
+              .change(path, words)
+              .thenApply(done -> done + onlyMain(path));
+    };
+  }
+
+  private String onlyMain(String path) {
+    List<String> others = names().stream().filter(it -> !it.equals(HostView.MAIN)).toList();
+    return others.isEmpty()
+        ? ""
+        : ". This is only the group main, not the %s; %s"
+            .formatted(HostProbes.names(others), advice(path));
+  }
+
+  private static String advice(String path) {
+    return path.startsWith("/members")
+        ? "use --all or --group NAME (/all/members, /groups/NAME/members)"
+        : "use --group NAME (/groups/NAME/...)";
+  }
+
+  private static IllegalArgumentException withoutMain(String path) {
+    return new IllegalArgumentException("this host has no main group; " + advice(path));
+  }
+
+  @Override
+  public CompletableFuture<InputStream> backup() {
+    return main()
+        .map(NodeRoutes::backup)
+        .orElseGet(() -> CompletableFuture.failedFuture(withoutMain("/backup")));
+  }
+
+  /** Names that differ only in letter case are the same group. */
+  @Override
+  public Optional<Routes> group(String name) {
+    SortedMap<String, NodeRoutes> all = groups.all();
+    return all.keySet().stream().filter(name::equalsIgnoreCase).findAny().map(all::get);
+  }
+
+  @Override
+  public String whyNoGroup(String name) {
+    return host.unstarted().stream().anyMatch(name::equalsIgnoreCase)
+        ? GroupsReport.UNSTARTED
+        : "this host has no such group; /groups and 'paxos status' list its groups";
+  }
+
+  @Override
+  public void sample() {
+    groups.all().values().forEach(NodeRoutes::sample);
+  }
+
+  @Override
+  public void close() {
+    groups.close();
+    probes.close();
+  }
+}

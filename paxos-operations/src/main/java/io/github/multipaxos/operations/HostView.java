@@ -1,0 +1,44 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.MembershipPreview;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** What this package uses of a host. An application with a lone node need not have paxos-host. */
+interface HostView {
+
+  String MAIN = "main";
+
+  String cluster();
+
+  int id();
+
+  /** Returns the id of the host that a replica runs on. */
+  int hostOf(NodeId replica);
+
+  /** Returns why the whole host does not run; empty if it does. */
+  Optional<String> end();
+
+  /** Tells a listener of the groups that have started, and of each later one. */
+  void onGroup(BiConsumer<String, PaxosNode<?, ?>> listener);
+
+  /** Returns the groups that have data on this host, but are not started. */
+  List<String> unstarted();
+
+  Optional<Path> directoryOf(String group);
+
+  List<String> warnings();
+
+  CompletableFuture<?> changeMembers(Consumer<MembershipEdit> change);
+
+  /** Returns what a change would lead to, in the groups that do not have its result. */
+  SortedMap<String, MembershipPreview> previewMembers(Consumer<MembershipEdit> change);
+}

@@ -1,0 +1,129 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.text.Values;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The routes of a lone node, or of one group of a host. */
+final class NodeRoutes implements Routes {
+
+  private final PaxosNode<?, ?> node;
+  private final SlotRates rates;
+  private final StatusReport report;
+
+  NodeRoutes(PaxosNode<?, ?> node, Optional<Path> data, StatusTables tables) {
+    EventHistory history = new EventHistory(InstantSource.system());
+    node.addListener(history);
+    this.node = node;
+    this.rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
+    this.report = new StatusReport(history, rates, data.map(DataDirectory::new), tables);
+  }
+
+  NodeDetails details() {
+    return node.details();
+  }
+
+  StatusReport report() {
+    return report;
+  }
+
+  @Override
+  public NodeHealth health() {
+    return details().health();
+  }
+
+  @Override
+  public boolean isBlocked() {
+    NodeDetails details = details();
+    return details.status().role() != Role.STOPPED && !details.health().isLive();
+  }
+
+  @Override
+  public Optional<HttpAnswer> read(String path, Exchange exchange) {
+    return Optional.ofNullable(
+        switch (path) {
+          case "/status" -> HttpAnswer.json(report.json(status(exchange)));
+          case "/status.txt" -> HttpAnswer.text(report.text(status(exchange)));
+          case "/members" ->
+              exchange.wantsJson()
+                  ? HttpAnswer.json(StatusReport.membersJson(details()))
+                  : HttpAnswer.text(MembersText.of(details()));
+          default -> null;
+        });
+  }
+
+  /** Returns the status, and says in a header whether the node is ready, as the content does. */
+  private NodeDetails status(Exchange exchange) {
+    NodeDetails status = details();
+    String isReady = String.valueOf(status.health().isReady());
+    exchange.setHeader(OperationsServer.READY_HEADER, isReady);
+    return status;
+  }
+
+  @Override
+  public CompletableFuture<String> change(String path, List<String> words) {
+    return switch (path) {
+      case "/members" ->
+          node.changeMembers(MembershipWords.parse(words))
+              .thenApply(
+                  now ->
+                      "the members are "
+                          + now.members().keySet()
+                          + ", with "
+                          + MembersText.versions(now));
+      case "/members/preview" ->
+          CompletableFuture.completedFuture(
+              MembersText.preview(node.previewMembers(MembershipWords.parse(words))));
+      case "/transfer" -> transfer(words);
+      case "/snapshot" -> node.snapshot().thenApply(slot -> "took a snapshot of slot " + slot);
+      default ->
+          throw new IllegalArgumentException(
+              "there is no such request; use /members, /members/preview, /transfer, /snapshot or"
+                  + " /backup");
+    };
+  }
+
+  private CompletableFuture<String> transfer(List<String> words) {
+    NodeId target;
+    try {
+      target =
+          NodeId.of(
+              (int) Values.number(words.size() == 1 ? words.get(0) : "", 1, Integer.MAX_VALUE));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("name the node that is to lead, for instance 2", e);
+    }
+    return node.transferLeadership(target).thenApply(done -> "node " + target + " leads");
+  }
+
+  @Override
+  public CompletableFuture<InputStream> backup() {
+    return node.backup();
+  }
+
+  @Override
+  public Optional<Routes> group(String name) {
+    return Optional.empty();
+  }
+
+  @Override
+  public String whyNoGroup(String name) {
+    return "this node is not a host, and has no groups";
+  }
+
+  @Override
+  public void sample() {
+    rates.add(node.status().chosenSlot(), System.nanoTime());
+  }
+
+  @Override
+  public void close() {}
+}
