@@ -32,6 +32,12 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
+    <!-- Only for HostOperations, HostMetrics and HostHealth. -->
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-host</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- These five only for InDoubtStatus and the command paxos, whose jar includes them. -->
     <dependency>
       <groupId>io.github.multipaxos</groupId>

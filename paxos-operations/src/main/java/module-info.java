@@ -11,6 +11,7 @@ module io.github.multipaxos.operations {
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;
+  requires static io.github.multipaxos.host;
   requires static io.github.multipaxos.log;
   requires static io.github.multipaxos.transport.netty;
   requires static io.prometheus.metrics.model; // in the constructor of the Prometheus registry

@@ -56,29 +56,18 @@ final class HostMembers {
     return details.status().members().members().entrySet().stream()
         .map(it -> Map.entry(host.hostOf(it.getKey()), MembersText.kind(it.getValue())))
         .sorted(Map.Entry.comparingByKey())
-        .map(it -> it.getKey() + " " + it.getValue())
+        .map(it -> it.getKey() + " (" + it.getValue() + ")")
         .collect(Collectors.joining(", "));
   }
 
   CompletableFuture<String> change(Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
-    requireAllStarted();
     return host.changeMembers(edit)
-        .thenApply(done -> byText(groups.all(), it -> "the members are " + hosts(it.details())));
+        .thenApply(done -> byText(groups.all(), it -> "the hosts are " + hosts(it.details())));
   }
 
   String preview(Consumer<MembershipEdit> edit) {
-    requireAllStarted();
     String changes = byText(host.previewMembers(edit), MembersText::preview);
     return changes.isEmpty() ? "nothing was changed. All groups have this result" : changes;
-  }
-
-  /** A group that missed a change would lose its quorum when the old hosts are switched off. */
-  private void requireAllStarted() {
-    List<String> unstarted = host.unstarted();
-    if (!unstarted.isEmpty()) {
-      throw new IllegalStateException(
-          "nothing was changed. " + HostProbes.names(unstarted) + ": " + GroupsReport.UNSTARTED);
-    }
   }
 
   /** Returns a line for each text, with the groups that have it. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -23,7 +24,7 @@ final class PerGroup<T> implements AutoCloseable {
 
   private final BiFunction<String, PaxosNode<?, ?>, T> create;
   private final Consumer<T> discard;
-  private final Map<String, Entry<T>> entries = new TreeMap<>();
+  private final Map<String, Entry<T>> entries = new ConcurrentSkipListMap<>();
   private boolean isClosed;
 
   private PerGroup(BiFunction<String, PaxosNode<?, ?>, T> create, Consumer<T> discard) {
@@ -76,8 +77,8 @@ final class PerGroup<T> implements AutoCloseable {
     }
   }
 
-  /** Returns a copy of the values, by the names of their groups. */
-  synchronized SortedMap<String, T> all() {
+  /** Returns a copy of the values, by the names of their groups. Never blocks. */
+  SortedMap<String, T> all() {
     SortedMap<String, T> all = new TreeMap<>();
     entries.forEach((name, entry) -> all.put(name, entry.value()));
     return all;

@@ -74,6 +74,16 @@ class ModulePathTest {
     }
   }
 
+  /** Spring lists the methods of a bean, which loads the types of their parameters. */
+  @Test
+  void linksWithoutTheHostOrMicrometer() throws Exception {
+    ClassLoader loader = load(OperationsServer.class).getClassLoader();
+
+    for (Class<?> type : List.of(OperationsServer.class, NodeRoutes.class, RequestHandler.class)) {
+      assertThat(Class.forName(type.getName(), true, loader).getDeclaredMethods()).isNotEmpty();
+    }
+  }
+
   private static Class<?> load(Class<?> type) throws ClassNotFoundException {
     ModuleFinder jars =
         ModuleFinder.of(

@@ -100,7 +100,11 @@ final class ServerInput {
       line = line.with(SET + " " + key, ofPort, assignment.split("=", 2)[1]);
     }
     line.refuse(it -> it.matches("servers|client\\..*"), "is for clients, not for a server");
-    return withVariables(line, variables).or(defaults);
+    Settings all = withVariables(line, variables).or(defaults);
+    all.refuse(
+        it -> it.matches("groups\\..*|generation|spread-leaders"),
+        "is for a host with several groups, and this server has one; leave it out");
+    return all;
   }
 
   /** Refuses during the parsing, because picocli would quote a password that is left over. */

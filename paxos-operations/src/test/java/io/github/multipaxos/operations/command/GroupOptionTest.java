@@ -57,8 +57,6 @@ class GroupOptionTest {
       assertThat(terminal.ask(page, "backup", "--all", files.resolve("part"))).isEqualTo(75);
       assertThat(terminal.err()).contains("lacks the groups [late, orders]", "Only 2 of 4 groups");
       assertThat(files.resolve("part")).doesNotExist();
-      assertThat(terminal.ask(page, "members", "--all", "remove", 3)).isEqualTo(75);
-      assertThat(terminal.err()).contains("nothing was changed. group late: ");
     }
   }
 

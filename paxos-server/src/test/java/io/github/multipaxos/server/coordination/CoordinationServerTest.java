@@ -287,6 +287,7 @@ class CoordinationServerTest {
         "--set=electon-timeout=1s | the nearest known key is 'election-timeout'",
         "--set=election-timeout  | takes KEY=VALUE",
         "--set=id=2              | --id and --set id give one setting two values",
+        "--set=groups.a.tick=1s  | is for a host with several groups",
         "--set=client.ttl=5s     | is for clients",
         "--set=password=secret-word | set password-file, or the variable PAXOS_PASSWORD",
         "--set=serve.listen=127.0.0.1:1 --port=2 | give one address",
