@@ -25,5 +25,11 @@ public final class ClientCodes {
   /** A server {@linkplain RefusedException refuses} a watch beyond its limit. */
   public static final String TOO_MANY_WATCHES = "TOO_MANY_WATCHES";
 
+  /**
+   * The servers {@linkplain RefusedException refuse} a client whose group they do not serve, or
+   * that names none although several run its service.
+   */
+  public static final String NO_GROUP = "NO_GROUP";
+
   private ClientCodes() {}
 }

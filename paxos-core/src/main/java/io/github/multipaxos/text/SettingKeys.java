@@ -44,7 +44,7 @@ final class SettingKeys {
           serve.handshake-timeout serve.idle-timeout
 
           servers client.ttl client.grace client.timeout client.user client.password
-          client.password-file password password-file
+          client.password-file client.group password password-file
           """
               .split("\\s+"));
 

@@ -6,7 +6,6 @@ import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -20,10 +19,12 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,12 +39,8 @@ import org.slf4j.Logger;
 
 /**
  * Listens for clients, spreads their connections over the event loops, and keeps the time for them.
- *
- * @param <C> the type of commands and queries
- * @param <R> the result type
- * @param <E> the event type
  */
-final class Acceptor<C, R, E> {
+final class Acceptor {
 
   private static final Logger LOG = AsyncLogger.of(ClientServer.class);
 
@@ -59,27 +56,30 @@ final class Acceptor<C, R, E> {
   private static final int BACKLOG = 4096;
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(16 << 10, 32 << 10);
 
-  final Gate<C, R, E> gate;
+  final Doors doors;
   final Limits limits;
   final Load load;
   final Logins logins;
-  final Pulse pulse;
   private final @Nullable Supplier<SSLContext> tls;
   private final Loops loops;
+  private final EventLoop pulseLoop; // one for all beats, which keeps them in order
   private final List<Lane> lanes;
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final AtomicBoolean isReloading = new AtomicBoolean();
   private final AtomicInteger closedLanes = new AtomicInteger();
   private volatile @Nullable SSLContext context;
   private volatile @Nullable Channel listener;
+  private volatile int port;
 
   /** The connections of one event loop, which alone uses them. */
   final class Lane {
     private final EventLoop loop;
-    private final Set<ClientConnection<C, R, E>> all = new HashSet<>();
+    private final Set<ClientConnection> all = new HashSet<>();
+
+    private final Map<Door, Set<ClientConnection>> known = new HashMap<>();
 
     /** Not authenticated yet, the oldest first. */
-    private final Set<ClientConnection<C, R, E>> strangers = new LinkedHashSet<>();
+    private final Set<ClientConnection> strangers = new LinkedHashSet<>();
 
     Lane(EventLoop loop) {
       this.loop = loop;
@@ -91,7 +91,7 @@ final class Acceptor<C, R, E> {
      */
     private void add(Channel channel) {
       if (strangers.size() >= MAX_STRANGERS / lanes.size()) {
-        ClientConnection<C, R, E> oldest = strangers.iterator().next();
+        ClientConnection oldest = strangers.iterator().next();
         if (System.nanoTime() - oldest.sinceNanos() < STRANGER_NANOS || oldest.usesTls()) {
           load.overloaded.increment();
           var unused = channel.close();
@@ -99,7 +99,7 @@ final class Acceptor<C, R, E> {
         }
         oldest.dismiss(Load.overload("too many connections wait to authenticate; try again"));
       }
-      ClientConnection<C, R, E> connection = new ClientConnection<>(channel, Acceptor.this, this);
+      ClientConnection connection = new ClientConnection(channel, Acceptor.this, this);
       all.add(connection);
       strangers.add(connection);
       SSLContext current = context;
@@ -111,32 +111,37 @@ final class Acceptor<C, R, E> {
       channel.pipeline().addLast(connection);
     }
 
-    void onKnown(ClientConnection<C, R, E> connection) {
+    void onKnown(ClientConnection connection, Door door) {
       strangers.remove(connection);
+      known.computeIfAbsent(door, it -> new HashSet<>()).add(connection);
+      if (door.clients.getAndIncrement() == 0
+          && isOnDemand()
+          && port != 0
+          && door.pulse.fresh() == null) {
+        Loops.execute(pulseLoop, () -> probe(door));
+      }
     }
 
-    void remove(ClientConnection<C, R, E> connection) {
+    void remove(ClientConnection connection, @Nullable Door door) {
+      if (door != null) {
+        Objects.requireNonNull(known.get(door)).remove(connection);
+        door.clients.decrementAndGet();
+      }
       strangers.remove(connection);
       all.remove(connection);
     }
   }
 
-  Acceptor(
-      Gate<C, R, E> gate,
-      Limits limits,
-      Load load,
-      Logins logins,
-      @Nullable Supplier<SSLContext> tls,
-      Map<NodeId, Address> addresses)
+  Acceptor(Doors doors, Limits limits, Load load, Logins logins, @Nullable Supplier<SSLContext> tls)
       throws SSLException {
-    this.gate = gate;
+    this.doors = doors;
     this.limits = limits;
     this.load = load;
     this.logins = logins;
     this.tls = tls;
     this.context = tls == null ? null : checked(tls.get());
-    this.pulse = new Pulse(gate.endpoint().node(), addresses);
     this.loops = new Loops("paxos-client-server", STACK_BYTES);
+    this.pulseLoop = loops.next();
     this.lanes = loops.all().stream().map(loop -> new Lane(loop)).toList();
   }
 
@@ -162,7 +167,7 @@ final class Acceptor<C, R, E> {
   }
 
   InetSocketAddress listen(InetSocketAddress address) throws IOException {
-    EventLoop loop = loops.next();
+    EventLoop loop = pulseLoop;
     ChannelFuture bound =
         new Bootstrap()
             .group(loop)
@@ -184,9 +189,9 @@ final class Acceptor<C, R, E> {
     }
     listener = bound.channel();
     InetSocketAddress actual = (InetSocketAddress) bound.channel().localAddress();
+    port = actual.getPort();
     var unusedTicks =
-        loop.scheduleWithFixedDelay(
-            () -> tick(loop, actual.getPort()), 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(this::tick, 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     if (tls != null) {
       var unusedReloads =
           loop.scheduleWithFixedDelay(
@@ -225,7 +230,7 @@ final class Acceptor<C, R, E> {
     /** Usually a lack of file descriptors, which would make the loop spin. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (gate.mayWarn()) {
+      if (mayWarn()) {
         LOG.warn(
             "cannot accept a client reason=\"{}\"; check the limit of open files",
             cause.getMessage());
@@ -241,20 +246,41 @@ final class Acceptor<C, R, E> {
     }
   }
 
-  private void tick(EventLoop loop, int port) {
-    long now = System.nanoTime();
-    load.writes.expire(now);
-    forAll(connection -> connection.onTick(now));
-    pulse.probe(
-        port,
-        task -> Loops.execute(loop, task),
-        beat -> forAll(connection -> connection.onBeat(beat)),
-        (cluster, why) -> forAll(connection -> connection.onGone(cluster, why)));
+  /** Returns true once a second at most, so that clients cannot flood the log. */
+  boolean mayWarn() {
+    return doors.all().get(0).gate.mayWarn();
   }
 
-  private void forAll(Consumer<ClientConnection<C, R, E>> action) {
+  /** A host may have hundreds of groups, whose reads would keep it busy without any client. */
+  private boolean isOnDemand() {
+    return doors.all().size() > 1;
+  }
+
+  private void tick() {
+    long now = System.nanoTime();
     for (Lane lane : lanes) {
-      Loops.execute(lane.loop, () -> List.copyOf(lane.all).forEach(action));
+      Loops.execute(lane.loop, () -> List.copyOf(lane.all).forEach(it -> it.onTick(now)));
+    }
+    for (Door door : doors.all()) {
+      door.load.writes.expire(now);
+      if (!isOnDemand() || door.clients.get() > 0) {
+        probe(door);
+      }
+    }
+  }
+
+  private void probe(Door door) {
+    door.pulse.probe(
+        port,
+        task -> Loops.execute(pulseLoop, task),
+        beat -> forAll(door, connection -> connection.onBeat(beat)),
+        (cluster, why) -> forAll(door, connection -> connection.onGone(cluster, why)));
+  }
+
+  private void forAll(Door door, Consumer<ClientConnection> action) {
+    for (Lane lane : lanes) {
+      Loops.execute(
+          lane.loop, () -> List.copyOf(lane.known.getOrDefault(door, Set.of())).forEach(action));
     }
   }
 

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Objects;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,8 @@ import org.slf4j.Logger;
 
 /**
  * The server's end of a connection, from the handshake to the goodbye. Used only by its event loop.
- *
- * @param <C> the type of commands and queries
- * @param <R> the result type
- * @param <E> the event type
  */
-final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
+final class ClientConnection extends FramedConnection<Wire.ToServer> {
 
   private static final Logger LOG = AsyncLogger.of(ClientServer.class);
 
@@ -46,8 +43,8 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   private static final long QUORUM_WAIT_NANOS = 500_000_000;
   private static final int SMALL_FRAME_BYTES = 2048;
 
-  private final Acceptor<C, R, E> server;
-  private final Acceptor<C, R, E>.Lane lane;
+  private final Acceptor server;
+  private final Acceptor.Lane lane;
   private final Output output;
 
   /** When the connection was accepted, and later when its last frame arrived. */
@@ -59,12 +56,13 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   private long pingedNanos;
   private long arrivingBytes;
   private @Nullable String principal;
-  private @Nullable Served<C, R, E> served;
+  private @Nullable Door door; // set with the principal
+  private @Nullable Served served;
   private Wire.Cluster cluster = Wire.Cluster.getDefaultInstance();
 
-  private record Served<C, R, E>(Requests<C, R> requests, Watches<E> watches) {}
+  private record Served(Requests<?, ?> requests, Watches<?> watches) {}
 
-  ClientConnection(Channel channel, Acceptor<C, R, E> server, Acceptor<C, R, E>.Lane lane) {
+  ClientConnection(Channel channel, Acceptor server, Acceptor.Lane lane) {
     super(channel, PARSER);
     this.server = server;
     this.lane = lane;
@@ -119,7 +117,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       server.load.arrivingBytes.give(arrivingBytes);
       arrivingBytes = 0;
     }
-    Served<C, R, E> open = served;
+    Served open = served;
     if (principal == null && frame.hasHello()) {
       onHello(frame.getHello());
     } else if (open == null || frame.hasHello()) {
@@ -136,11 +134,15 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   }
 
   private void onHello(Wire.Hello hello) {
+    Door chosen;
     try {
       X509Certificate certificate = certificate();
       InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
       String known = server.logins.principal(hello, certificate, from, sinceNanos);
-      checkService(hello);
+      if (hello.getVersion() == 0) {
+        throw RefusedException.invalid("Hello has no version; set it to " + Protocol.VERSION);
+      }
+      chosen = server.doors.select(hello);
       if (!server.load.connections.take(1)) {
         throw Load.overload(
             "the server has its limit of "
@@ -148,6 +150,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
                 + " connections; use one client in each process, or raise maxConnections");
       }
       principal = known;
+      door = chosen;
       // Half a period less, because beats do not come on the dot.
       long beats = Integer.toUnsignedLong(hello.getPingMillis()) / Pulse.PERIOD_MILLIS;
       pingEveryNanos = beats < 2 ? 0 : (2 * beats - 1) * Pulse.PERIOD_MILLIS / 2 * 1_000_000;
@@ -159,24 +162,10 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       dismiss(e);
       return;
     }
-    lane.onKnown(this);
-    Pulse.Beat beat = server.pulse.fresh();
+    lane.onKnown(this, chosen);
+    Pulse.Beat beat = chosen.pulse.fresh();
     if (beat != null) {
       onBeat(beat);
-    }
-  }
-
-  private void checkService(Wire.Hello hello) {
-    String service = server.gate.endpoint().service().name();
-    if (hello.getVersion() == 0) {
-      throw RefusedException.invalid("Hello has no version; set it to " + Protocol.VERSION);
-    } else if (!hello.getService().equals(service)) {
-      throw RefusedException.invalid(
-          "the server runs the service '"
-              + service
-              + "', not '"
-              + hello.getService()
-              + "'; check the addresses of the client");
     }
   }
 
@@ -219,14 +208,13 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   }
 
   private void welcome(String known, Pulse.Beat beat) {
+    Door own = Objects.requireNonNull(door);
     Limits limits = server.limits;
     Rate rate = new Rate(limits.perSecond(), System.nanoTime());
     served =
-        new Served<>(
-            new Requests<>(
-                output, channel.eventLoop(), server.gate, limits, server.load, known, rate),
-            new Watches<>(
-                output, channel.eventLoop(), server.gate, limits, server.load, known, rate));
+        new Served(
+            new Requests<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate),
+            new Watches<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate));
     send(
         Wire.ToClient.newBuilder()
             .setWelcome(
@@ -234,7 +222,8 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
                     .setVersion(Protocol.VERSION)
                     .setNode(beat.node())
                     .setCluster(beat.cluster())
-                    .setSlot(server.pulse.appliedSlot())
+                    .setSlot(own.pulse.appliedSlot())
+                    .setGroup(own.group.equals(Protocol.MAIN_GROUP) ? "" : own.group)
                     .setMaxPayloadBytes(limits.payloadBytes())
                     .setMaxRequests(limits.requestsEach())
                     .setMaxBytes(limits.bytesEach())
@@ -265,7 +254,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       }
     } else if (served == null) {
       if (quietNanos > QUORUM_WAIT_NANOS) {
-        dismiss(server.pulse.whyNot());
+        dismiss(Objects.requireNonNull(door).pulse.whyNot());
       }
     } else if (Math.max(quietNanos, nowNanos - writableNanos) > server.limits.idle().toNanos()) {
       dismiss(late("the client has sent or read nothing for ", server.limits.idle()));
@@ -285,7 +274,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    Served<C, R, E> open = served;
+    Served open = served;
     if (open != null && channel.isWritable()) {
       writableNanos = System.nanoTime();
       // Later, because a flush in the midst of sending may have caused this call.
@@ -310,7 +299,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   }
 
   private void warn(Throwable why) {
-    if (server.gate.mayWarn()) {
+    if (server.mayWarn()) {
       LOG.warn(
           "refuses a client address={} reason=\"{}\"",
           channel.remoteAddress(),
@@ -327,7 +316,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     if (cause instanceof SSLException && !isEnded()) {
       server.load.refused.increment();
       warn(cause);
-    } else if (!(cause instanceof IOException) && server.gate.mayWarn()) {
+    } else if (!(cause instanceof IOException) && server.mayWarn()) {
       LOG.error("a client's connection failed; report it with the stack trace", cause);
     }
     release();
@@ -340,7 +329,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
 
   private void release() {
     if (end()) {
-      lane.remove(this);
+      lane.remove(this, door);
       server.load.arrivingBytes.give(arrivingBytes);
       output.close();
       if (principal != null) {

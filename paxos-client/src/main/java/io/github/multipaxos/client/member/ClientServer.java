@@ -14,7 +14,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -32,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientServer implements AutoCloseable {
 
-  private final Acceptor<?, ?, ?> acceptor;
+  private final Acceptor acceptor;
   private final Load load;
   private final InetSocketAddress address;
 
-  private ClientServer(Acceptor<?, ?, ?> acceptor, Load load, InetSocketAddress address) {
+  private ClientServer(Acceptor acceptor, Load load, InetSocketAddress address) {
     this.acceptor = acceptor;
     this.load = load;
     this.address = address;
@@ -118,6 +120,7 @@ public final class ClientServer implements AutoCloseable {
 
     private final @Nullable Endpoint<C, ?, ?> endpoint; // null while settings are only checked
     private final Map<String, Secret> passwords = new HashMap<>();
+    private final List<Gate<?, ?, ?>> added = new ArrayList<>();
     private Map<NodeId, Address> addresses = Map.of();
     private Authorizer<? super C> authorizer = Authorizer.allowingAll();
     private @Nullable Supplier<SSLContext> tls;
@@ -234,7 +237,31 @@ public final class ClientServer implements AutoCloseable {
       return this;
     }
 
-    /** Sets what clients may do; by default everything. */
+    /**
+     * Also serves another group of the same host on this port, to the clients that {@linkplain
+     * io.github.multipaxos.client.remote.RemoteClient.Builder#group ask for it}. The endpoints
+     * share TLS, passwords and limits, but one takes at most half of the requests and bytes in
+     * flight. An endpoint that stops leaves the port open for the others.
+     *
+     * @param authorizer what clients may do in this group
+     * @throws IllegalArgumentException if the server has an endpoint of that group already
+     */
+    public <D> Builder<C> add(Endpoint<D, ?, ?> other, Authorizer<? super D> authorizer) {
+      Objects.requireNonNull(authorizer, "authorizer");
+      String group = Door.groupOf(Objects.requireNonNull(other, "endpoint"));
+      if (group.equalsIgnoreCase(Door.groupOf(Objects.requireNonNull(endpoint)))
+          || added.stream().anyMatch(it -> group.equalsIgnoreCase(Door.groupOf(it.endpoint())))) {
+        throw new IllegalArgumentException(
+            "the server has an endpoint of the group '"
+                + group
+                + "' already; start each endpoint with its own PaxosHost.group(name), and add it"
+                + " once");
+      }
+      added.add(new Gate<>(other, authorizer));
+      return this;
+    }
+
+    /** Sets what clients may do at the first endpoint; by default everything. */
     public Builder<C> authorizer(Authorizer<? super C> authorizer) {
       this.authorizer = Objects.requireNonNull(authorizer, "authorizer");
       return this;
@@ -242,7 +269,8 @@ public final class ClientServer implements AutoCloseable {
 
     /**
      * Sets the addresses at which clients reach the members, as {@code 1=host:port,2=host:port,…}.
-     * A member that is not listed is announced with its own host and the port of this server.
+     * A member that is not listed is announced with its own host and the port of this server. For
+     * the groups of a host, give the ids of the hosts.
      */
     public Builder<C> clientAddresses(String addresses) {
       Map<NodeId, Address> byId = new HashMap<>();
@@ -350,14 +378,13 @@ public final class ClientServer implements AutoCloseable {
       Load load = new Load(limits);
       Logins logins =
           new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
-      Acceptor<C, ?, ?> acceptor =
-          new Acceptor<>(
-              new Gate<>(Objects.requireNonNull(endpoint), authorizer),
-              limits,
-              load,
-              logins,
-              tls,
-              addresses);
+      List<Gate<?, ?, ?>> gates = new ArrayList<>(added);
+      gates.add(0, new Gate<>(Objects.requireNonNull(endpoint), authorizer));
+      List<Door> doors = new ArrayList<>();
+      for (Gate<?, ?, ?> gate : gates) {
+        doors.add(new Door(gate, added.isEmpty() ? load : new Load(load, limits), addresses));
+      }
+      Acceptor acceptor = new Acceptor(new Doors(doors), limits, load, logins, tls);
       return new ClientServer(acceptor, load, acceptor.listen(wanted));
     }
 

@@ -9,8 +9,12 @@ import io.github.multipaxos.client.wire.Protocol;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
-/** What all connections of a server use together, and what it has counted. Thread-safe. */
+/**
+ * What the connections of a server, or of one of its endpoints, use together, and what the server
+ * has counted. Thread-safe.
+ */
 final class Load {
 
   static final long MAX_UNSENT_BYTES = 64 << 20;
@@ -22,34 +26,54 @@ final class Load {
   final Budget bytes;
   final Budget watches;
   final Budget prefixChars;
-  final LongAdder essentialWatches = new LongAdder();
+  final LongAdder essentialWatches;
   final WriteWindow writes = new WriteWindow();
 
   /** Large frames of which only a part has arrived. */
   final Budget arrivingBytes;
 
   /** What is encoded for clients, and not yet taken by their sockets. */
-  final Budget unsentBytes = new Budget(MAX_UNSENT_BYTES);
+  final Budget unsentBytes;
 
-  final LongAdder arrived = new LongAdder();
-  final LongAdder refused = new LongAdder();
-  final LongAdder overloaded = new LongAdder();
+  final LongAdder arrived;
+  final LongAdder refused;
+  final LongAdder overloaded;
 
   /** An amount of which no more than a limit is in use. */
   static final class Budget {
     private final long limit;
+    private final @Nullable Budget whole;
     private final AtomicLong used = new AtomicLong();
 
     Budget(long limit) {
+      this(limit, null);
+    }
+
+    private Budget(long limit, @Nullable Budget whole) {
+      this.whole = whole;
       this.limit = limit;
     }
 
     boolean take(long amount) {
-      return used.getAndUpdate(now -> now + amount <= limit ? now + amount : now) + amount <= limit;
+      if (used.getAndUpdate(now -> now + amount <= limit ? now + amount : now) + amount > limit) {
+        return false;
+      } else if (whole != null && !whole.take(amount)) {
+        used.addAndGet(-amount);
+        return false;
+      }
+      return true;
     }
 
     void give(long amount) {
       used.addAndGet(-amount);
+      if (whole != null) {
+        whole.give(amount);
+      }
+    }
+
+    /** Returns a part of this budget: a half, or what one connection may use if that is more. */
+    Budget half(long perConnection) {
+      return new Budget(Math.max(limit / 2, perConnection), this);
     }
 
     long limit() {
@@ -70,6 +94,29 @@ final class Load {
         new Budget(
             (long) Math.max(limits.watches(), Protocol.MAX_PREFIX_CHARS) * MEAN_PREFIX_CHARS);
     arrivingBytes = new Budget(2 * limits.bytes() + Protocol.ENVELOPE_BYTES);
+    unsentBytes = new Budget(MAX_UNSENT_BYTES);
+    essentialWatches = new LongAdder();
+    arrived = new LongAdder();
+    refused = new LongAdder();
+    overloaded = new LongAdder();
+  }
+
+  /**
+   * Creates the load of one of several endpoints. The requests that wait for a group that hangs
+   * must leave room for the others, so it has its own window, and half of the server's requests.
+   */
+  Load(Load server, Limits limits) {
+    connections = server.connections;
+    requests = server.requests.half(limits.requestsEach());
+    bytes = server.bytes.half(limits.bytesEach());
+    watches = server.watches;
+    prefixChars = server.prefixChars;
+    arrivingBytes = server.arrivingBytes;
+    unsentBytes = server.unsentBytes;
+    essentialWatches = server.essentialWatches;
+    arrived = server.arrived;
+    refused = server.refused;
+    overloaded = server.overloaded;
   }
 
   static RejectedException overload(String message) {

@@ -31,6 +31,9 @@ final class Pulse {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long FRESH_NANOS = 750_000_000;
 
+  /** The id of a replica on a host is a multiple of this, plus the id of the host. */
+  private static final int HOSTS = 10_000;
+
   private final PaxosNode<?, ?> node;
   private final Map<NodeId, Address> addresses;
   private volatile @Nullable Beat last;
@@ -120,6 +123,9 @@ final class Pulse {
 
   private @Nullable Address address(NodeId id, String memberAddress, int port) {
     Address given = addresses.get(id);
+    if (given == null && node.group().isPresent()) {
+      given = addresses.get(NodeId.of(id.value() % HOSTS));
+    }
     if (given != null || memberAddress.isEmpty()) {
       return given;
     }

@@ -134,7 +134,7 @@ final class Requests<C, R> {
       } else if (!rate.take(nowNanos)) {
         throw busy("connection", limits.perSecond() + " requests a second");
       } else if (!load.requests.take(1)) {
-        throw busy("server", limits.requests() + " requests in flight");
+        throw busy("server", load.requests.limit() + " requests in flight");
       }
       isCounted = true;
       inFlight++;
@@ -153,7 +153,7 @@ final class Requests<C, R> {
       } else if (bytes + more > limits.bytesEach()) {
         throw busy("connection", limits.bytesEach() + " bytes in flight");
       } else if (!load.bytes.take(more)) {
-        throw busy("server", limits.bytes() + " bytes in flight");
+        throw busy("server", load.bytes.limit() + " bytes in flight");
       }
       size += more;
       bytes += more;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.remote;
 
 import com.google.protobuf.ByteString;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
@@ -60,6 +61,7 @@ public final class RemoteClient {
     private List<Address> seeds = List.of();
     private ClientOptions options = ClientOptions.defaults();
     private @Nullable Supplier<SSLContext> tls;
+    private String group = "";
     private String user = "";
     private Secret password = Secret.EMPTY;
     private boolean isTrusted;
@@ -88,6 +90,26 @@ public final class RemoteClient {
     }
 
     /**
+     * Sets the group, on servers that {@linkplain
+     * io.github.multipaxos.client.member.ClientServer.Builder#add serve several}. A node without a
+     * host is the group {@code main}. By default the client reaches a server's first endpoint if
+     * that runs its service, and else the only one that does. Servers without the group refuse the
+     * client with {@link ClientCodes#NO_GROUP}.
+     *
+     * @throws IllegalArgumentException if no group can have this name
+     */
+    public Builder<C, R, E> group(String name) {
+      if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
+        throw new IllegalArgumentException(
+            "the name of a group must be 1 to 64 letters, digits, dots, hyphens or underscores, was '"
+                + name
+                + "'");
+      }
+      this.group = name;
+      return this;
+    }
+
+    /**
      * Applies the settings {@code servers}, {@code client.*}, {@code password}, {@code tls.*} and
      * {@code trusted-network}. What they leave out stays as it is.
      *
@@ -96,6 +118,7 @@ public final class RemoteClient {
      */
     public Builder<C, R, E> settings(Settings settings) throws IOException {
       var unused = settings.get("servers", this::seeds);
+      var unusedGroup = settings.get("client.group", this::group);
       options = options.with(settings);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
       ClientContexts.from(settings).ifPresent(this::tls); // also checks the certificate's usage
@@ -210,6 +233,7 @@ public final class RemoteClient {
           Wire.Hello.newBuilder()
               .setVersion(Protocol.VERSION)
               .setService(service.name())
+              .setGroup(group)
               .setUser(user)
               .setPassword(ByteString.copyFromUtf8(password.reveal()))
               .setPingMillis((int) patienceMillis / 3)

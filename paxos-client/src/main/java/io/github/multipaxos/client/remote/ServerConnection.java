@@ -2,6 +2,7 @@ package io.github.multipaxos.client.remote;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
@@ -135,6 +136,17 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   }
 
   private void onWelcome(Wire.Welcome received) {
+    String wanted = options.hello().getHello().getGroup();
+    String found = received.getGroup().isEmpty() ? Protocol.MAIN_GROUP : received.getGroup();
+    if (!wanted.isEmpty() && !wanted.equalsIgnoreCase(found)) {
+      close(
+          RefusedException.invalid(
+                  "it runs a release without groups, so it has no group '"
+                      + wanted
+                      + "'; upgrade it, or give the client no group")
+              .withCode(ClientCodes.NO_GROUP));
+      return;
+    }
     welcome = received;
     isWelcome = true;
     pingNanos = System.nanoTime();

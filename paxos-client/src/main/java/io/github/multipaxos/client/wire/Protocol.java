@@ -14,6 +14,7 @@ public final class Protocol {
   public static final int VERSION = 1;
   public static final String TLS = "TLSv1.3";
   public static final String DEFAULT_USER = "default";
+  public static final String MAIN_GROUP = "main";
   public static final int MAX_HELLO_BYTES = 4096;
   public static final int MAX_PREFIX_CHARS = 1024;
   public static final long MAX_TIMEOUT_MILLIS = 60_000;

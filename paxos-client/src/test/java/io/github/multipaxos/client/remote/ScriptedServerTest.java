@@ -4,6 +4,7 @@ import static io.github.multipaxos.client.remote.Site.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.watch.Update;
@@ -99,6 +100,22 @@ class ScriptedServerTest {
     server.answer(slot);
     assertThat(get(answer).slot()).isEqualTo(slot);
     return server;
+  }
+
+  @Test
+  void sendsNothingForAGroupToAServerThatKnowsNoGroups() throws IOException {
+    ServerSocket old = site.own(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+    old.setSoTimeout(PATIENCE_MILLIS);
+    listener = old;
+    var answer = site.own(Site.to(old.getLocalPort()).group("orders").start()).query("get");
+
+    Server server = new Server();
+    server.welcome(7, 1);
+
+    assertThat(Site.failure(answer))
+        .hasMessageContaining("release without groups, so it has no group 'orders'")
+        .hasFieldOrPropertyWithValue("code", ClientCodes.NO_GROUP);
+    assertThat(server.socket.getInputStream().readAllBytes()).isEmpty();
   }
 
   @Test
