@@ -39,6 +39,9 @@ public final class LogFormat {
   /** The subdirectory in which a host has a data directory for each group but main. */
   public static final String GROUPS = "groups";
 
+  /** A file in {@link #GROUPS} while a tool writes all groups. No group can have this name. */
+  public static final String UNFINISHED_GROUPS = ".unfinished";
+
   /** The subdirectory in which a host keeps its own notes. */
   public static final String HOST = "host";
 

@@ -64,6 +64,20 @@ public final class SharedLogs {
     return in(group, new DiskDirectory(directory), options);
   }
 
+  /**
+   * Checks the data directory of a host before it starts.
+   *
+   * @throws IOException if a command has written only some of its groups
+   */
+  public static void requireFinished(Path data) throws IOException {
+    if (Files.exists(data.resolve(GROUPS).resolve(LogFormat.UNFINISHED_GROUPS))) {
+      throw new IOException(
+          data
+              + " lacks some groups: 'paxos restore' or 'recover' with --all was interrupted;"
+              + " repeat that command");
+    }
+  }
+
   /** The cluster and the node to which a log belongs. */
   public record Owner(ClusterId cluster, NodeId node) {}
 

@@ -14,7 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -25,8 +27,14 @@ final class DirectoryArgument {
 
   private static final Path LOCKS = Path.of("/proc/locks");
 
-  @Parameters(paramLabel = "DIR", description = "The data directory of a node.")
-  private Path directory = Path.of("");
+  @Parameters(paramLabel = "DIR", description = "The data directory of a node or a host.")
+  private Path given = Path.of("");
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "The group of a host to inspect; by default its main group.")
+  private @Nullable String group;
 
   private boolean isLegacy;
 
@@ -47,7 +55,8 @@ final class DirectoryArgument {
   /** Passes the content of the log and its snapshots to the visitor. */
   void walk(CommandSpec spec, LogVisitor visitor) throws IOException {
     LogVisitor both =
-        new TeeVisitor(progress(directory, "read", spec.commandLine().getErr()::println), visitor);
+        new TeeVisitor(
+            progress(directory(), "read", spec.commandLine().getErr()::println), visitor);
     inspect(
         spec,
         log -> {
@@ -88,6 +97,21 @@ final class DirectoryArgument {
     }
   }
 
+  private Path directory() throws IOException {
+    HostDirectory host = new HostDirectory(given);
+    if (group == null || group.equalsIgnoreCase(HostDirectory.MAIN) || !Files.isDirectory(given)) {
+      return given;
+    }
+    String name = host.find(group).orElse(null);
+    if (name == null) {
+      throw new IOException(
+          host.isOfHost()
+              ? host.describe() + ", but without " + group + "; name one of them"
+              : given + " has no groups; leave out --group, or name the directory of a host");
+    }
+    return host.of(name);
+  }
+
   /** An operation on the inspected log. */
   interface Inspection {
     void run(LogInspection log) throws IOException;
@@ -95,9 +119,19 @@ final class DirectoryArgument {
 
   /** Opens the log and runs an operation on it. */
   void inspect(CommandSpec spec, Inspection inspect) throws IOException {
+    Path directory = directory();
     if (!Files.isDirectory(directory)) {
       throw new IOException(
           directory + (Files.exists(directory) ? " is not a directory" : " does not exist"));
+    }
+    HostDirectory host = new HostDirectory(directory);
+    if (group == null && !host.others().isEmpty()) {
+      if (!host.hasMain()) {
+        throw new IOException(host.describe() + "; add --group with one of them");
+      }
+      spec.commandLine()
+          .getErr()
+          .println(host.describe() + "; only main is read, so repeat with --group for the others");
     }
     LockHolder lockHolder = LockHolder.of(directory.resolve("lock"), LOCKS);
     if (lockHolder.process().isPresent()) {

@@ -3,7 +3,12 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The subcommand that recovers a cluster that has permanently lost its quorum. */
 @Command(
@@ -20,8 +25,22 @@ import picocli.CommandLine.Command;
     })
 final class RecoverCommand extends SurvivorsCommand {
 
+  @Mixin private final HostOptions hosts = new HostOptions();
+
   RecoverCommand(JsonOption json) {
     super(json);
+  }
+
+  @Override
+  HostOptions hosts() {
+    return hosts;
+  }
+
+  @Override
+  Map<String, List<Path>> groups(CommandSpec command, @Nullable Path to, List<Path> given)
+      throws IOException {
+    hosts.check(command, to);
+    return hosts.directoriesIn(command, given);
   }
 
   @Override
@@ -50,6 +69,8 @@ final class RecoverCommand extends SurvivorsCommand {
 
   @Override
   String howToWrite(SurvivingHistory history) {
-    return "to continue without the missing nodes, add --to, --cluster and --accept-data-loss";
+    return "to continue without the missing nodes, add "
+        + hosts.forHost()
+        + "--to, --cluster and --accept-data-loss";
   }
 }

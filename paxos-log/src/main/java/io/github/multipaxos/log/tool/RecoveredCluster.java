@@ -33,15 +33,15 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
    *
    * @throws IOException if {@code target} is inside a surviving member's data directory
    */
-  void requireOutside(Path target) throws IOException {
-    for (Survivor survivor : history.survivors()) {
-      Path source = survivor.directory().toRealPath();
+  static void requireOutside(Path target, List<Path> survivors) throws IOException {
+    for (Path survivor : survivors) {
+      Path source = survivor.toRealPath();
       for (Path written : List.of(target, StagedDirectory.pathFor(target))) {
         if (withoutLinks(written).startsWith(source)) {
           throw new IOException(
               written
                   + " is inside "
-                  + survivor.directory()
+                  + survivor
                   + ", which must stay as it is; name a directory beside it");
         }
       }

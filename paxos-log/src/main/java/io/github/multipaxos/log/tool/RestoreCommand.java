@@ -1,17 +1,22 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,10 +40,15 @@ import picocli.CommandLine.Spec;
     })
 final class RestoreCommand implements Callable<Integer> {
 
+  private static final String SUFFIX = ".backup";
+
   @Spec private CommandSpec spec;
   @Mixin private final JsonOption json;
+  @Mixin private final HostOptions hosts = new HostOptions();
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "The backup; with --all, the directory of 'paxos backup --all'.")
   private Path file = Path.of("");
 
   @Option(
@@ -64,33 +74,83 @@ final class RestoreCommand implements Callable<Integer> {
     if ((target == null) != (name == null)) {
       throw new ParameterException(spec.commandLine(), "--to and --cluster are only used together");
     }
-    Consumer<String> err = spec.commandLine().getErr()::println;
-    Progress verified = Progress.ofBytes("verified", file.toFile().length(), err);
-    Backup backup = Backup.verify(file, verified.count(OutputStream.nullOutputStream()));
+    hosts.check(spec, target);
     PrintWriter out = spec.commandLine().getOut();
-    json.printText(out, describe(backup));
-    Map<String, Object> data = data(backup);
+    Map<String, Map<String, Object>> data = new LinkedHashMap<>();
+    List<NewHost.Part> parts = new ArrayList<>();
+    for (Map.Entry<String, Path> each : files().entrySet()) {
+      Path path = each.getValue();
+      Progress verified = Progress.ofBytes("verified", path.toFile().length(), this::progress);
+      Backup backup = Backup.verify(path, verified.count(OutputStream.nullOutputStream()));
+      json.printText(out, describe(path, backup));
+      Map<String, Object> found = data(path, backup);
+      data.put(each.getKey(), found);
+      if (target != null) {
+        hosts.checkMain(spec, backup.cluster());
+        parts.add(part(each.getKey(), path, backup, found));
+      }
+    }
     if (target == null || name == null) {
       json.printText(
           out,
           String.format(
-              "nothing was written; to create a new cluster from it, add --to and --cluster%n"));
+              "nothing was written; to create a new cluster from it, add %s--to and --cluster%n",
+              hosts.forHost()));
     } else {
-      NewCluster created = create(backup, newName(name, backup.cluster()), target, err);
-      data.put("created", created.data());
-      json.printText(out, nextSteps(created));
+      json.printText(out, hosts.write(spec, newName(name), target, parts, this::nextSteps));
     }
-    json.print(out, data);
+    json.print(out, hosts.json(data));
     return 0;
   }
 
-  private NewCluster create(Backup backup, ClusterId cluster, Path directory, Consumer<String> err)
+  private void progress(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+
+  /** Returns the backup of each group. */
+  private SortedMap<String, Path> files() throws IOException {
+    SortedMap<String, Path> files = new TreeMap<>();
+    if (!hosts.isAll()) {
+      if (Files.isDirectory(file)) {
+        throw new IOException(
+            file + " is a directory; name a backup, or add --all if it holds those of a host");
+      }
+      files.put(hosts.group(), file);
+      return files;
+    }
+    for (String found : new ReadOnlyDirectory(file).list()) {
+      if (found.endsWith(SUFFIX) && !found.startsWith(".")) {
+        String group = found.substring(0, found.length() - SUFFIX.length());
+        if (!HostDirectory.isName(group)) {
+          throw new IOException(
+              file.resolve(found) + " is not named after a group; rename it, or move it away");
+        }
+        files.put(group, file.resolve(found));
+      }
+    }
+    if (files.isEmpty()) {
+      throw new IOException(
+          file + " has no file GROUP" + SUFFIX + "; name the directory of 'paxos backup --all'");
+    }
+    return files;
+  }
+
+  private NewHost.Part part(String group, Path path, Backup backup, Map<String, Object> data)
       throws IOException {
     RestoredCluster history =
-        new RestoredCluster(file, RestoredCluster.slotAfter(backup, Instant.now()), err);
-    NewCluster created = new NewCluster(cluster, history.firstMember(), directory);
-    created.write(history, describe(backup), err);
-    return created;
+        new RestoredCluster(path, RestoredCluster.slotAfter(backup, Instant.now()), this::progress);
+    return new NewHost.Part(
+        group,
+        backup.cluster(),
+        history.firstMember(),
+        data,
+        created -> {
+          if (created.cluster().equals(backup.cluster())) {
+            throw new ParameterException(
+                spec.commandLine(), "--cluster must differ from the old name, " + name);
+          }
+        },
+        created -> created.write(history, describe(path, backup), this::progress));
   }
 
   private String nextSteps(NewCluster created) {
@@ -99,20 +159,15 @@ final class RestoreCommand implements Callable<Integer> {
         target, NewCluster.ORIGIN, NewCluster.OLD_CLIENTS, created.howToStart());
   }
 
-  private ClusterId newName(String wanted, ClusterId old) {
+  private ClusterId newName(String wanted) {
     try {
-      ClusterId cluster = new ClusterId(wanted);
-      if (!cluster.equals(old)) {
-        return cluster;
-      }
+      return new ClusterId(wanted);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--cluster: " + e.getMessage(), e);
     }
-    throw new ParameterException(
-        spec.commandLine(), "--cluster must differ from the old name, " + old);
   }
 
-  private Map<String, Object> data(Backup backup) {
+  private static Map<String, Object> data(Path file, Backup backup) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("backup", file.toString());
     data.put("cluster", backup.cluster().name());
@@ -123,7 +178,7 @@ final class RestoreCommand implements Callable<Integer> {
     return data;
   }
 
-  private String describe(Backup backup) {
+  private static String describe(Path file, Backup backup) {
     return TextFormat.field("backup", file + ", intact")
         + TextFormat.field(
             "taken at",

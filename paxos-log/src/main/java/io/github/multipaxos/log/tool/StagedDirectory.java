@@ -69,7 +69,7 @@ final class StagedDirectory implements Closeable {
     return staged;
   }
 
-  private static void requireEmpty(Path target) throws IOException {
+  static void requireEmpty(Path target) throws IOException {
     if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -83,9 +83,21 @@ final class StagedDirectory implements Closeable {
     for (String name : names) {
       boolean isLeftover = name.equals(INSIDE) || (isInterrupted && isWritten(name));
       if (!isLeftover && !name.equals(LogFormat.LOCK) && !DataDirectoryFiles.isIgnored(name)) {
-        throw new IOException(target + " exists already, and contains " + name + advice);
+        throw new IOException(
+            target + " exists already, and contains " + name + adviceInHost(target, advice));
       }
     }
+  }
+
+  /** The other groups of a host must stay where they are, so another directory is of no use. */
+  private static String adviceInHost(Path target, String otherwise) throws IOException {
+    Path parent = target.getParent();
+    if (new HostDirectory(target).isOfHost()) {
+      return "; stop the host, and move all but 'groups' and 'host' out of it";
+    }
+    return parent != null && parent.endsWith(LogFormat.GROUPS)
+        ? "; stop the group, and move this directory out of " + parent
+        : otherwise;
   }
 
   /** Returns whether an attempt may have moved some files into the target, but not the last. */

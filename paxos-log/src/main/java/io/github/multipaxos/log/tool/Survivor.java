@@ -82,6 +82,10 @@ final class Survivor implements LogVisitor {
     if (!Files.isDirectory(directory)) {
       throw new IOException(directory + " is not a directory");
     }
+    HostDirectory host = new HostDirectory(directory);
+    if (host.isOfHost() && !host.hasMain()) {
+      throw new IOException(host.describe() + "; use 'paxos recover' with --group or --all");
+    }
     ReadOnlyDirectory files = new ReadOnlyDirectory(directory);
     LogInspection.of(files, false).checkIsLog();
     return LegacyFormats.isIn(files);

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,6 +83,17 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   /** Returns the sentence that tells how to write the new directory, for a dry run. */
   abstract String howToWrite(SurvivingHistory history);
 
+  /** Returns the options for hosts; none is set if the command does not take them. */
+  HostOptions hosts() {
+    return new HostOptions();
+  }
+
+  /** Returns the data directories of each group that the command works on. */
+  Map<String, List<Path>> groups(CommandSpec command, @Nullable Path to, List<Path> given)
+      throws IOException {
+    return Map.of(HostDirectory.MAIN, given);
+  }
+
   /** Returns the exception for wrong arguments. */
   final ParameterException usage(String message) {
     return new ParameterException(spec.commandLine(), message);
@@ -91,28 +103,44 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   public final Integer call() throws IOException, Failure {
     checkOptions(target != null, name != null, isConfirmed);
     ClusterId cluster = newName();
-    Consumer<String> err = spec.commandLine().getErr()::println;
-    SurvivingHistory history = new SurvivingHistory(survivors(err), keepsUnproved);
-    RecoveryReport report = new RecoveryReport(history);
+    HostOptions hosts = hosts();
     PrintWriter out = spec.commandLine().getOut();
-    Map<String, Object> data = report.data();
-    json.printText(out, report.text());
+    Map<String, Map<String, Object>> data = new LinkedHashMap<>();
+    List<NewHost.Part> parts = new ArrayList<>();
+    SurvivingHistory judged = null; // of a group without a majority, if there is one
+    for (Map.Entry<String, List<Path>> each : groups(spec, target, directories).entrySet()) {
+      for (Path directory : each.getValue()) {
+        checkFormat(directory, Survivor.isLegacy(directory));
+      }
+      SurvivingHistory history = history(each.getValue());
+      RecoveryReport report = new RecoveryReport(history);
+      Map<String, Object> found = report.data();
+      data.put(each.getKey(), found);
+      json.printText(out, hosts.isAll() ? TextFormat.field("group", each.getKey()) : "");
+      json.printText(out, report.text());
+      judged = judged == null || judged.isQuorum() ? history : judged;
+      if (hosts.isAll()) {
+        history.requireAnythingKept();
+      }
+      // The histories of hundreds of groups would not fit in memory, so they are read again.
+      parts.add(
+          part(each.getKey(), each.getValue(), history, hosts.isAll() ? null : history, found));
+    }
+    SurvivingHistory history = Objects.requireNonNull(judged);
     try {
       checkHistory(history, target != null, isConfirmed);
       history.requireAnythingKept();
     } catch (IOException | ParameterException e) {
-      json.print(out, data);
+      json.print(out, hosts.json(data));
       throw e;
     }
     if (target == null || cluster == null) {
       json.printText(out, String.format("nothing was written; %s%n", howToWrite(history)));
     } else {
-      NewCluster created = new NewCluster(cluster, history.successor(), target);
-      write(created, new RecoveredCluster(history, err), report.text());
-      data.put("created", created.data());
-      json.printText(out, nextSteps(created));
+      hosts.checkMain(spec, parts.get(0).old());
+      json.printText(out, hosts.write(spec, cluster, target, parts, this::nextSteps));
     }
-    json.print(out, data);
+    json.print(out, hosts.json(data));
     return 0;
   }
 
@@ -124,26 +152,47 @@ abstract class SurvivorsCommand implements Callable<Integer> {
     }
   }
 
-  private List<Survivor> survivors(Consumer<String> progress) throws IOException, Failure {
-    for (Path directory : directories) {
-      checkFormat(directory, Survivor.isLegacy(directory));
-    }
-    List<Survivor> survivors = new ArrayList<>();
-    for (Path directory : directories) {
-      survivors.add(Survivor.in(directory, progress));
-    }
-    return survivors;
+  private void progress(String line) {
+    spec.commandLine().getErr().println(line);
   }
 
-  private void write(NewCluster created, RecoveredCluster recovered, String report)
-      throws IOException {
-    PastRecoveries past = PastRecoveries.in(directories);
-    ClusterId cluster = created.cluster();
-    if (cluster.equals(recovered.history().base().identity().cluster()) || past.haveUsed(cluster)) {
-      throw usage("--cluster must be a new name: this cluster was called " + cluster + " before");
+  private SurvivingHistory history(List<Path> sources) throws IOException {
+    List<Survivor> survivors = new ArrayList<>();
+    for (Path directory : sources) {
+      survivors.add(Survivor.in(directory, this::progress));
     }
-    recovered.requireOutside(created.target());
-    created.write(recovered, report + past.text(), recovered.progress());
+    return new SurvivingHistory(survivors, keepsUnproved);
+  }
+
+  /** Returns how a group is written: from {@code kept}, or if that is null from its directories. */
+  private NewHost.Part part(
+      String group,
+      List<Path> sources,
+      SurvivingHistory history,
+      @Nullable SurvivingHistory kept,
+      Map<String, Object> data) {
+    ClusterId old = history.base().identity().cluster();
+    return new NewHost.Part(
+        group,
+        old,
+        history.successor(),
+        data,
+        created -> {
+          ClusterId cluster = created.cluster();
+          if (cluster.equals(old) || PastRecoveries.in(sources).haveUsed(cluster)) {
+            throw usage(
+                "--cluster must be a new name: this cluster was called " + cluster + " before");
+          }
+          RecoveredCluster.requireOutside(created.target(), sources);
+          if (hosts().isAll()) {
+            RecoveredCluster.requireOutside(created.target(), directories);
+          }
+        },
+        created -> {
+          SurvivingHistory read = kept != null ? kept : history(sources);
+          String origin = new RecoveryReport(read).text() + PastRecoveries.in(sources).text();
+          created.write(new RecoveredCluster(read, this::progress), origin, this::progress);
+        });
   }
 
   private String nextSteps(NewCluster created) {

@@ -1,0 +1,66 @@
+package io.github.multipaxos.log.tool;
+
+import io.github.multipaxos.log.file.ReadOnlyDirectory;
+import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.format.LogFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The data directory of a host: the files of its main group, and a directory for each other group.
+ */
+record HostDirectory(Path root) {
+
+  static final String MAIN = "main";
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
+  private static final int MAX_NAMED = 8;
+
+  static boolean isName(String group) {
+    return NAME.matcher(group).matches();
+  }
+
+  /** Returns the directory of a group, which need not exist. */
+  Path of(String group) {
+    return group.equals(MAIN) ? root : root.resolve(LogFormat.GROUPS).resolve(group);
+  }
+
+  /** Returns the groups but main that have a directory. */
+  List<String> others() throws IOException {
+    Path groups = root.resolve(LogFormat.GROUPS);
+    if (!Files.isDirectory(groups)) {
+      return List.of();
+    }
+    return new ReadOnlyDirectory(groups)
+        .list().stream().filter(it -> isName(it) && Files.isDirectory(groups.resolve(it))).toList();
+  }
+
+  /** Returns the name of a group's directory. No two groups differ only in letter case. */
+  Optional<String> find(String group) throws IOException {
+    return others().stream().filter(group::equalsIgnoreCase).findFirst();
+  }
+
+  boolean hasMain() throws IOException {
+    return DataDirectoryFiles.containsLog(new ReadOnlyDirectory(root));
+  }
+
+  /** Returns whether a host has used the directory. */
+  boolean isOfHost() throws IOException {
+    return Files.isDirectory(root.resolve(LogFormat.HOST)) || !others().isEmpty();
+  }
+
+  /** Returns the beginning of a message, which names the groups. */
+  String describe() throws IOException {
+    List<String> names = others();
+    return root
+        + " is the directory of a host with "
+        + (hasMain() ? "a main group" : "no main group")
+        + (names.isEmpty() ? "" : names.size() == 1 ? " and the group " : " and the groups ")
+        + String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+        + (names.size() > MAX_NAMED ? ", …" : "");
+  }
+}

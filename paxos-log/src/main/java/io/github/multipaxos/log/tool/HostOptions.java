@@ -1,0 +1,169 @@
+package io.github.multipaxos.log.tool;
+
+import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.model.ClusterId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The options with which {@code restore} and {@code recover} work on the groups of a host. */
+final class HostOptions {
+
+  @Option(
+      names = "--host",
+      paramLabel = "ID",
+      description =
+          "Writes for the host with this id. --to and --cluster are then the host's directory and"
+              + " cluster name, and the replica gets an id of the next generation.")
+  private @Nullable Integer host;
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "The one group of a host to work on; main for its main group.")
+  private @Nullable String group;
+
+  @Option(names = "--all", description = "Works on all groups of a host.")
+  private boolean isAll;
+
+  boolean isAll() {
+    return isAll;
+  }
+
+  /** Returns the one group that is meant, unless {@link #isAll}. */
+  String group() {
+    return group == null || group.equalsIgnoreCase(HostDirectory.MAIN) ? HostDirectory.MAIN : group;
+  }
+
+  /** Checks the options before anything is read. */
+  void check(CommandSpec spec, @Nullable Path target) throws IOException {
+    String problem = null;
+    if (isAll && group != null) {
+      problem = "give either --group or --all";
+    } else if (!HostDirectory.isName(group())) {
+      problem = "--group: '" + group + "' is not the name of a group, such as orders-7";
+    } else if (host != null && (host < 1 || host >= NewHost.HOSTS)) {
+      problem = "--host must be the id of a host, 1 to 9999, was " + host;
+    } else if (target != null) {
+      problem = problemOf(target.toAbsolutePath().normalize());
+    }
+    if (problem != null) {
+      throw new ParameterException(spec.commandLine(), problem);
+    }
+  }
+
+  private @Nullable String problemOf(Path target) throws IOException {
+    Path parent = target.getParent();
+    Path above = parent == null ? null : parent.getParent();
+    if (above != null
+        && above.resolve(LogFormat.GROUPS).equals(parent)
+        && Files.isDirectory(above.resolve(LogFormat.HOST))) {
+      return "--to is inside a host's directory; give --to "
+          + above
+          + " with --host and --group "
+          + target.getFileName();
+    } else if (host != null) {
+      return null;
+    } else if (isAll || !group().equals(HostDirectory.MAIN)) {
+      return "add --host with the id of the host that will start with " + target;
+    }
+    HostDirectory directory = new HostDirectory(target);
+    return group == null && directory.isOfHost()
+        ? directory.describe() + "; add --host and --group, or only --group main for a lone node"
+        : null;
+  }
+
+  /** Returns the option that a dry run must name besides those of a lone node. */
+  String forHost() {
+    return host == null && (isAll || group != null) ? "--host, " : "";
+  }
+
+  /**
+   * Writes the directory of a host, or without {@code --host} that of a lone node, and returns the
+   * text that says what to do next.
+   */
+  String write(
+      CommandSpec spec,
+      ClusterId cluster,
+      Path target,
+      List<NewHost.Part> parts,
+      Function<NewCluster, String> nextStepsOfNode)
+      throws IOException {
+    if (host != null) {
+      return new NewHost(spec, host, cluster.name(), target, isAll).write(parts);
+    }
+    NewHost.Part only = parts.get(0);
+    NewCluster created = new NewCluster(cluster, only.unused(), target);
+    only.check().run(created);
+    only.write().run(created);
+    only.data().put("created", created.data());
+    return nextStepsOfNode.apply(created);
+  }
+
+  /** Returns the JSON output of the command, from that of each group. */
+  Map<String, Object> json(Map<String, Map<String, Object>> groups) {
+    return isAll ? Map.of("groups", groups) : groups.values().iterator().next();
+  }
+
+  /** Refuses to take for main, without being told so, what may be another group. */
+  void checkMain(CommandSpec spec, ClusterId old) {
+    if (host != null && group == null && !isAll && old.name().contains(".")) {
+      throw new ParameterException(
+          spec.commandLine(), "add --group with the group of the cluster " + old + ", or main");
+    }
+  }
+
+  /**
+   * Returns the data directories of each group that is meant.
+   *
+   * @param given the directories of hosts, or of the one group
+   */
+  SortedMap<String, List<Path>> directoriesIn(CommandSpec spec, List<Path> given)
+      throws IOException {
+    SortedMap<String, List<Path>> found = new TreeMap<>();
+    for (Path root : given) {
+      HostDirectory directory = new HostDirectory(root);
+      List<String> names = new ArrayList<>(directory.others());
+      if (isAll) {
+        if (names.isEmpty() || directory.hasMain()) {
+          names.add(HostDirectory.MAIN);
+        }
+        for (String name : names) {
+          found.computeIfAbsent(name, it -> new ArrayList<>()).add(directory.of(name));
+        }
+      } else if (group == null && !names.isEmpty()) {
+        throw new ParameterException(
+            spec.commandLine(),
+            directory.describe() + "; add --all, or --group with one of them or main");
+      } else {
+        found.computeIfAbsent(group(), it -> new ArrayList<>()).add(directoryOfGroup(directory));
+      }
+    }
+    return found;
+  }
+
+  private Path directoryOfGroup(HostDirectory directory) throws IOException {
+    if (group().equals(HostDirectory.MAIN) || !directory.isOfHost()) {
+      return directory.root();
+    }
+    String name = directory.find(group()).orElse(null);
+    if (name == null) {
+      throw new IOException(
+          directory.describe()
+              + ", but without "
+              + group
+              + "; if that group lies elsewhere, name its own directory");
+    }
+    return directory.of(name);
+  }
+}
