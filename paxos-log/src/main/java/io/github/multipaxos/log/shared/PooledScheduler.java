@@ -26,7 +26,6 @@ final class PooledScheduler implements LogScheduler {
   private final ReentrantLock writing = new ReentrantLock();
   private final ReentrantLock working = new ReentrantLock(); // held by a background task
   private final AtomicBoolean isWriteQueued = new AtomicBoolean();
-  private final Runnable write = () -> run(writing, this::write);
   private volatile @Nullable Work work;
   private volatile boolean isStopped;
   private long lastWriteNanos; // guarded by writing
@@ -53,7 +52,7 @@ final class PooledScheduler implements LogScheduler {
   @Override
   public void wake() {
     if (!isWriteQueued.getAndSet(true)) {
-      submit(writes, write);
+      submit(writes, () -> run(writing, this::write));
     }
   }
 
@@ -141,10 +140,16 @@ final class PooledScheduler implements LogScheduler {
   @Override
   public void stop() {
     isStopped = true;
-    writing.lock();
-    writing.unlock();
-    working.lock();
-    working.unlock();
-    work = null; // the timer may refer to this scheduler for a while
+    forgetWork(writing);
+    forgetWork(working);
+  }
+
+  private void forgetWork(ReentrantLock running) {
+    running.lock();
+    try {
+      work = null; // the timer may refer to this scheduler for a while
+    } finally {
+      running.unlock();
+    }
   }
 }

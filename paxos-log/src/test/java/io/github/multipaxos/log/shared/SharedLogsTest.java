@@ -114,7 +114,7 @@ class SharedLogsTest {
   void stallAboveTheirLimitInsteadOfBlocking() throws IOException {
     FileLog log = hanging(OPTIONS.withUnwrittenBytes(1000));
 
-    append(log, 1, 600);
+    var unused = append(log, 1, 600);
     assertThat(log.isStalled()).isFalse();
     CompletableFuture<Void> last = append(log, 2, 600);
     assertThat(log.isStalled()).isTrue();
