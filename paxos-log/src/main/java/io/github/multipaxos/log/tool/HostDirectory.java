@@ -18,6 +18,7 @@ record HostDirectory(Path root) {
   static final String MAIN = "main";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
+  private static final String NOTE = ".group";
   private static final int MAX_NAMED = 8;
 
   static boolean isName(String group) {
@@ -42,6 +43,22 @@ record HostDirectory(Path root) {
   /** Returns the name of a group's directory. No two groups differ only in letter case. */
   Optional<String> find(String group) throws IOException {
     return others().stream().filter(group::equalsIgnoreCase).findFirst();
+  }
+
+  /** Returns the groups that the host has started, wherever their directories are. */
+  List<String> noted() throws IOException {
+    Path notes = root.resolve(LogFormat.HOST);
+    return !Files.isDirectory(notes)
+        ? List.of()
+        : new ReadOnlyDirectory(notes)
+            .list().stream()
+                .filter(it -> it.endsWith(NOTE) && isName(it))
+                .map(it -> it.substring(0, it.length() - NOTE.length()))
+                .toList();
+  }
+
+  Path noteOf(String group) {
+    return root.resolve(LogFormat.HOST).resolve(group + NOTE);
   }
 
   boolean hasMain() throws IOException {

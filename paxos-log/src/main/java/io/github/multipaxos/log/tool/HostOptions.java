@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -149,7 +150,26 @@ final class HostOptions {
         found.computeIfAbsent(group(), it -> new ArrayList<>()).add(directoryOfGroup(directory));
       }
     }
+    for (Path root : isAll ? given : List.<Path>of()) {
+      requireAll(new HostDirectory(root), found.keySet());
+    }
     return found;
+  }
+
+  /** The new host would found a group anew that is left out. */
+  private static void requireAll(HostDirectory directory, Set<String> found) throws IOException {
+    for (String name : directory.noted()) {
+      if (!found.contains(name)) {
+        throw new IOException(
+            "the host has run the group "
+                + name
+                + ", but "
+                + directory.of(name)
+                + " has no log. If it lies on another disk, copy it there. If it is lost, delete "
+                + directory.noteOf(name)
+                + ", and restore that group from a backup before the new host starts");
+      }
+    }
   }
 
   private Path directoryOfGroup(HostDirectory directory) throws IOException {

@@ -141,6 +141,15 @@ class HostCommandsTest {
   }
 
   @Test
+  void leaveOutNoGroupThatLiesElsewhere() throws IOException {
+    Files.createFile(Files.createDirectory(directory.resolve("old/host")).resolve("far.group"));
+
+    assertThat(run("recover /old --all")).isEqualTo(FileCommands.NO_FILE);
+
+    assertThat(output.toString()).contains("the host has run the group far");
+  }
+
+  @Test
   void inspectOneGroupAndNameTheOthers() {
     succeed("log verify /old");
     assertThat(output.toString()).contains("the group orders; only main is read");
