@@ -113,6 +113,7 @@
             <configuration>
               <includes>
                 <include>${netty.oldest.tests}</include>
+                <include>HostPortTest#delivers*</include>
               </includes>
               <reportNameSuffix>oldest-netty</reportNameSuffix>
               <systemPropertyVariables>

@@ -48,6 +48,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.identity.RefusalReason;
+import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -56,7 +57,10 @@ import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.lang.reflect.AccessibleObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,6 +71,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** The frames of each version of the protocol that this release speaks. */
@@ -91,7 +96,36 @@ final class WireFormats {
     // A new field that the examples leave at zero is not written, so only the schema shows it.
     all.add(
         new Format("wire-schema", ProtocolVersion.NEWEST).computed("fields", WireFormats::schema));
+    all.add(prefaces());
     return all;
+  }
+
+  private static Format prefaces() {
+    Class<?> type = Format.beside(NettyTransport.class, "Preface");
+    int version = Format.number(type, "VERSION");
+    Format format = new Format("preface", version);
+    for (String kind :
+        List.of("CALL", "ACCEPTED", "UNKNOWN_GROUP", "OTHER_CASE", "UNKNOWN_VERSION")) {
+      int revision = kind.equals("CALL") ? 0 : -46;
+      Callable<Object> preface =
+          () ->
+              accessible(type.getDeclaredConstructors()[0])
+                  .newInstance(version, Format.number(type, kind), revision, "Orders-7");
+      format.example(
+          kind,
+          () -> (byte[]) accessible(type.getDeclaredMethod("toArray")).invoke(preface.call()),
+          bytes ->
+              assertThat(
+                      accessible(type.getDeclaredMethod("read", ByteBuf.class))
+                          .invoke(null, Unpooled.wrappedBuffer(bytes)))
+                  .isEqualTo(preface.call()));
+    }
+    return format;
+  }
+
+  private static <T extends AccessibleObject> T accessible(T member) {
+    member.setAccessible(true);
+    return member;
   }
 
   private static Format frames(int version) {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Connections {
 
   private static final long LOOKUP_MILLIS = 500;
+  private static final String CALL = "call"; // the name of a GroupCall in its pipeline
 
   /**
    * A channel becomes unwritable above 512 KiB of unsent data, and writable again below 256 KiB.
@@ -122,6 +123,9 @@ final class Connections {
           if (socket instanceof ChannelPromise connecting) {
             connecting.tryFailure(new ConnectException(reason));
           }
+          if (socket.isSuccess() && socket.channel().pipeline().get(CALL) != null) {
+            socket.channel().pipeline().fireExceptionCaught(new ConnectException(reason));
+          }
           socket.channel().close();
         };
     if (!isPending.getAsBoolean()) {
@@ -189,13 +193,20 @@ final class Connections {
       Runnable accepted = () -> addDialled(pipeline, connection);
       int host = Seat.hostOf(member.id());
       pipeline.addLast(
-          "call", new GroupCall(group, host, options.handshakeTimeout(), accepted, whenFailed));
+          CALL, new GroupCall(group, host, options.handshakeTimeout(), accepted, whenFailed));
     }
   }
 
   private void addDialled(ChannelPipeline pipeline, Connection connection) {
     if (tls != null) {
       pipeline.addLast("tls", tls.dialled(pipeline.channel()));
+    }
+    addLast(pipeline, connection);
+  }
+
+  private void addLast(ChannelPipeline pipeline, Connection connection) {
+    if (seat != null) {
+      seat.addContext(pipeline);
     }
     pipeline.addLast(connection);
   }
@@ -205,7 +216,8 @@ final class Connections {
     if (seat != null) {
       seat.add(connection, pipeline);
     }
-    pipeline.addLast(new TlsDetector(tls, connection), connection);
+    pipeline.addLast(new TlsDetector(tls, connection));
+    addLast(pipeline, connection);
   }
 
   static ChannelInitializer<Channel> pipeline(Consumer<ChannelPipeline> handlers) {

@@ -68,12 +68,17 @@ final class Dialler implements ConnectionEvents {
     this.backoff = backoff;
     this.log = log;
     this.unreachable =
-        "unreachable " + (seat == null ? member.id().value() : Seat.hostOf(member.id()));
+        unreachableKind(seat == null ? member.id().value() : Seat.hostOf(member.id()));
     String group = seat == null ? null : seat.group();
     this.turn =
         seat == null || group == null
             ? null
             : seat.port().turns().caller(group, () -> connections.execute(this::attempt));
+  }
+
+  /** Returns the kind of the log lines about a peer that cannot be reached. */
+  static String unreachableKind(int peer) {
+    return "unreachable " + peer;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.logging.LogContext;
 import io.github.multipaxos.transport.netty.loop.LoopGroup;
 import io.netty.channel.Channel;
 import io.netty.channel.DefaultSelectStrategyFactory;
@@ -12,6 +13,7 @@ import io.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -22,8 +24,10 @@ import org.slf4j.Logger;
  * @param threadName the name of the thread
  * @param group has the thread that owns all connections
  * @param onError receives each {@link Error} that a task throws
+ * @param logContext the name of the group whose tasks these are, if the loop is shared
  */
-record EventLoops(String threadName, LoopGroup group, Consumer<Throwable> onError) {
+record EventLoops(
+    String threadName, LoopGroup group, Consumer<Throwable> onError, @Nullable String logContext) {
 
   private static final Logger LOG = AsyncLogger.of(EventLoops.class);
 
@@ -47,7 +51,7 @@ record EventLoops(String threadName, LoopGroup group, Consumer<Throwable> onErro
           String.valueOf(Epoll.unavailabilityCause()));
     }
     return new EventLoops(
-        threadName, new LoopGroup(1, LoopGroup.threads(threadName, 0), strategy), onError);
+        threadName, new LoopGroup(1, LoopGroup.threads(threadName, 0), strategy), onError, null);
   }
 
   EventLoop loop() {
@@ -89,7 +93,11 @@ record EventLoops(String threadName, LoopGroup group, Consumer<Throwable> onErro
    */
   private void run(Runnable task) {
     try {
-      task.run();
+      if (logContext == null) {
+        task.run();
+      } else {
+        LogContext.run(logContext, task);
+      }
     } catch (RuntimeException e) {
       LOG.error("a task failed thread={}; report it with the stack trace", threadName, e);
     } catch (Error e) {

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -154,7 +155,8 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    fail(context, cause instanceof IOException ? noHost(Kind.UNREACHABLE) : cause);
+    boolean isReset = cause instanceof IOException && !(cause instanceof ConnectException);
+    fail(context, isReset ? noHost(Kind.UNREACHABLE) : cause);
   }
 
   @Override

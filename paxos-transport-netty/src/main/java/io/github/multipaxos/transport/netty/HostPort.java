@@ -36,6 +36,7 @@ final class HostPort implements SharedPort {
   private final Resolver resolver;
   private final RateLimitedLog log = Network.newLog();
   private final Turns turns = new Turns();
+  private final HostLinks links = new HostLinks(log);
   private final Reception reception;
   private final Map<String, Seat> seats = new HashMap<>(); // by the name in lower case
   private int revision = ThreadLocalRandom.current().nextInt(); // differs after a restart
@@ -129,6 +130,10 @@ final class HostPort implements SharedPort {
     return turns;
   }
 
+  HostLinks links() {
+    return links;
+  }
+
   Reception reception() {
     return reception;
   }
@@ -139,10 +144,10 @@ final class HostPort implements SharedPort {
   }
 
   /** Returns the shared loop with the fewest replicas, until {@link #giveBack}. */
-  synchronized EventLoops takeLoop(Consumer<Throwable> onError) {
+  synchronized EventLoops takeLoop(String group, Consumer<Throwable> onError) {
     int index = replicasOnLoop.indexOf(Collections.min(replicasOnLoop));
     replicasOnLoop.set(index, replicasOnLoop.get(index) + 1);
-    return new EventLoops(loops.get(index).threadName(), loops.get(index).group(), onError);
+    return new EventLoops(loops.get(index).threadName(), loops.get(index).group(), onError, group);
   }
 
   synchronized void giveBack(EventLoops taken) {

@@ -128,7 +128,7 @@ final class Network {
 
   private PeerState stateFor(Member member) {
     SendQueue queue = new SendQueue(options.outboundBytes());
-    PeerLink link = new PeerLink(member.id(), queue, receiver);
+    PeerLink link = new PeerLink(member.id(), queue, receiver, seat);
     Backoff backoff = new Backoff(options.minReconnect(), options.maxReconnect(), random.split());
     return new PeerState(
         queue, link, new Dialler(member, queue, link, connections, backoff, log, seat));

@@ -33,6 +33,7 @@ final class PeerLink {
   private final NodeId node;
   private final SendQueue queue;
   private final Transport.Receiver receiver;
+  private final @Nullable Seat seat;
   private final TrafficCounter traffic = new TrafficCounter();
   private @Nullable Connection dialled;
   private @Nullable Connection accepted;
@@ -40,10 +41,11 @@ final class PeerLink {
   private volatile @Nullable ConnectionProblem problem;
   private volatile @Nullable ConnectionProblem permanentRefusal;
 
-  PeerLink(NodeId node, SendQueue queue, Transport.Receiver receiver) {
+  PeerLink(NodeId node, SendQueue queue, Transport.Receiver receiver, @Nullable Seat seat) {
     this.node = node;
     this.queue = queue;
     this.receiver = receiver;
+    this.seat = seat;
   }
 
   /** Registers the outbound connection after its handshake. */
@@ -211,11 +213,17 @@ final class PeerLink {
       connected = true;
       LOG.debug("connected peer={} remote={}", node, dialled.remote());
       queue.open(peer.version());
+      if (seat != null) {
+        seat.connected(node);
+      }
       receiver.connected(node);
     } else if (!both && connected) {
       connected = false;
       LOG.debug("disconnected peer={} remote={} reason=\"{}\"", node, changed.remote(), reason);
       queue.close();
+      if (seat != null) {
+        seat.disconnected(node, reason);
+      }
       receiver.disconnected(node, reason);
     }
   }

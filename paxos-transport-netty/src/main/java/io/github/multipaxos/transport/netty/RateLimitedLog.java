@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.logging.LogContext;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -93,9 +94,22 @@ final class RateLimitedLog {
     }
   }
 
+  /** Acts as if a line of this kind had just been written. */
+  void postpone(String kind) {
+    Throttle written = new Throttle();
+    written.lastNanos = nanos.getAsLong();
+    synchronized (kinds) {
+      kinds.put(kind, written);
+    }
+  }
+
   private void write(Level level, String kind, String line) {
     synchronized (kinds) {
-      writeIfDue(level, kind, group == null ? line : line + " group=" + group);
+      if (group == null) {
+        writeIfDue(level, kind, line);
+      } else {
+        LogContext.run(group, () -> writeIfDue(level, kind, line));
+      }
     }
   }
 

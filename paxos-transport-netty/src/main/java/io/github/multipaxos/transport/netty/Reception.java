@@ -182,16 +182,28 @@ final class Reception {
         handOver(context, seat);
         return;
       }
+      if (!seat.expect()) {
+        String reason = "the loop of its group takes no connections";
+        close(socket, CloseReason.Kind.EVICTED, reason);
+        return;
+      }
       socket.config().setAutoRead(false);
-      socket
-          .deregister()
+      socket.deregister().addListener(left -> register(context, seat));
+    }
+
+    private void register(ChannelHandlerContext context, Seat seat) {
+      Channel socket = context.channel();
+      if (seat.isClosed() || !socket.isOpen()) {
+        seat.arrived();
+        socket.close();
+        return;
+      }
+      seat.loop()
+          .register(socket)
           .addListener(
-              left -> {
-                if (seat.isClosed() || !socket.isOpen()) {
-                  socket.close();
-                } else {
-                  seat.loop().register(socket).addListener(arrived -> handOver(context, seat));
-                }
+              registered -> {
+                seat.arrived();
+                handOver(context, seat);
               });
     }
 

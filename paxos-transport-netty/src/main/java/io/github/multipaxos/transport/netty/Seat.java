@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class Seat {
   private final @Nullable String group;
   private final long keepAliveNanos;
   private final long restNanos;
+  private final Semaphore arrivals = new Semaphore(Listener.MAX_UNIDENTIFIED);
   private @Nullable EventLoops loops; // both are set before the port knows this seat
   private @Nullable Network network;
   private volatile boolean closed;
@@ -74,7 +76,7 @@ final class Seat {
 
   /** Chooses the loop on which the replica stays. */
   EventLoops takeLoop(Consumer<Throwable> onError) {
-    loops = group == null ? port.openLoop(onError) : port.takeLoop(onError);
+    loops = group == null ? port.openLoop(onError) : port.takeLoop(group, onError);
     return loops;
   }
 
@@ -106,6 +108,19 @@ final class Seat {
 
   // ---- sockets
 
+  /**
+   * Returns whether another socket may move to the replica's loop. A loop that hangs cannot close
+   * its sockets, and must not collect all descriptors of the host.
+   */
+  boolean expect() {
+    return arrivals.tryAcquire();
+  }
+
+  /** Called once for each socket that was {@linkplain #expect expected}. */
+  void arrived() {
+    arrivals.release();
+  }
+
   /** Gives an accepted socket its handlers. Returns false if the replica is closed. */
   boolean adopt(Channel socket) {
     if (!closed) {
@@ -124,11 +139,31 @@ final class Seat {
     socket.closeFuture().addListener(done -> sockets.remove(connection));
   }
 
+  /** Has the log lines of the next handler name the group. */
+  void addContext(ChannelPipeline pipeline) {
+    if (group != null) {
+      pipeline.addLast(new GroupContext(group));
+    }
+  }
+
   /** Called when the handshake of an accepted connection has succeeded. */
   void identified(Connection connection) {
     Channel socket = sockets.get(connection);
     if (socket != null) {
       port.reception().identified(socket);
+    }
+  }
+
+  /** Called when a peer is connected in both directions. Main logs that itself. */
+  void connected(NodeId peer) {
+    if (group != null) {
+      port.links().connected(hostOf(peer));
+    }
+  }
+
+  void disconnected(NodeId peer, String reason) {
+    if (group != null) {
+      port.links().disconnected(hostOf(peer), closed ? null : reason);
     }
   }
 

@@ -55,7 +55,7 @@ final class TlsSockets implements AutoCloseable {
 
   /** Keeps only one thread while no handshakes run. */
   void endIdleThreads() {
-    threads.setKeepAliveTime(5, TimeUnit.SECONDS);
+    threads.setKeepAliveTime(1, TimeUnit.SECONDS);
     threads.allowCoreThreadTimeOut(true);
   }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,10 +151,12 @@ class HostPortTest {
 
     two.close();
     groups.forEach(group -> problem(group, 2, "refused"));
-    assertThat(log.lines("cannot reach peer=2")).hasSize(1).allMatch(it -> it.contains("group=g"));
+    assertThat(log.lines("disconnected host=2")).hasSize(1);
+    assertThat(log.lines("cannot reach peer=2")).hasSizeLessThan(2);
 
     groups(hosts.open(2), 2, 20);
     awaitConnected(groups, 2);
+    assertThat(log.lines("INFO connected host=2")).hasSize(2);
   }
 
   @Test
@@ -201,6 +204,29 @@ class HostPortTest {
           });
     }
     awaitConnected(List.of(hosts.group(one, "locks", 1)), 2);
+  }
+
+  @Test
+  void servesOtherGroupsAndCollectsFewSocketsWhileTheLoopOfMainHangs() throws Exception {
+    SharedPort one = hosts.open(1);
+    TestNode main = hosts.main(one, hosts.replicas(1), 1);
+    List<RawPeer> callers = new ArrayList<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    main.transport().eventLoop().orElseThrow().execute(released::join);
+    try {
+      for (int count = 0; count <= Listener.MAX_UNIDENTIFIED; count++) {
+        callers.add(RawPeer.dial(hosts.port(1)).write(new byte[1]));
+      }
+
+      until(() -> !log.lines("takes no connections").isEmpty());
+      hosts.group(one, "locks", 1);
+      awaitConnected(List.of(hosts.group(hosts.open(2), "locks", 2)), 1);
+    } finally {
+      released.complete(null);
+      for (RawPeer caller : callers) {
+        caller.close();
+      }
+    }
   }
 
   @Test

@@ -26,6 +26,18 @@ class ResolverTest {
     return new InetAddress[] {InetAddress.getLoopbackAddress()};
   }
 
+  @Test
+  void mergesEqualLookupsButKeepsNoAnswer() throws Exception {
+    try (Resolver resolver = new Resolver("test-resolve", this::lookUp)) {
+      CompletableFuture<InetAddress[]> first = resolver.resolve("slow");
+      CompletableFuture<InetAddress[]> second = resolver.resolve("slow");
+      answers.countDown();
+
+      assertThat(second.get()).isSameAs(first.get());
+      assertThat(resolver.resolve("slow").get()).isNotSameAs(first.get());
+    }
+  }
+
   /** A node may get more peers than it was started with. */
   @Test
   void findsOnePeerWhileTheNamesOfAnyNumberOfOthersAreStillLookedUp() throws Exception {
