@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class SharedPortConformanceTest extends NettyTransportConformanceTest {
 
   private final Map<Member, SharedPort> ports = new HashMap<>();
-  private boolean closesHosts;
+  private boolean closesHosts; // each transport has a host of its own
 
   @AfterEach
   void closeHosts() {
@@ -45,9 +45,17 @@ class SharedPortConformanceTest extends NettyTransportConformanceTest {
     super.endsAllThreadsOnClose();
   }
 
+  /** So does the address. */
+  @Test
+  @Override
+  public void refusesToStartOnAnAddressInUse() throws Exception {
+    closesHosts = true;
+    super.refusesToStartOnAnAddressInUse();
+  }
+
   private synchronized SharedPort portOf(Identity self, Members members) throws IOException {
     Member host = members.get(self.node()).orElseThrow();
-    if (!ports.containsKey(host)) {
+    if (closesHosts || !ports.containsKey(host)) {
       ports.put(host, SharedPort.open(self.cluster(), host, NettyOptions.defaults()));
     }
     return ports.get(host);
@@ -63,7 +71,7 @@ class SharedPortConformanceTest extends NettyTransportConformanceTest {
       if (method.getName().equals("start") && port == null) {
         port = portOf((Identity) arguments[0], (Members) arguments[1]);
         transport = port.group("orders", NettyOptions.defaults());
-      } else if (method.getName().equals("close") && closesHosts) {
+      } else if (method.getName().equals("close") && closesHosts && port != null) {
         port.close();
       }
       try {
