@@ -429,6 +429,9 @@
               <!-- Javadoc must be well formed. That it exists is Checkstyle's part: doclint's own
                    group "missing" also asks for a tag per parameter, which says nothing new. -->
               <arg>-Xdoclint:all/protected,-missing</arg>
+              <!-- Otherwise a JVM generates classes when it first reaches a concatenation, which
+                   delays a node's start and its first failover. -->
+              <arg>-XDstringConcat=inline</arg>
               <!-- Error Prone needs these two, and the exports in .mvn/jvm.config. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
