@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.wire;
 
 import com.google.protobuf.CodedOutputStream;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.io.IOException;
 import java.nio.BufferOverflowException;
@@ -18,7 +19,8 @@ public final class EncodedFrame {
   private final int bodyBytes;
 
   private interface Content {
-    void writeTo(ByteBuffer target) throws IOException;
+    /** Writes the body, and adds it to the checksum. */
+    void writeTo(ByteBuffer target, CRC32C crc) throws IOException;
   }
 
   private EncodedFrame(Content content, int bodyBytes) {
@@ -34,21 +36,36 @@ public final class EncodedFrame {
         frame instanceof Frame.MessageFrame carrier
             && carrier.message().bytes() >= Integer.MAX_VALUE;
     return new EncodedFrame(
-        target -> write(content, target), isHuge ? Integer.MAX_VALUE : content.getSerializedSize());
+        (target, crc) -> write(content, target, crc),
+        isHuge ? Integer.MAX_VALUE : content.getSerializedSize());
   }
 
   /** Returns the encoded form of a frame that contains {@code message}. */
   public static EncodedFrame of(Message message) {
-    CommonFrames.Body body = CommonFrames.encode(message);
-    return body == null
-        ? of(new Frame.MessageFrame(message))
-        : new EncodedFrame(body::writeTo, body.bytes());
+    Bytes[] parts = CommonFrames.encode(message);
+    if (parts == null) {
+      return of(new Frame.MessageFrame(message));
+    }
+    int bytes = 0;
+    for (Bytes part : parts) {
+      bytes += part.size();
+    }
+    return new EncodedFrame((target, crc) -> write(parts, target, crc), bytes);
   }
 
-  private static void write(Wire.Frame content, ByteBuffer target) throws IOException {
+  private static void write(Bytes[] parts, ByteBuffer target, CRC32C crc) {
+    for (Bytes part : parts) {
+      part.copyTo(target);
+      part.addTo(crc);
+    }
+  }
+
+  private static void write(Wire.Frame content, ByteBuffer target, CRC32C crc) throws IOException {
+    int start = target.position();
     CodedOutputStream out = CodedOutputStream.newInstance(target);
     content.writeTo(out);
     out.flush();
+    crc.update(target.slice(start, target.position() - start));
   }
 
   /** Returns the size of the body in bytes. Frame size limits apply to the body only. */
@@ -65,10 +82,14 @@ public final class EncodedFrame {
   public void writeTo(ByteBuffer target) {
     int start = target.position();
     int bodyStart = start + FrameReader.HEADER_BYTES;
-    target.putInt(bodyBytes);
-    target.putInt(checksumOf(target, start, start + Integer.BYTES));
+    CRC32C crc = new CRC32C();
+    for (int shift = 24; shift >= 0; shift -= 8) {
+      crc.update(bodyBytes >>> shift);
+    }
+    target.putLong((long) bodyBytes << Integer.SIZE | crc.getValue());
+    crc.reset();
     try {
-      content.writeTo(target.position(bodyStart));
+      content.writeTo(target.position(bodyStart), crc);
     } catch (IOException | BufferOverflowException e) {
       throw new IllegalArgumentException("no space for a frame of " + bytes() + " bytes", e);
     }
@@ -77,20 +98,7 @@ public final class EncodedFrame {
       throw new IllegalStateException(
           "encoded " + (end - bodyStart) + " bytes, but measured " + bodyBytes);
     }
-    target.putInt(bodyStart - Integer.BYTES, checksumOf(target, bodyStart, end));
-  }
-
-  /**
-   * Computes the checksum of the bytes between two offsets. Position and limit of the buffer stay
-   * the same.
-   */
-  private static int checksumOf(ByteBuffer buffer, int from, int to) {
-    int position = buffer.position();
-    int limit = buffer.limit();
-    CRC32C crc = new CRC32C();
-    crc.update(buffer.limit(to).position(from));
-    buffer.limit(limit).position(position);
-    return (int) crc.getValue();
+    target.putInt(bodyStart - Integer.BYTES, (int) crc.getValue());
   }
 
   /** Returns header and body in a new array. */

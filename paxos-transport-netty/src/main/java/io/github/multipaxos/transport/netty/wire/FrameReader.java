@@ -22,10 +22,11 @@ public final class FrameReader {
   private static final int LENGTH_CRC = 4;
   private static final int BODY_CRC = 8;
 
-  private final ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+  private final byte[] header = new byte[HEADER_BYTES];
+  private final CRC32C crc = new CRC32C();
   private int maxBodyBytes;
   private byte @Nullable [] body;
-  private int filledBytes;
+  private int filledBytes; // of the body, or of the header while there is no body
 
   /** Creates a reader for frames with bodies of at most {@code maxBodyBytes}. */
   public FrameReader(int maxBodyBytes) {
@@ -39,7 +40,7 @@ public final class FrameReader {
 
   /** Returns whether a frame has been partially received. */
   public boolean isMidFrame() {
-    return header.position() > 0;
+    return body != null || filledBytes > 0;
   }
 
   /**
@@ -51,29 +52,34 @@ public final class FrameReader {
    *     cannot be used afterwards
    */
   public byte @Nullable [] read(ByteBuffer in) throws MalformedFrameException {
-    if (body == null) {
-      fill(header, in);
-      if (header.hasRemaining()) {
-        return null;
+    while (fill(body == null ? header : body, in)) {
+      filledBytes = 0;
+      if (body != null) {
+        return finish(body);
       }
       body = new byte[checkedLength()];
-      filledBytes = 0;
     }
-    int taken = Math.min(body.length - filledBytes, in.remaining());
-    in.get(body, filledBytes, taken);
-    filledBytes += taken;
-    return filledBytes < body.length ? null : finish(body);
+    return null;
   }
 
-  private static void fill(ByteBuffer target, ByteBuffer in) {
-    while (target.hasRemaining() && in.hasRemaining()) {
-      target.put(in.get());
-    }
+  /** Returns whether {@code target} is full. */
+  private boolean fill(byte[] target, ByteBuffer in) {
+    int taken = Math.min(target.length - filledBytes, in.remaining());
+    in.get(target, filledBytes, taken);
+    filledBytes += taken;
+    return filledBytes == target.length;
+  }
+
+  private int field(int at) {
+    return header[at] << 24
+        | (header[at + 1] & 0xFF) << 16
+        | (header[at + 2] & 0xFF) << 8
+        | (header[at + 3] & 0xFF);
   }
 
   private int checkedLength() throws MalformedFrameException {
-    int length = header.getInt(0);
-    if (checksumOf(header.array(), Integer.BYTES) != header.getInt(LENGTH_CRC)) {
+    int length = field(0);
+    if (checksumOf(header, Integer.BYTES) != field(LENGTH_CRC)) {
       throw new MalformedFrameException("a length with a wrong checksum");
     }
     if (length < 0 || length > maxBodyBytes) {
@@ -87,17 +93,16 @@ public final class FrameReader {
   }
 
   private byte[] finish(byte[] complete) throws MalformedFrameException {
-    if (checksumOf(complete, complete.length) != header.getInt(BODY_CRC)) {
+    if (checksumOf(complete, complete.length) != field(BODY_CRC)) {
       throw new MalformedFrameException(
           "a frame of " + complete.length + " bytes with a wrong checksum");
     }
-    header.clear();
     body = null;
     return complete;
   }
 
-  private static int checksumOf(byte[] bytes, int count) {
-    CRC32C crc = new CRC32C();
+  private int checksumOf(byte[] bytes, int count) {
+    crc.reset();
     crc.update(bytes, 0, count);
     return (int) crc.getValue();
   }
