@@ -143,6 +143,9 @@ public final class RangeSet {
    * none.
    */
   public long firstAbove(long number) {
+    if (isEmpty()) {
+      return Long.MAX_VALUE;
+    }
     flushTopRange();
     Map.Entry<Long, Long> range = throughByFirst.floorEntry(number + 1);
     if (range != null && range.getValue() > number) {
@@ -178,6 +181,9 @@ public final class RangeSet {
 
   /** Returns whether the set contains the number. */
   public boolean contains(long number) {
+    if (isEmpty()) {
+      return false;
+    }
     flushTopRange();
     Map.Entry<Long, Long> below = throughByFirst.floorEntry(number);
     return below != null && below.getValue() >= number;

@@ -16,7 +16,9 @@ public final class SortedMaps {
 
   /** Returns an unmodifiable copy, with the same order. */
   public static <K, V> SortedMap<K, V> copyOf(SortedMap<K, ? extends V> map) {
-    return readOnly(new TreeMap<>(map));
+    SortedMap<K, V> copy = new TreeMap<>(map.comparator()); // as in SortedSets.copyOf
+    map.forEach(copy::put);
+    return readOnly(copy);
   }
 
   /** Returns an unmodifiable view, which reflects later changes to the map. */

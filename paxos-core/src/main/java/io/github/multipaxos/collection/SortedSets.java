@@ -15,6 +15,9 @@ public final class SortedSets {
 
   /** Returns an unmodifiable copy, with the same order. */
   public static <E> SortedSet<E> copyOf(SortedSet<E> set) {
-    return new ReadOnlySortedSet<>(new TreeSet<>(set));
+    // Not by the copy constructor, whose recursion is costly to compile; each heartbeat gets here.
+    SortedSet<E> copy = new TreeSet<>(set.comparator());
+    set.forEach(copy::add);
+    return new ReadOnlySortedSet<>(copy);
   }
 }

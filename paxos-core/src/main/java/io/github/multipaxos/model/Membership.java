@@ -65,7 +65,9 @@ public record Membership(
 
   /** Returns the settings of a voter. */
   public VoterSettings settings(NodeId voter) {
-    return settings.getOrDefault(voter, VoterSettings.DEFAULT);
+    return settings.isEmpty()
+        ? VoterSettings.DEFAULT
+        : settings.getOrDefault(voter, VoterSettings.DEFAULT);
   }
 
   /** Returns whether the given node may lead: it is a voter, and not a witness (rule M9). */
@@ -121,7 +123,7 @@ public record Membership(
     int votes = 0;
     for (NodeId node : nodes) {
       if (voters.contains(node)) {
-        votes += settings.isEmpty() ? 1 : settings(node).weight();
+        votes += settings(node).weight();
       }
     }
     return votes;

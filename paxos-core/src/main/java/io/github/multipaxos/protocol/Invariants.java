@@ -10,6 +10,7 @@ import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.protocol.step.StorageTask;
+import java.util.Optional;
 
 /**
  * Checks this node's safety invariants after every step. They must hold regardless of what the
@@ -35,9 +36,14 @@ final class Invariants {
   void check(ProtocolCore core, Effects effects) {
     promiseNeverDecreases(core);
     votesAreWithinThePromise(core);
-    vowsAreWithinThePromise(core, effects);
+    if (!effects.vows().isEmpty()) {
+      vowsAreWithinThePromise(core, effects);
+    }
     prefixGrowsWithoutGaps(core, effects);
-    core.leadership().ifPresent(leadership -> leaderIsAllowedToLead(core, leadership));
+    Optional<Leadership> leadership = core.leadership();
+    if (leadership.isPresent()) {
+      leaderIsAllowedToLead(core, leadership.get());
+    }
     hasChecked = true;
   }
 
@@ -80,7 +86,7 @@ final class Invariants {
 
   /** Checks that committed decrees are delivered in slot order, without gaps (rule L2). */
   private void prefixGrowsWithoutGaps(ProtocolCore core, Effects effects) {
-    if (hasChecked) {
+    if (hasChecked && !(effects.chosen().isEmpty() && effects.storageTasks().isEmpty())) {
       boolean hasResumed = false;
       for (StorageTask task : effects.storageTasks()) {
         hasResumed |= task instanceof StorageTask.Resume;
@@ -136,6 +142,13 @@ final class Invariants {
         leadership.nextSlot());
     lastLed = ballot;
     nextSlot = leadership.nextSlot();
+  }
+
+  /** Boxes the slot only if the check fails. */
+  private void require(boolean holds, String detail, long slot) {
+    if (!holds) {
+      require(false, detail, Long.valueOf(slot));
+    }
   }
 
   private void require(boolean holds, String detail, Object value) {

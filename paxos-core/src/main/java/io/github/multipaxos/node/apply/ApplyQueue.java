@@ -2,9 +2,8 @@ package io.github.multipaxos.node.apply;
 
 import io.github.multipaxos.protocol.step.Effects.ChosenDecree;
 import io.github.multipaxos.protocol.step.Effects.LeasedRead;
+import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyQueue {
 
   private final long maxBytes;
-  private final Queue<Item> items = new ConcurrentLinkedQueue<>();
-  private final AtomicLong bytes = new AtomicLong();
+
+  /** Apart from the rest, because the applier looks at it several times for each item. */
+  private volatile @Nullable Item first;
+
+  private final Queue<Item> rest = new ArrayDeque<>(); // guarded by this
+  private long bytes; // guarded by this
 
   /** A work item for the {@link Applier}. */
   sealed interface Item {
@@ -51,34 +54,43 @@ public final class ApplyQueue {
   }
 
   /** Adds a decree, unless the queue is full. */
-  void add(ChosenDecree chosen) {
-    if (bytes.get() < maxBytes) {
-      bytes.addAndGet(chosen.decree().bytes());
-      items.add(new Item.Decided(chosen));
+  synchronized void add(ChosenDecree chosen) {
+    if (bytes < maxBytes) {
+      bytes += chosen.decree().bytes();
+      add(new Item.Decided(chosen));
     }
   }
 
   void add(long read, long afterSlot) {
-    items.add(new Item.Due(read, afterSlot));
+    add(new Item.Due(read, afterSlot));
   }
 
   void add(LeasedRead read, long afterSlot) {
-    items.add(new Item.Leased(read, afterSlot));
+    add(new Item.Leased(read, afterSlot));
+  }
+
+  private synchronized void add(Item item) {
+    if (first == null) {
+      first = item;
+    } else {
+      rest.add(item);
+    }
   }
 
   /** Returns the head of the queue without removing it, or null if the queue is empty. */
   @Nullable Item peek() {
-    return items.peek();
+    return first;
   }
 
   /** Removes the head of the queue, which must not be empty. */
-  void remove() {
-    if (items.remove() instanceof Item.Decided decided) {
-      bytes.addAndGet(-decided.chosen().decree().bytes());
+  synchronized void remove() {
+    if (first instanceof Item.Decided decided) {
+      bytes -= decided.chosen().decree().bytes();
     }
+    first = rest.poll();
   }
 
   boolean isEmpty() {
-    return items.isEmpty();
+    return first == null;
   }
 }

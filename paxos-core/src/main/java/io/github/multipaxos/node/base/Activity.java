@@ -1,7 +1,7 @@
 package io.github.multipaxos.node.base;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +14,22 @@ public final class Activity {
   /** Incremented when the task begins, progresses or ends; odd while the task is running. */
   private final AtomicLong changes = new AtomicLong();
 
-  private final AtomicReference<@Nullable Thread> worker = new AtomicReference<>();
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+
+  /** Stays set between tasks: storing a reference for each command would cost a GC barrier. */
+  private volatile @Nullable Thread latestWorker;
 
   public void begin() {
-    worker.lazySet(Thread.currentThread());
+    if (latestWorker != Thread.currentThread()) {
+      latestWorker = Thread.currentThread();
+    }
+    isRunning.lazySet(true);
     changes.lazySet(changes.getPlain() + 1);
   }
 
   public void end() {
     changes.lazySet(changes.getPlain() + 1);
-    worker.lazySet(null);
+    isRunning.lazySet(false);
   }
 
   /** Runs {@code work}, and marks the calling thread as busy in the meantime. */
@@ -43,7 +49,7 @@ public final class Activity {
 
   /** Returns whether the calling thread is running the tracked task. */
   boolean isCurrent() {
-    return worker.get() == Thread.currentThread();
+    return worker() == Thread.currentThread();
   }
 
   /**
@@ -56,6 +62,6 @@ public final class Activity {
 
   /** Returns the thread that is running the tracked task, or null. */
   public @Nullable Thread worker() {
-    return worker.get();
+    return isRunning.get() ? latestWorker : null;
   }
 }

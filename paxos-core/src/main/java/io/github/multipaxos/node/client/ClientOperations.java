@@ -276,6 +276,9 @@ public final class ClientOperations<C, R> {
    * reads.
    */
   public void reportFailures(Effects effects) {
+    if (effects.outcomes().isEmpty() && effects.failedReads().isEmpty()) {
+      return;
+    }
     for (Outcome outcome : effects.outcomes()) {
       proposals.fail(outcome.sequence(), () -> failureOf(outcome));
     }

@@ -26,7 +26,6 @@ import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
-import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
@@ -69,6 +68,7 @@ public final class EpochTracker {
   private final PendingMembershipChange pending;
   private final AtomicLong requests = new AtomicLong();
   private volatile ClusterConfiguration configuration;
+  private boolean isChanging; // each step asks
   private final Map<NodeId, Long> identified = new TreeMap<>();
 
   EpochTracker(
@@ -97,6 +97,7 @@ public final class EpochTracker {
         new PendingMembershipChange(
             timing.retransmitTicks(), timing.electionTicks(), statusView::absent, inbox);
     this.configuration = settings.firstConfiguration();
+    this.isChanging = configuration.isChanging();
     operations.accept(configuration);
   }
 
@@ -129,13 +130,13 @@ public final class EpochTracker {
    * updates the pending membership request. Called by the protocol thread.
    */
   void afterStep(ProtocolCore core, Effects effects, long tick) {
-    for (Notice notice : effects.notices()) {
-      pending.observe(notice);
+    for (int i = 0; i < effects.notices().size(); i++) {
+      pending.observe(effects.notices().get(i));
     }
     if (core.configuration().epoch() > configuration.epoch()) {
       enter(core.configuration());
     }
-    if (configuration.isChanging()) {
+    if (isChanging) {
       identifyJoiningMembers();
     }
     Ballot leader = core.awaitsClusterId() ? Ballot.NONE : core.leader(); // requests wait (M12)
@@ -150,6 +151,7 @@ public final class EpochTracker {
           next.versions().commands());
     }
     configuration = next;
+    isChanging = next.isChanging();
     named.onConfiguration(next);
     cluster.onConfiguration(next);
     admission.otherDirectoryIn(next).ifPresent(failStop::fail);

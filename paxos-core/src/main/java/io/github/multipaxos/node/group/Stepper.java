@@ -36,8 +36,6 @@ public final class Stepper {
   private final Scheduler scheduler;
   private final StepObserver observer;
   private final int electionTicks;
-  private final int operationTicks;
-  private final LongSupplier appliedThrough;
   private final Inbox inbox;
   private final ProtocolCore core;
   private final EffectDispatcher dispatcher;
@@ -45,12 +43,18 @@ public final class Stepper {
   private final StatusView statusView;
   private final EpochTracker epochs;
   private final LeaderTerms terms;
-  private final WakeUps<?> wakeUps;
   private final NameAgreement names;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
 
+  /**
+   * Runs in the first step of each tick, and when the leader changes. The JIT compiler would inline
+   * direct calls into the step, which would delay the step's compilation by seconds.
+   */
+  private final List<Runnable> tickWork = new ArrayList<>();
+
+  private long workedTick = -1;
   private long tick;
   private volatile long steppedTick;
 
@@ -72,8 +76,6 @@ public final class Stepper {
     this.scheduler = host.scheduler();
     this.observer = host.observer();
     this.electionTicks = ticks.of(config.electionTimeout());
-    this.operationTicks = ticks.of(config.operationTimeout());
-    this.appliedThrough = appliedThrough;
     this.inbox = inbox;
     this.core = core;
     this.dispatcher = new EffectDispatcher(self, core, host.found().state(), effects);
@@ -81,8 +83,11 @@ public final class Stepper {
     this.statusView = statusView;
     this.epochs = epochs;
     this.terms = terms;
-    this.wakeUps = wakeUps;
     this.names = names;
+    int operationTicks = ticks.of(config.operationTimeout());
+    everyTick(
+        () -> statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough));
+    everyTick(() -> wakeUps.afterStep(core, tick));
   }
 
   /**
@@ -120,12 +125,19 @@ public final class Stepper {
     dispatcher.dispatch(effects, tick);
     observer.onStep(core, events, effects);
     transfers.afterStep(effects, tick);
-    statusView.update(core);
-    statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough);
+    boolean hasNewLeader = statusView.update(core);
     epochs.afterStep(core, effects, tick);
     terms.afterStep(core, effects);
     names.afterStep(core, tick);
-    wakeUps.afterStep(core, tick);
+    if (tick != workedTick || hasNewLeader) {
+      workedTick = tick;
+      tickWork.forEach(Runnable::run);
+    }
+  }
+
+  /** Adds work for the end of the first step of each tick. Called before the first step. */
+  public void everyTick(Runnable work) {
+    tickWork.add(work);
   }
 
   /** Returns whether followers have not been told the commit index, to save a message. */

@@ -15,7 +15,6 @@ import io.github.multipaxos.node.client.PendingLeadershipTransfer;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
-import io.github.multipaxos.protocol.step.Notice;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -80,8 +79,8 @@ final class TransferRequests {
 
   /** Fails the pending request if the leader has refused or aborted it, or if its time is over. */
   void afterStep(Effects effects, long tick) {
-    for (Notice notice : effects.notices()) {
-      pending.observe(notice);
+    for (int i = 0; i < effects.notices().size(); i++) {
+      pending.observe(effects.notices().get(i));
     }
     pending.failIfOverdue(tick);
   }

@@ -145,6 +145,7 @@ final class Replica<C, R> implements StepLoop.Steps {
             observer);
     group = new Group<>(settings, protocol, resources);
     stepper = group.stepper();
+    stepper.everyTick(this::updateLinks);
   }
 
   private void deliver(Event event) {
@@ -195,7 +196,7 @@ final class Replica<C, R> implements StepLoop.Steps {
       stepper.skip(); // the next tick tries again
     } else {
       stepper.step();
-      updateLinks();
+      links.founding().afterStep(stepper.configuration(), stepper.tick());
     }
   }
 
@@ -212,12 +213,11 @@ final class Replica<C, R> implements StepLoop.Steps {
   @Override
   public void lastStep() {
     stepper.lastStep();
-    updateLinks();
+    links.founding().afterStep(stepper.configuration(), stepper.tick());
   }
 
   private void updateLinks() {
     RelayTransport relays = links.relays();
-    links.founding().afterStep(stepper.configuration(), stepper.tick());
     relays.onTick(stepper.tick());
     SortedSet<NodeId> now = relays.isolated();
     boolean isSame = now.isEmpty() ? isolated.isEmpty() : now.equals(isolated);

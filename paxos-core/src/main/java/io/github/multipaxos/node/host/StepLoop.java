@@ -73,10 +73,7 @@ final class StepLoop {
     started = new Started(on, () -> onWakeup(steps, iterations));
     ticking =
         on.scheduleAtFixedRate(
-            () -> onTick(steps, iterations),
-            ticks.nanosUntilNext(),
-            tick.toNanos(),
-            TimeUnit.NANOSECONDS);
+            () -> onTick(steps), ticks.nanosUntilNext(), tick.toNanos(), TimeUnit.NANOSECONDS);
     wake();
   }
 
@@ -100,9 +97,10 @@ final class StepLoop {
     }
   }
 
-  private void onTick(Steps steps, Activity iterations) {
+  /** With a second caller of the step, the JIT compiler would compile it once for each level. */
+  private void onTick(Steps steps) {
     if (steps.isTickDue()) {
-      runSafely(steps, iterations);
+      wake();
     }
   }
 

@@ -107,9 +107,9 @@ public final class StatusView {
 
   /**
    * Publishes the current state of the protocol core, and emits events for role and leader changes.
-   * Called by the protocol thread.
+   * Returns whether the leadership has changed. Called by the protocol thread.
    */
-  public void update(ProtocolCore core) {
+  public boolean update(ProtocolCore core) {
     View before = view;
     Role role = core.role();
     boolean isSameLeadership =
@@ -120,7 +120,7 @@ public final class StatusView {
     if (isSameLeadership
         && before.chosenThrough == core.chosenThrough()
         && before.transfer.equals(transfer)) {
-      return;
+      return false;
     }
     view = new View(role, core.leader(), core.promised(), core.chosenThrough(), transfer);
     if (before.role != role) {
@@ -131,6 +131,7 @@ public final class StatusView {
       progressTick = Long.MIN_VALUE; // a new leader may know of many more slots
       listener.accept(new NodeEvent.LeaderChanged(view.leaderNode(), view.ballot()));
     }
+    return !isSameLeadership;
   }
 
   /**

@@ -37,6 +37,9 @@ final class BallotRuns {
 
   /** Returns the ballot of {@code slot}, or null if the slot has none. */
   @Nullable Ballot get(long slot) {
+    if (isEmpty()) {
+      return null;
+    }
     Map.Entry<Long, BallotRun> run = byFirstSlot.floorEntry(slot);
     return run == null || run.getValue().throughSlot() < slot ? null : run.getValue().ballot();
   }
@@ -130,6 +133,9 @@ final class BallotRuns {
 
   /** Like {@link #forEach}, but visits only the runs of the given ballot. */
   void forEachOf(Ballot ballot, long firstSlot, long throughSlot, Visitor visitor) {
+    if (isEmpty()) {
+      return;
+    }
     forEach(
         firstSlot,
         throughSlot,

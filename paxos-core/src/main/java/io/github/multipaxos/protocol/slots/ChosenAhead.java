@@ -42,14 +42,14 @@ public final class ChosenAhead {
   }
 
   boolean contains(long slot) {
-    return decrees.containsKey(slot) || inLog.contains(slot);
+    return (!decrees.isEmpty() && decrees.containsKey(slot)) || inLog.contains(slot);
   }
 
   /**
    * Returns the lowest buffered slot above {@code slot}; {@link Long#MAX_VALUE} if there is none.
    */
   long firstAbove(long slot) {
-    Long first = decrees.higherKey(slot);
+    Long first = decrees.isEmpty() ? null : decrees.higherKey(slot);
     return Math.min(first == null ? Long.MAX_VALUE : first, inLog.firstAbove(slot));
   }
 
@@ -77,7 +77,7 @@ public final class ChosenAhead {
    * buffered in memory.
    */
   @Nullable Decree take(long slot) {
-    return decrees.remove(slot);
+    return decrees.isEmpty() ? null : decrees.remove(slot);
   }
 
   /**

@@ -192,7 +192,11 @@ public final class Learner {
   /** Marks a decree as chosen, and advances the commit index if possible. Idempotent. */
   void learn(long slot, Decree decree) {
     if (slot > chosenThrough) {
-      ahead.add(slot, decree);
+      if (slot == chosenThrough + 1 && !ahead.contains(slot)) {
+        deliver(decree);
+      } else {
+        ahead.add(slot, decree);
+      }
       extend();
     }
   }
@@ -228,12 +232,16 @@ public final class Learner {
     do {
       Decree next = ahead.take(chosenThrough + 1);
       while (next != null) {
-        chosenThrough++;
-        undelivered.add(new Effects.ChosenDecree(chosenThrough, next));
-        stopSigns.onChosen(chosenThrough, next);
+        deliver(next);
         next = ahead.take(chosenThrough + 1);
       }
     } while (resume() || extendFromLog(ahead.inLogThrough(chosenThrough + 1)));
+  }
+
+  private void deliver(Decree next) {
+    chosenThrough++;
+    undelivered.add(new Effects.ChosenDecree(chosenThrough, next));
+    stopSigns.onChosen(chosenThrough, next);
   }
 
   /**
@@ -306,8 +314,10 @@ public final class Learner {
    * in the log, and creates {@link StorageTask.Resume} tasks for them.
    */
   public List<Effects.ChosenDecree> takeChosen() {
-    resumed.forEach(outbox::task);
-    resumed.clear();
+    if (!resumed.isEmpty()) {
+      resumed.forEach(outbox::task);
+      resumed.clear();
+    }
     if (undelivered.isEmpty()) {
       return List.of();
     }

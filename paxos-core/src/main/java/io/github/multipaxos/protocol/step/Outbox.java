@@ -23,14 +23,23 @@ public final class Outbox {
   private List<LogRecord> records = new ArrayList<>();
   private List<Envelope<Vow>> vows = new ArrayList<>();
   private List<Effects.ChosenDecree> chosen = new ArrayList<>();
-  private List<Long> reads = new ArrayList<>();
-  private List<Effects.LeasedRead> leasedReads = new ArrayList<>();
-  private List<Long> failedReads = new ArrayList<>();
-  private List<Outcome> outcomes = new ArrayList<>();
-  private List<Effects.ReadBack> readBacks = new ArrayList<>();
-  private List<Effects.VoteRead> voteReads = new ArrayList<>();
-  private List<StorageTask> storageTasks = new ArrayList<>();
-  private List<Notice> notices = new ArrayList<>();
+  private Others others = Others.NONE;
+
+  /** The effects that the steps of a command do not have, so that they need one check for all. */
+  private record Others(
+      List<Long> reads,
+      List<Effects.LeasedRead> leasedReads,
+      List<Long> failedReads,
+      List<Outcome> outcomes,
+      List<Effects.ReadBack> readBacks,
+      List<Effects.VoteRead> voteReads,
+      List<StorageTask> storageTasks,
+      List<Notice> notices) {
+
+    static final Others NONE =
+        new Others(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+  }
 
   public Outbox(NodeId self) {
     this.self = self;
@@ -83,35 +92,52 @@ public final class Outbox {
   }
 
   public void ready(long read) {
-    reads.add(read);
+    others().reads.add(read);
   }
 
   public void ready(Effects.LeasedRead read) {
-    leasedReads.add(read);
+    others().leasedReads.add(read);
   }
 
   public void failed(long read) {
-    failedReads.add(read);
+    others().failedReads.add(read);
   }
 
   public void outcome(Outcome outcome) {
-    outcomes.add(outcome);
+    others().outcomes.add(outcome);
   }
 
   public void readBack(Effects.ReadBack readBack) {
-    readBacks.add(readBack);
+    others().readBacks.add(readBack);
   }
 
   public void readVotes(Effects.VoteRead read) {
-    voteReads.add(read);
+    others().voteReads.add(read);
   }
 
   public void task(StorageTask task) {
-    storageTasks.add(task);
+    others().storageTasks.add(task);
   }
 
   public void notice(Notice notice) {
-    notices.add(notice);
+    others().notices.add(notice);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // NONE is the only immutable one
+  private Others others() {
+    if (others == Others.NONE) {
+      others =
+          new Others(
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new ArrayList<>());
+    }
+    return others;
   }
 
   /** Returns the collected effects, and clears the outbox. */
@@ -122,26 +148,19 @@ public final class Outbox {
             orEmpty(records),
             orEmpty(vows),
             orEmpty(chosen),
-            orEmpty(reads),
-            orEmpty(leasedReads),
-            orEmpty(failedReads),
-            orEmpty(outcomes),
-            orEmpty(readBacks),
-            orEmpty(voteReads),
-            orEmpty(storageTasks),
-            orEmpty(notices));
+            others.reads,
+            others.leasedReads,
+            others.failedReads,
+            others.outcomes,
+            others.readBacks,
+            others.voteReads,
+            others.storageTasks,
+            others.notices);
     messages = renew(messages);
     records = renew(records);
     vows = renew(vows);
     chosen = renew(chosen);
-    reads = renew(reads);
-    leasedReads = renew(leasedReads);
-    failedReads = renew(failedReads);
-    outcomes = renew(outcomes);
-    readBacks = renew(readBacks);
-    voteReads = renew(voteReads);
-    storageTasks = renew(storageTasks);
-    notices = renew(notices);
+    others = Others.NONE;
     return effects;
   }
 

@@ -14,6 +14,7 @@ import io.github.multipaxos.spi.DurableLog.SyncListener;
 import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 
@@ -101,8 +102,11 @@ final class GroupCommit implements LogScheduler.Work {
     while (written < group.size() && group.get(written).records().isEmpty()) {
       written++; // everything appended before these is already durable
     }
-    run(group, 0, written);
-    List<QueuedAppend> unwritten = List.copyOf(group.subList(written, group.size()));
+    List<QueuedAppend> unwritten = group;
+    if (written > 0) {
+      run(group, 0, written);
+      unwritten = new ArrayList<>(group.subList(written, group.size()));
+    }
     if (!hasFailed && !unwritten.isEmpty() && persist(unwritten)) {
       queue.release(bytes(unwritten));
       run(unwritten, 0, unwritten.size());

@@ -194,7 +194,9 @@ public final class BatchEncoder {
    * and slots (rule D6).
    */
   private void beginFrame() {
-    endFrame();
+    if (!frames.isEmpty()) {
+      endFrame();
+    }
     ensureCapacity(FrameHeader.BYTES + RecordMaxima.BYTES);
     BufferedFrame frame = new BufferedFrame(buffer.position());
     frames.add(frame);
@@ -207,9 +209,6 @@ public final class BatchEncoder {
    * {@linkplain SectorStamps stamp} will overwrite, and pads the frame to a whole block.
    */
   private void endFrame() {
-    if (frames.isEmpty()) {
-      return;
-    }
     BufferedFrame frame = newest();
     frame.payloadBytes = buffer.position() - frame.start - FrameHeader.BYTES;
     int frameBytes = SectorFixups.frameBytes(frame.payloadBytes);
@@ -224,10 +223,10 @@ public final class BatchEncoder {
 
   /** Completes the batch and returns its length in the file. */
   public int finish() {
-    if (!isFinished) {
-      isFinished = true;
+    if (!isFinished && !frames.isEmpty()) {
       endFrame();
     }
+    isFinished = true;
     return buffer.position();
   }
 
