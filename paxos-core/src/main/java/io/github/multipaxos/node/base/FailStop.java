@@ -39,7 +39,7 @@ public final class FailStop {
     this.host = host;
   }
 
-  /** Stops the other nodes of the host, if there is one (rule G1), and returns {@code why}. */
+  /** Stops the other nodes of the host, if there is one (rule N13), and returns {@code why}. */
   public String stopHost(String why) {
     if (host != null) {
       host.accept(group.isEmpty() ? why : "the group " + group + " has stopped its host: " + why);

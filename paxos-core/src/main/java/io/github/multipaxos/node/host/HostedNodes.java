@@ -80,7 +80,7 @@ final class HostedNodes {
     AsyncLogger.countGroups(running.length - before);
   }
 
-  /** Stops all nodes, because of the failure of one (rule G1). Called by any thread. */
+  /** Stops all nodes, because of the failure of one (rule N13). Called by any thread. */
   void failAll(String why) {
     if (fatal.compareAndSet(null, why)) {
       for (ThreadedNode<?, ?> node : running) {

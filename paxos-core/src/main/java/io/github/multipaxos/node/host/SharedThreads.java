@@ -49,7 +49,7 @@ public final class SharedThreads implements AutoCloseable {
    * @param name follows {@code paxos-} in the names of the threads
    * @param config has the close timeout, and the limits on the operations of all groups together
    * @param onFatal called once if a node runs out of memory or is stopped by rule N13, when all
-   *     nodes have been failed (rule G1); must not block
+   *     nodes have been failed; must not block
    */
   public SharedThreads(String name, PaxosConfig config, Consumer<String> onFatal) {
     this.name = "paxos-" + name + "-";

@@ -6,6 +6,8 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.host.Guest;
+import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,15 +35,23 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   private static final Duration QUICK = Duration.ofMillis(150);
   private static final Duration CALM = Duration.ofMinutes(10);
 
+  /** Whether the members of the clusters that are created share their threads. */
+  static volatile boolean sharesThreads;
+
   private final String name = "cluster" + NAMES.incrementAndGet();
   private final MemoryNetwork network = MemoryNetwork.threaded();
   private final Observations<NodeEvent> events = new Observations<>();
   private final SortedMap<NodeId, TestMember<M>> testMembers = new TreeMap<>();
+  private final Optional<SharedThreads> host =
+      sharesThreads
+          ? Optional.of(new SharedThreads(name, PaxosConfig.defaults(), why -> {}))
+          : Optional.empty();
 
   Cluster(int size, Function<NodeId, M> machines) {
     for (int number = 1; number <= size; number++) {
       NodeId id = NodeId.of(number);
       testMembers.put(id, new TestMember<>(id, this, machines, shortTimes()));
+      host.ifPresent(it -> testMember(id.value()).hostedBy(it.tenancy("n" + id, new Guest<>() {})));
     }
   }
 
@@ -133,6 +143,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
     }
     closers.forEach(Thread::start);
     closers.forEach(Cluster::join);
+    host.ifPresent(SharedThreads::close);
   }
 
   private static void join(Thread thread) {

@@ -32,6 +32,7 @@ final class SpyLog extends Decorator<DurableLog> {
   private final FailingSnapshots snapshots;
   private volatile long maxReadBytes = Long.MAX_VALUE;
   private volatile boolean failsReads;
+  private volatile boolean hasAppendedNow;
 
   SpyLog(DurableLog log) {
     super(log);
@@ -94,7 +95,12 @@ final class SpyLog extends Decorator<DurableLog> {
 
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
     beforeAppends.run();
+    hasAppendedNow = true;
     target.appendNow(records, whenDurable);
+  }
+
+  boolean hasAppendedNow() {
+    return hasAppendedNow;
   }
 
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {

@@ -9,6 +9,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
@@ -45,6 +46,7 @@ final class TestMember<M extends StateMachine<String, String>> {
   private UnaryOperator<Transport> transport = plain -> plain;
   private Codec<String> codec = Codec.strings();
   private NodeListener listener = event -> {};
+  private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
   private volatile @Nullable M machine;
   private volatile @Nullable PaxosNode<String, String> node;
 
@@ -84,12 +86,17 @@ final class TestMember<M extends StateMachine<String, String>> {
     return this;
   }
 
+  TestMember<M> hostedBy(Tenancy<PaxosNode<?, ?>> place) {
+    tenancy = place;
+    return this;
+  }
+
   // Its life
 
   void start() {
     M fresh = machines.apply(id);
     try {
-      node =
+      PaxosNode.Builder<String, String> builder =
           PaxosNode.builder(fresh, codec)
               .self(id.value())
               .cluster(cluster.name())
@@ -97,8 +104,8 @@ final class TestMember<M extends StateMachine<String, String>> {
               .log(log.apply(MemoryLog.threaded(disk)))
               .transport(transport.apply(new WithoutIds(cluster.network().newTransport())))
               .config(config.build())
-              .listener(this::happened)
-              .start();
+              .listener(this::happened);
+      node = (tenancy == null ? builder : builder.hostedBy(tenancy)).start();
       machine = fresh;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
