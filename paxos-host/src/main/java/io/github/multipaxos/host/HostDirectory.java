@@ -51,6 +51,7 @@ final class HostDirectory implements Closeable {
 
   private static void checkBeforeWriting(HostOptions options, Path directory) throws IOException {
     Path data = options.data();
+    SharedLogs.requireFinished(data);
     Path groups = data.resolve(SharedLogs.GROUPS);
     boolean isUsed =
         hasLog(options.directoryOf(PaxosHost.MAIN))

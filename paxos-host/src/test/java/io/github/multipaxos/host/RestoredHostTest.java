@@ -1,0 +1,135 @@
+package io.github.multipaxos.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.log.tool.FileCommands;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Hosts start with what {@code paxos restore} and {@code recover} write, and grow as they say. */
+@Tag("full")
+class RestoredHostTest {
+
+  private static final String GROUPS = "main orders";
+
+  @TempDir private Path root;
+  private TestHosts hosts;
+
+  @AfterEach
+  void close() {
+    hosts.close();
+  }
+
+  private void found() throws IOException {
+    hosts = new TestHosts(root, 2);
+    hosts.found(GROUPS);
+    hosts.plus(1, "main", 5);
+    hosts.plus(1, "orders", 7);
+  }
+
+  /** Runs a command, in which a word that begins with a slash is a path in the test's directory. */
+  private String paxos(String line) {
+    StringWriter output = new StringWriter();
+    CommandLine command =
+        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(output, true));
+    String[] words =
+        Stream.of(line.split(" ", -1))
+            .map(it -> it.startsWith("/") ? root.resolve(it.substring(1)).toString() : it)
+            .toArray(String[]::new);
+    assertThat(FileCommands.execute(command, words)).as("%s", output).isZero();
+    return output.toString();
+  }
+
+  private void backUp() throws IOException {
+    Path backups = Files.createDirectory(root.resolve("backups"));
+    hosts
+        .host(1)
+        .groups()
+        .forEach((name, it) -> it.backup(backups.resolve(name + ".backup")).join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restore /backups", "recover /old --accept-data-loss"})
+  void continuesWithAllGroupsAndTakesANewHost(String command) throws IOException {
+    found();
+    backUp();
+    hosts.stop(1, 2);
+    Files.move(hosts.data(1), root.resolve("old"));
+
+    String advice = paxos(command + " --all --host 1 --to /host-1 --cluster shop-2");
+    hosts.start(1, GROUPS, "cluster=shop-2", "members=1=" + hosts.address(1), "existing=true");
+    hosts.start(3, GROUPS, "cluster=shop-2", "generation=1");
+    hosts.host(1).whenReady().join();
+    hosts.host(1).changeMembers(to -> to.add(3, hosts.address(3))).join();
+
+    assertThat(advice).contains("generation=1");
+    assertThat(hosts.plus(3, "main", 1)).isEqualTo(6);
+    assertThat(hosts.plus(3, "orders", 1)).isEqualTo(8);
+    assertThat(hosts.voters(1, "orders")).containsExactly(10_001, 10_003);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders", "main"})
+  void continuesWithOneGroupBesideTheOthers(String group) throws IOException {
+    found();
+    backUp();
+    String other = group.equals("main") ? "orders" : "main";
+    long saved = hosts.plus(1, group, 100) - 100;
+    long kept = hosts.plus(1, other, 100);
+    hosts.stop(1, 2);
+    removeFiles(1, group);
+    removeFiles(2, group);
+
+    String advice =
+        paxos(
+            "restore /backups/%1$s.backup --group %1$s --host 1 --to /host-1 --cluster shop-2"
+                .formatted(group));
+    String name = "groups." + group + ".cluster=shop-2" + (group.equals("main") ? "" : ".orders");
+    String generation = "groups." + group + ".generation=2";
+    hosts.start(1, GROUPS, name, "existing=true");
+    hosts.start(2, GROUPS, name, generation, "existing=true");
+    hosts.node(1, group).whenReady().join();
+    hosts.node(1, group).changeMembers(to -> to.add(20_002, hosts.address(2))).join();
+
+    assertThat(advice).contains(name, generation);
+    assertThat(hosts.plus(2, group, 0)).isEqualTo(saved);
+    assertThat(hosts.plus(2, other, 0)).isEqualTo(kept);
+  }
+
+  @Test
+  void doesNotStartUntilAllGroupsAreWritten() throws IOException {
+    hosts = new TestHosts(root, 1);
+    Files.createFile(
+        Files.createDirectories(hosts.data(1).resolve("groups")).resolve(".unfinished"));
+
+    assertThatThrownBy(() -> hosts.start(1, GROUPS)).hasMessageContaining("repeat that command");
+  }
+
+  private void removeFiles(int host, String group) throws IOException {
+    if (!group.equals("main")) {
+      hosts.lose(host, "groups/" + group);
+      return;
+    }
+    for (String name : HostDirectory.namesIn(hosts.data(host))) {
+      if (!List.of("groups", "host").contains(name)) {
+        hosts.lose(host, name);
+      }
+    }
+  }
+}
