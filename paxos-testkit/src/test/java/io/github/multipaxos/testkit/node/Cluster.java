@@ -44,7 +44,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   private final SortedMap<NodeId, TestMember<M>> testMembers = new TreeMap<>();
   private final Optional<SharedThreads> host =
       sharesThreads
-          ? Optional.of(new SharedThreads(name, PaxosConfig.defaults(), why -> {}))
+          ? Optional.of(new SharedThreads("host-of-" + name, PaxosConfig.defaults(), why -> {}))
           : Optional.empty();
 
   Cluster(int size, Function<NodeId, M> machines) {

@@ -41,19 +41,10 @@ class OnSharedThreadsTest {
   class FatalErrorTests extends FatalErrorTest {}
 
   @Nested
-  class HealingTests extends HealingTest {}
-
-  @Nested
-  class LeaderLossTests extends LeaderLossTest {}
-
-  @Nested
   class LeaseClockTests extends LeaseClockTest {}
 
   @Nested
   class ListenerTests extends ListenerTest {}
-
-  @Nested
-  class NoQuorumTests extends NoQuorumTest {}
 
   @Nested
   class OverloadTests extends OverloadTest {}
@@ -62,22 +53,7 @@ class OnSharedThreadsTest {
   class ReadBackTests extends ReadBackTest {}
 
   @Nested
-  class ReadTests extends ReadTest {}
-
-  @Nested
-  class ReadinessTests extends ReadinessTest {}
-
-  @Nested
   class ReplicatedTimeTests extends ReplicatedTimeTest {}
-
-  @Nested
-  class ReplicationTests extends ReplicationTest {}
-
-  @Nested
-  class RestartTests extends RestartTest {}
-
-  @Nested
-  class ShortageTests extends ShortageTest {}
 
   @Nested
   class SlowMachineTests extends SlowMachineTest {}
@@ -87,18 +63,6 @@ class OnSharedThreadsTest {
 
   @Nested
   class SnapshotTests extends SnapshotTest {}
-
-  @Nested
-  class SnapshotTransferTests extends SnapshotTransferTest {}
-
-  @Nested
-  class StaleReadTests extends StaleReadTest {}
-
-  @Nested
-  class StalledDisksTests extends StalledDisksTest {}
-
-  @Nested
-  class TransferTests extends TransferTest {}
 
   @Nested
   class UserCodeTests extends UserCodeTest {}

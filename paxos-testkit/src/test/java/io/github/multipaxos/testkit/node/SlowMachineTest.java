@@ -42,7 +42,7 @@ class SlowMachineTest {
           (COMMANDS + 1) * 164L; // 100 of payload each, and what a command weighs besides
       long fromLogBytes =
           log[0].readBacks().all().stream()
-              .filter(it -> it.thread().endsWith("-apply"))
+              .filter(it -> it.thread().contains("-apply"))
               .mapToLong(SpyLog.ReadBack::bytes)
               .sum();
       assertThat(applied).hasSizeGreaterThan(COMMANDS);
