@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -173,7 +172,7 @@ final class HostRoutes implements Routes {
   /** Names that differ only in letter case are the same group. */
   @Override
   public Optional<Routes> group(String name) {
-    SortedMap<String, NodeRoutes> all = groups.all();
+    Map<String, NodeRoutes> all = groups.all();
     return all.keySet().stream().filter(name::equalsIgnoreCase).findAny().map(all::get);
   }
 

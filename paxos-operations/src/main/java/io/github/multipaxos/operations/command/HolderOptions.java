@@ -2,6 +2,7 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.client.ClientOptions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -42,8 +43,8 @@ final class HolderOptions {
   }
 
   Job job(String name, List<String> words, ServiceCommand parent, Termination termination) {
-    Map<String, String> variables =
-        Map.of("PAXOS_LOCK_NAME", name, Servers.VARIABLE, parent.servers.addresses());
+    Map<String, String> variables = new HashMap<>(parent.servers.variables());
+    variables.put("PAXOS_LOCK_NAME", name);
     return new Job(words, variables, lockDelay, termination, parent.err());
   }
 }

@@ -16,6 +16,7 @@ import io.github.multipaxos.text.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Option;
 /** The options that name coordination servers, and what their failures mean to the command. */
 final class Servers {
 
-  static final String VARIABLE = "PAXOS_SERVERS";
+  private static final String VARIABLE = "PAXOS_SERVERS";
+  private static final String GROUP = "PAXOS_CLIENT_GROUP";
   static final Duration FOREVER = Duration.ofDays(36_500);
   private static final String PASSWORD = "PAXOS_PASSWORD";
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
@@ -45,6 +47,17 @@ final class Servers {
               + VARIABLE
               + ", or 127.0.0.1:7101.")
   private String addresses = "";
+
+  @Option(
+      names = "--group",
+      order = 1,
+      paramLabel = "NAME",
+      defaultValue = "${env:" + GROUP + ":-}",
+      description =
+          "On hosts, the group with the lock service. Default: the environment variable "
+              + GROUP
+              + ", or the main or only one that has it.")
+  private String group = "";
 
   @Option(
       names = "--timeout",
@@ -86,8 +99,11 @@ final class Servers {
 
   @Mixin private final CertificateOptions tls = new CertificateOptions();
 
-  String addresses() {
-    return addresses;
+  /** Returns the variables with which another command reaches the same lock service. */
+  Map<String, String> variables() {
+    return group.isBlank()
+        ? Map.of(VARIABLE, addresses)
+        : Map.of(VARIABLE, addresses, GROUP, group);
   }
 
   ClientOptions options() {
@@ -99,6 +115,9 @@ final class Servers {
         RemoteClient.builder(CoordinationService.SERVICE).seeds(addresses).options(options);
     if (addresses.matches("[,\\s]*")) {
       throw new IllegalArgumentException("--servers or " + VARIABLE + " names no server");
+    }
+    if (!group.isBlank()) {
+      client.group(group.strip());
     }
     if (tls.isEncrypted()) {
       client.tls(tls.context());
@@ -217,6 +236,8 @@ final class Servers {
       return new Failure(ServiceCommand.LOST, message);
     } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.TOO_MANY_WATCHES)) {
       return new Failure(Endpoint.REJECTED, message);
+    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.NO_GROUP)) {
+      return new Failure(FileCommands.USAGE, message + "; check --group or " + GROUP);
     } else if (cause instanceof RefusedException refused) {
       return refused.isDenied()
           ? new Failure(

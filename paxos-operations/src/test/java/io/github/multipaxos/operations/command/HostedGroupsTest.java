@@ -1,0 +1,130 @@
+package io.github.multipaxos.operations.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.client.member.Authorizer;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.HostHealth;
+import io.github.multipaxos.operations.HostMetrics;
+import io.github.multipaxos.operations.HostOperations;
+import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Operates real hosts, whose two groups both run the lock service. */
+@Tag("full")
+class HostedGroupsTest {
+
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+  private static final PaxosConfig QUICK =
+      PaxosConfig.builder()
+          .tick(Duration.ofMillis(10))
+          .heartbeat(Duration.ofMillis(50))
+          .electionTimeout(Duration.ofMillis(300))
+          .retransmit(Duration.ofMillis(80))
+          .operationTimeout(MAX_WAIT)
+          .closeTimeout(Duration.ZERO)
+          .build();
+
+  private final Terminal terminal = new Terminal();
+  private final Members members = Loopback.members(2);
+  private final Deque<AutoCloseable> open = new ArrayDeque<>();
+  @TempDir Path data;
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable each : open) {
+      each.close();
+    }
+  }
+
+  @Test
+  void reachesEachGroupAndChangesAll() throws IOException {
+    PaxosHost host = keep(builder(1).self(1).members("1=" + address(1)).start());
+    OperationsServer page =
+        keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    HostMetrics metrics = keep(HostMetrics.bind(host, registry));
+    HostHealth health = HostHealth.of(host);
+    Coordination main = keep(Coordination.start(host.main()));
+    Coordination other = keep(Coordination.start(host.group("other")));
+    ClientServer clients =
+        keep(
+            ClientServer.builder(main.endpoint().orElseThrow())
+                .add(other.endpoint().orElseThrow(), Authorizer.allowingAll())
+                .port(0)
+                .start());
+    await().atMost(MAX_WAIT).until(() -> health.health().isReady());
+    String servers = "--servers=127.0.0.1:" + clients.port();
+
+    assertThat(terminal.run("config", "put", "k", "v", servers, "--timeout=1m", "--group=other"))
+        .as(terminal.err())
+        .isZero();
+    assertThat(terminal.run("config", "get", "k", servers, "--timeout=1m")).isEqualTo(1);
+    assertThat(terminal.run("locks", servers, "--timeout=1m", "--group=none")).isEqualTo(64);
+    assertThat(terminal.err()).contains("none", "check --group");
+    assertThat(registry.get("paxos.live").gauges()).hasSize(2);
+
+    PaxosHost second = keep(builder(2).members("1=" + address(1)).joinsAs(2, address(2)).start());
+    keep(Coordination.start(second.main()));
+    keep(Coordination.start(second.group("other")));
+    assertThat(terminal.ask(page, "members", "--all", "--dry-run", "add", 2, address(2))).isZero();
+    assertThat(terminal.out()).startsWith("groups main, other: nothing was changed");
+    // The upgrade of a new group may come first.
+    await()
+        .atMost(MAX_WAIT)
+        .until(() -> terminal.ask(page, "members", "--all", "add", 2, address(2)) == 0);
+    assertThat(terminal.out())
+        .isEqualTo("groups main, other: the hosts are 1 (voter), 2 (voter)\n");
+    await()
+        .atMost(MAX_WAIT)
+        .until(() -> terminal.ask(page, "members", "--all", "add", 2, address(2)) == 0);
+
+    other.close();
+    await().atMost(MAX_WAIT).until(() -> registry.get("paxos.live").gauges().size() == 1);
+    await().atMost(MAX_WAIT).until(() -> host.groups().size() == 1);
+    terminal.ask(page, "status");
+    assertThat(terminal.out()).containsPattern("\nother +not started");
+    assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2))).isNotZero();
+    assertThat(terminal.err()).contains("other");
+
+    host.close();
+    metrics.close();
+    assertThat(health.health().isLive()).isFalse();
+    assertThat(registry.getMeters()).isEmpty();
+  }
+
+  private PaxosHost.Builder builder(int id) {
+    return PaxosHost.builder()
+        .cluster("shop")
+        .data(data.resolve("host-" + id))
+        .config(QUICK)
+        .log(FileLogOptions.DEFAULT.withSegmentBytes(1 << 20));
+  }
+
+  private String address(int id) {
+    return members.get(NodeId.of(id)).orElseThrow().address();
+  }
+
+  private <T extends AutoCloseable> T keep(T resource) {
+    open.push(resource);
+    return resource;
+  }
+}
