@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <dependency>
@@ -165,6 +169,11 @@
         <dependency>
           <groupId>org.apache.ratis</groupId>
           <artifactId>ratis-netty</artifactId>
+          <version>${ratis.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.ratis</groupId>
+          <artifactId>ratis-grpc</artifactId>
           <version>${ratis.version}</version>
         </dependency>
         <dependency>

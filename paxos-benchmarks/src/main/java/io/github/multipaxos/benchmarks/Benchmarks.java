@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.commit.CommitCommand;
+import io.github.multipaxos.benchmarks.groups.GroupsCommand;
 import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.locks.LockLimitsCommand;
@@ -27,12 +28,14 @@ import picocli.CommandLine.Spec;
       LocksCommand.class,
       LockLimitsCommand.class,
       CommitCommand.class,
+      GroupsCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
-            + " time to open a log, catch-up over slow lines, the lock service, and atomic commit.")
+            + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
+            + " and many groups in one process.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -56,6 +59,7 @@ public final class Benchmarks implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit or --help");
+        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups"
+            + " or --help");
   }
 }

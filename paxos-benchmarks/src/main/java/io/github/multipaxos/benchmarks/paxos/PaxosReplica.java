@@ -29,7 +29,7 @@ final class PaxosReplica implements ReplicaAdapter {
   private final PaxosNode<byte[], Long> node;
   private final CommandCounter counter;
 
-  private PaxosReplica(PaxosNode<byte[], Long> node, CommandCounter counter) {
+  PaxosReplica(PaxosNode<byte[], Long> node, CommandCounter counter) {
     this.node = node;
     this.counter = counter;
   }
@@ -56,7 +56,7 @@ final class PaxosReplica implements ReplicaAdapter {
     return node;
   }
 
-  private static Members members(ReplicaPlacement placement) {
+  static Members members(ReplicaPlacement placement) {
     List<Member> members = new ArrayList<>();
     for (int id = 1; id <= placement.replicas(); id++) {
       members.add(new Member(NodeId.of(id), ReplicaPlacement.HOST, placement.port(id)));

@@ -32,12 +32,15 @@ public final class PaxosTls extends Paxos {
 
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
+    return PaxosReplica.start(placement, network().withTls(tls(placement)));
+  }
+
+  static Tls tls(ReplicaPlacement placement) throws IOException {
     Path files = placement.memoryDirectory().resolveSibling("certificate"); // one for all replicas
     if (Files.notExists(files)) {
       create(files);
     }
-    Tls tls = Tls.fromPem(files.resolve(CERTIFICATE), files.resolve(KEY), files.resolve(AUTHORITY));
-    return PaxosReplica.start(placement, network().withTls(tls));
+    return Tls.fromPem(files.resolve(CERTIFICATE), files.resolve(KEY), files.resolve(AUTHORITY));
   }
 
   /** Creates the directory at once, because all replicas try to do so at the same time. */

@@ -69,7 +69,7 @@ public final class ReplicaProcess implements AutoCloseable {
     return ids.contains(id);
   }
 
-  long pid() {
+  public long pid() {
     return process.pid();
   }
 

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
  * Reads what Linux counts for each thread of some processes, from outside them. A thread that has
  * ended keeps its last reading. Thread-safe.
  */
-final class ThreadCounters {
+public final class ThreadCounters {
 
   /**
    * How often to call {@link #compilerSeconds}. HotSpot ends a compiler thread that has been idle
    * for at least twice as long, so none of its time is missed.
    */
-  static final long PERIOD_MILLIS = 250;
+  public static final long PERIOD_MILLIS = 250;
 
   /** Finds the user and system time in the file {@code stat} of a compiler thread. */
   private static final Pattern COMPILER_TICKS =
@@ -39,12 +39,12 @@ final class ThreadCounters {
   private final Map<Path, Long> wakeUps = new HashMap<>();
 
   /** Adds a process by its directory, such as {@code /proc/17}. */
-  synchronized void add(Path process) {
+  public synchronized void add(Path process) {
     processes.add(process);
   }
 
   /** Returns the CPU time of the just-in-time compilers so far, or NaN if none was seen. */
-  synchronized double compilerSeconds() {
+  public synchronized double compilerSeconds() {
     for (Path thread : threads()) {
       if (!others.contains(thread)) {
         String stat = read(thread.resolve("stat"));

@@ -30,7 +30,7 @@ final class JraftReplica implements ReplicaAdapter {
   private final Node node;
   private final JraftCounter machine;
 
-  private JraftReplica(RaftGroupService service, Node node, JraftCounter machine) {
+  JraftReplica(RaftGroupService service, Node node, JraftCounter machine) {
     this.service = service;
     this.node = node;
     this.machine = machine;
@@ -49,11 +49,11 @@ final class JraftReplica implements ReplicaAdapter {
     return new JraftReplica(service, node, machine);
   }
 
-  private static PeerId peer(ReplicaPlacement placement, int replica) {
+  static PeerId peer(ReplicaPlacement placement, int replica) {
     return new PeerId(ReplicaPlacement.HOST, placement.port(replica));
   }
 
-  private static NodeOptions options(
+  static NodeOptions options(
       ReplicaPlacement placement, JRaftServiceFactory logs, JraftCounter machine) {
     Configuration members = new Configuration();
     for (int id = 1; id <= placement.replicas(); id++) {

@@ -41,13 +41,19 @@ final class RatisReplica implements ReplicaAdapter {
   private static final int SUBMITTERS = 4;
 
   private final RaftServer server;
-  private final ExecutorService submitters =
-      Executors.newFixedThreadPool(SUBMITTERS, RatisReplica::daemon);
+  private final RaftGroupId group;
+  private final ExecutorService submitters;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
-  private RatisReplica(RaftServer server) {
+  RatisReplica(RaftServer server, RaftGroupId group, ExecutorService submitters) {
     this.server = server;
+    this.group = group;
+    this.submitters = submitters;
+  }
+
+  static ExecutorService submitters() {
+    return Executors.newFixedThreadPool(SUBMITTERS, RatisReplica::daemon);
   }
 
   static RatisReplica start(ReplicaPlacement placement) throws IOException {
@@ -64,7 +70,7 @@ final class RatisReplica implements ReplicaAdapter {
             .setOption(StartupOption.FORMAT)
             .build();
     server.start();
-    return new RatisReplica(server);
+    return new RatisReplica(server, GROUP, submitters());
   }
 
   private static Thread daemon(Runnable task) {
@@ -73,7 +79,7 @@ final class RatisReplica implements ReplicaAdapter {
     return thread;
   }
 
-  private static RaftPeer peer(ReplicaPlacement placement, int id) {
+  static RaftPeer peer(ReplicaPlacement placement, int id) {
     return RaftPeer.newBuilder()
         .setId(String.valueOf(id))
         .setAddress(ReplicaPlacement.HOST + ":" + placement.port(id))
@@ -83,7 +89,7 @@ final class RatisReplica implements ReplicaAdapter {
   @Override
   public boolean leads() {
     try {
-      return server.getDivision(GROUP).getInfo().isLeaderReady();
+      return server.getDivision(group).getInfo().isLeaderReady();
     } catch (IOException e) {
       return false; // the group does not exist yet
     }
@@ -132,7 +138,7 @@ final class RatisReplica implements ReplicaAdapter {
         RaftClientRequest.newBuilder()
             .setClientId(client)
             .setServerId(server.getId())
-            .setGroupId(GROUP)
+            .setGroupId(group)
             .setCallId(calls.incrementAndGet())
             .setMessage(message)
             .setType(type)

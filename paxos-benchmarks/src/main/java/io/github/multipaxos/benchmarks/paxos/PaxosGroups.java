@@ -1,0 +1,62 @@
+package io.github.multipaxos.benchmarks.paxos;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.benchmarks.system.GroupSystem;
+import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
+import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** This library's {@code PaxosHost}, whose default heartbeat is that of the comparison. */
+public final class PaxosGroups implements GroupSystem {
+
+  public static final GroupSystem PLAIN = new PaxosGroups(false);
+  public static final GroupSystem ENCRYPTED = new PaxosGroups(true);
+
+  private final boolean hasTls;
+
+  private PaxosGroups(boolean hasTls) {
+    this.hasTls = hasTls;
+  }
+
+  @Override
+  public String name() {
+    return hasTls ? "paxos-tls" : "paxos";
+  }
+
+  @Override
+  public String settings() {
+    return "PaxosHost with its defaults" + (hasTls ? " and mutual TLS 1.3" : "");
+  }
+
+  @Override
+  public List<String> jvmOptions() {
+    return new Paxos().jvmOptions();
+  }
+
+  /** Returns when all groups are ready. */
+  @Override
+  public List<ReplicaAdapter> start(ReplicaPlacement placement, int groups) throws IOException {
+    NettyOptions network = NettyOptions.defaults();
+    PaxosHost host =
+        PaxosHost.builder()
+            .cluster("benchmark")
+            .self(placement.id())
+            .members(PaxosReplica.members(placement))
+            .data(placement.directory())
+            .transport(hasTls ? network.withTls(PaxosTls.tls(placement)) : network)
+            .start();
+    List<ReplicaAdapter> replicas = new ArrayList<>();
+    for (int number = 0; number < groups; number++) {
+      CommandCounter counter = new CommandCounter();
+      PaxosNode.Builder<byte[], Long> node = PaxosNode.builder(counter, CommandCounter.codec());
+      host.group("group-" + number).accept(node);
+      replicas.add(new PaxosReplica(node.start(), counter));
+    }
+    host.whenReady().join();
+    return replicas;
+  }
+}
