@@ -52,6 +52,10 @@
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <!-- The application brings these, in its own versions. -->
@@ -166,6 +170,12 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-test-support</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
       <version>${shedlock.version}</version>
       <scope>test</scope>
     </dependency>

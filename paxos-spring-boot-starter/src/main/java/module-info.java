@@ -2,6 +2,7 @@
 module io.github.multipaxos.spring {
   requires transitive io.github.multipaxos.coordination;
   requires io.github.multipaxos.commit;
+  requires io.github.multipaxos.host;
   requires io.github.multipaxos.log;
   requires io.github.multipaxos.operations;
   requires io.github.multipaxos.transport.netty;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
@@ -31,18 +32,27 @@ final class ClientBeans {
   }
 
   @Bean(destroyMethod = "") // the endpoint closes it, after its clients
-  @ConditionalOnBean(Endpoint.class)
-  @ConditionalOnMissingBean(PaxosNode.class)
+  @ConditionalOnSingleCandidate(Endpoint.class)
+  @ConditionalOnMissingBean({PaxosNode.class, Groups.class})
   PaxosNode<?, ?> paxosEndpointNode(Endpoint<?, ?, ?> endpoint) {
     return endpoint.node();
   }
 
   @Bean
-  @ConditionalOnBean(Endpoint.class)
-  @ConditionalOnMissingBean({PaxosClient.class, Coordination.class})
+  @ConditionalOnSingleCandidate(Endpoint.class)
+  @ConditionalOnMissingBean({PaxosClient.class, Coordination.class, Groups.class})
   PaxosClient<?, ?, ?> paxosClient(
       Endpoint<?, ?, ?> endpoint, ClientOptions options, PaxosProperties properties) {
     return endpoint.client(options.with(properties.settings()));
+  }
+
+  /** The application's own Coordination is no client of its state machine. */
+  @Bean
+  @ConditionalOnBean(value = NodeSetup.class, name = "paxosEndpoint")
+  @ConditionalOnMissingBean(PaxosClient.class)
+  PaxosClient<?, ?, ?> paxosEndpointClient(
+      Endpoint<?, ?, ?> endpoint, ClientOptions options, PaxosProperties properties) {
+    return paxosClient(endpoint, options, properties);
   }
 
   @Bean

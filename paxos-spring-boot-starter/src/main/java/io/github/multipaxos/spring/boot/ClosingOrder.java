@@ -10,6 +10,7 @@ import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.spi.DurableLog;
@@ -45,6 +46,7 @@ final class ClosingOrder implements DisposableBean {
           PaxosClient.class,
           Endpoint.class,
           PaxosNode.class,
+          PaxosHost.class,
           ClientServer.class,
           OperationsServer.class,
           StateMachine.class,

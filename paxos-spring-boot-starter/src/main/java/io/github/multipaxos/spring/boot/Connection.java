@@ -6,31 +6,53 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.operations.HostHealth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What this application has of the cluster, whether the starter or the application has made it.
  *
- * @param node the member in this process
- * @param client the client, embedded or remote
- * @param coordination present if the cluster runs the coordination service
+ * @param node the member in this process, or the main group of its host
+ * @param clients the clients, embedded or remote
+ * @param coordination present if the application has the coordination service
  */
 record Connection(
+    Optional<PaxosHost> host,
+    Optional<HostHealth> hostHealth,
     Optional<PaxosNode<?, ?>> node,
-    Optional<PaxosClient<?, ?, ?>> client,
+    List<PaxosClient<?, ?, ?>> clients,
     Optional<Coordination> coordination) {
 
   static Connection of(
       Optional<PaxosNode<?, ?>> node,
-      Optional<PaxosClient<?, ?, ?>> client,
+      List<PaxosClient<?, ?, ?>> clients,
       Optional<Coordination> coordination) {
     return new Connection(
+        Optional.empty(),
+        Optional.empty(),
         node.or(() -> coordination.flatMap(Coordination::endpoint).map(Endpoint::node)),
-        client.or(() -> coordination.map(Coordination::client)),
+        clients.isEmpty()
+            ? coordination.<PaxosClient<?, ?, ?>>map(Coordination::client).stream().toList()
+            : clients,
         coordination);
+  }
+
+  static Connection of(PaxosHost host, Optional<Coordination> coordination) {
+    return new Connection(
+        Optional.of(host),
+        Optional.of(HostHealth.of(host)),
+        Optional.ofNullable(host.groups().get(PaxosHost.MAIN)),
+        List.of(),
+        coordination);
+  }
+
+  boolean isMember() {
+    return host.isPresent() || node.isPresent();
   }
 
   /** Returns the member, for a property that needs one. */
@@ -39,13 +61,16 @@ record Connection(
         () -> new IllegalArgumentException(key + " needs a member in this application; remove it"));
   }
 
-  /** Returns the health of the member, or else that of the client's session. Never blocks. */
+  /** Returns the health of the member, or else that of the clients' sessions. Never blocks. */
   NodeHealth health() {
-    if (node.isPresent()) {
+    if (hostHealth.isPresent()) {
+      return hostHealth.get().health();
+    } else if (node.isPresent()) {
       return node.get().details().health();
     }
-    // A restart does not bring the servers back, so a remote client is always live.
-    return client.map(it -> it.session().status() == SessionStatus.SAFE).orElse(true)
+    // A restart does not bring the servers back, so a remote client is always live. Asking opens a
+    // session, so each client is asked.
+    return clients.stream().filter(it -> it.session().status() != SessionStatus.SAFE).count() == 0
         ? new NodeHealth(true, true, List.of())
         : new NodeHealth(
             true,
@@ -65,6 +90,11 @@ record Connection(
               details.put("role", status.role().name());
               status.leader().ifPresent(leader -> details.put("leader", leader.value()));
             });
+    if (host.isPresent()) {
+      Map<String, String> roles = new TreeMap<>();
+      host.get().groups().forEach((name, it) -> roles.put(name, it.status().role().name()));
+      details.put("groups", roles);
+    }
     details.put("reasons", health.reasons());
     return details;
   }

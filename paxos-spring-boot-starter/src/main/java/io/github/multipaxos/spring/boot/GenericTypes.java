@@ -6,7 +6,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -28,7 +28,7 @@ final class GenericTypes implements BeanFactoryPostProcessor {
     set("paxosEndpoint", Endpoint.class, argumentsOf(ServiceMachine.class, beans), beans);
     set("paxosNode", PaxosNode.class, argumentsOf(StateMachine.class, beans), beans);
     set("paxosClient", PaxosClient.class, ofClient, beans);
-    set("paxosServiceClient", PaxosClient.class, ofClient, beans);
+    set("paxosEndpointClient", PaxosClient.class, ofClient, beans);
   }
 
   private static void set(
@@ -53,15 +53,14 @@ final class GenericTypes implements BeanFactoryPostProcessor {
 
   /** Returns the declared type arguments of the only bean of a type; none if they are unknown. */
   static ResolvableType[] argumentsOf(Class<?> raw, ConfigurableListableBeanFactory beans) {
-    String[] names = beans.getBeanNamesForType(raw, true, false);
-    if (names.length != 1) {
-      return UNKNOWN;
-    }
-    ResolvableType declared =
-        beans.containsBeanDefinition(names[0])
-            ? beans.getMergedBeanDefinition(names[0]).getResolvableType()
-            : ResolvableType.forClass(beans.getType(names[0], false));
-    ResolvableType[] types = declared.as(raw).getGenerics();
-    return Arrays.stream(types).allMatch(it -> it.resolve() != null) ? types : UNKNOWN;
+    List<Declared> all = Declared.all(raw, beans);
+    return all.size() == 1 ? all.get(0).argumentsAs(raw) : UNKNOWN;
+  }
+
+  /** Returns a type with arguments, which fits any if they are unknown. */
+  static ResolvableType of(Class<?> raw, ResolvableType[] arguments) {
+    return arguments.length == 0
+        ? ResolvableType.forRawClass(raw)
+        : ResolvableType.forClassWithGenerics(raw, arguments);
   }
 }

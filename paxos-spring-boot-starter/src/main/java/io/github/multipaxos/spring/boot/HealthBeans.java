@@ -1,6 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.text.Values;
 import org.springframework.beans.factory.ObjectProvider;
@@ -68,7 +69,7 @@ final class HealthBeans {
   @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
   static final class Micrometer {
     @Bean
-    @ConditionalOnMissingBean(NodeMetrics.class)
+    @ConditionalOnMissingBean({NodeMetrics.class, HostMetrics.class})
     Meters paxosMeters(Connection connection) {
       return new Meters(connection);
     }

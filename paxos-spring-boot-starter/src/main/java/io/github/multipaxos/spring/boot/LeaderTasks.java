@@ -1,17 +1,20 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.LeaderTask;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.coordination.Coordination;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs each bean of type {@link LeaderTask} on one instance of the application. With coordination
  * that is the winner of an election, whose token works with {@code Config.ifHeld}, and which needs
- * no member. Otherwise it is the leader of the cluster.
+ * no member. Otherwise it is the leader of the main group.
  */
 final class LeaderTasks implements SmartLifecycle {
 
@@ -21,21 +24,32 @@ final class LeaderTasks implements SmartLifecycle {
    */
   private static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
-  private final Connection connection;
+  private final Optional<PaxosNode<?, ?>> node;
+  private final Optional<Coordination> elections;
   private final Map<String, LeaderTask> tasks;
   private final String application;
   private final List<Candidate> candidates = new ArrayList<>();
   private volatile boolean isRunning;
 
-  LeaderTasks(Connection connection, Map<String, LeaderTask> tasks, String application) {
-    if (!tasks.isEmpty() && connection.node().isEmpty() && connection.coordination().isEmpty()) {
+  LeaderTasks(
+      Connection connection,
+      Optional<Groups> groups,
+      Map<String, LeaderTask> tasks,
+      String application) {
+    // A lock service that is added beside main would let the tasks' tokens begin again.
+    boolean areLocksBeside = groups.filter(Groups::hasLocksBesideMain).isPresent();
+    this.node = connection.node();
+    this.elections = connection.coordination().filter(it -> !areLocksBeside);
+    if (!tasks.isEmpty() && node.isEmpty() && elections.isEmpty()) {
       throw new IllegalStateException(
           "the LeaderTask beans "
               + tasks.keySet()
-              + " need a member or Coordination, but this is a remote client of another service;"
-              + " move them to the members");
+              + (connection.isMember()
+                  ? " get their tokens from the main group, but there is none; set paxos.main, or"
+                      + " campaign in an election of Coordination, whose tokens are others"
+                  : " need a member or Coordination, but this is a remote client of another"
+                      + " service; move them to the members, or set paxos.coordination=true"));
     }
-    this.connection = connection;
     this.tasks = tasks;
     this.application = application;
   }
@@ -47,10 +61,9 @@ final class LeaderTasks implements SmartLifecycle {
   }
 
   private Registration register(String name, LeaderTask task) {
-    return connection
-        .coordination()
+    return elections
         .map(it -> it.election("tasks/" + application + "/" + name).campaign(application, task))
-        .orElseGet(() -> connection.node().orElseThrow().whileLeading(task));
+        .orElseGet(() -> node.orElseThrow().whileLeading(task));
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
@@ -23,12 +22,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.ResolvableType;
 
-/** Starts the member that the application's state machine calls for, unless it has its own. */
+/** Starts the member that the application's state machines call for, unless it has its own. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(OnProperties.AsMember.class)
-@ConditionalOnMissingBean({PaxosNode.class, Endpoint.class, Coordination.class})
+@Conditional(MemberKind.OnAny.class)
+@Import(HostBeans.class)
 final class MemberBeans {
 
   @Bean
@@ -44,6 +44,7 @@ final class MemberBeans {
   }
 
   @Bean
+  @Conditional(MemberKind.OnNode.class)
   @ConditionalOnBean(ServiceMachine.class)
   <C, R, E> Endpoint<C, R, E> paxosEndpoint(
       NodeSetup setup, ObjectProvider<SessionLimits> limits, ConfigurableListableBeanFactory beans)
@@ -51,11 +52,13 @@ final class MemberBeans {
     ResolvableType[] types = GenericTypes.argumentsOf(ServiceMachine.class, beans);
     Service<C, R, E> service = required(Service.class, types, beans);
     ServiceMachine<C, R, E> machine = required(ServiceMachine.class, types, beans);
-    return setup.started(
-        Endpoint.start(service, machine, limits.getIfAvailable(SessionLimits::defaults), setup));
+    SessionLimits chosen = limits.getIfAvailable(SessionLimits::defaults);
+    return setup.startAlone(
+        service.name(), node -> Endpoint.start(service, machine, chosen, node), Endpoint::node);
   }
 
   @Bean
+  @Conditional(MemberKind.OnNode.class)
   @ConditionalOnBean(StateMachine.class)
   @ConditionalOnMissingBean(ServiceMachine.class)
   <C, R> PaxosNode<C, R> paxosNode(NodeSetup setup, ConfigurableListableBeanFactory beans)
@@ -63,23 +66,29 @@ final class MemberBeans {
     ResolvableType[] types = GenericTypes.argumentsOf(StateMachine.class, beans);
     StateMachine<C, R> machine = required(StateMachine.class, types, beans);
     Codec<C> codec = required(Codec.class, Arrays.copyOf(types, Math.min(1, types.length)), beans);
-    PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec);
-    setup.accept(builder);
-    return setup.started(builder.start());
+    return setup.startAlone(
+        Layout.PLAIN,
+        node -> {
+          PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec);
+          node.accept(builder);
+          return builder.start();
+        },
+        node -> node);
   }
 
   @Bean
+  @Conditional(MemberKind.OnNode.class)
   @ConditionalOnMissingBean(StateMachine.class)
   Endpoint<Request, Reply, Event> paxosCoordinationEndpoint(NodeSetup setup) throws IOException {
-    return setup.started(CoordinationService.start(setup));
+    if (setup.settings().has("coordination")) {
+      throw Layout.nothingToRun();
+    }
+    return setup.startAlone(Layout.LOCKS, CoordinationService::start, Endpoint::node);
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Spring matches the arguments
   private static <T> T required(Class<?> raw, ResolvableType[] arguments, BeanFactory beans) {
-    ResolvableType type =
-        arguments.length == 0
-            ? ResolvableType.forRawClass(raw)
-            : ResolvableType.forClassWithGenerics(raw, arguments);
+    ResolvableType type = GenericTypes.of(raw, arguments);
     Object bean = beans.getBeanProvider(type).getIfAvailable();
     if (bean == null) {
       throw new IllegalStateException(

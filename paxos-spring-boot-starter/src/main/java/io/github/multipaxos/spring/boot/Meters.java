@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,7 +20,10 @@ final class Meters implements MeterBinder, AutoCloseable {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    if (connection.node().isPresent()) {
+    if (connection.host().isPresent()) {
+      removals.add(HostMetrics.bind(connection.host().get(), registry)::close);
+      return;
+    } else if (connection.node().isPresent()) {
       removals.add(NodeMetrics.bind(connection.node().get(), registry)::close);
       return;
     }

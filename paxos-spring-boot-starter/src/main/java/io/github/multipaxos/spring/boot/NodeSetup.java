@@ -2,22 +2,31 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.spring.NodeCustomizer;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Sets the options of a node from the properties, and from the beans that replace its parts. */
-final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
+/**
+ * Sets the options of a node or host from the properties, and from the beans that replace its
+ * parts.
+ */
+final class NodeSetup {
 
   private final PaxosProperties properties;
   private final Bundles bundles;
@@ -32,32 +41,83 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
     this.beans = beans;
   }
 
-  @Override
+  /** Starts a node, given what sets its options. */
+  interface Start<T> {
+    T with(Consumer<PaxosNode.Builder<?, ?>> node) throws IOException;
+  }
+
+  /** Starts the only group of a member. */
+  <T> T startAlone(String name, Start<T> start, Function<T, PaxosNode<?, ?>> nodeOf)
+      throws IOException {
+    settings()
+        .refuse(
+            key -> key.matches("groups\\..*|generation|spread-leaders"),
+            "is for a member with several groups; remove it, or set paxos.main=" + name);
+    Layout layout = Layout.alone(name);
+    Optional<Owners> owners = check(layout);
+    T member = start.with(this::accept);
+    owners.ifPresent(it -> it.note(layout.groups().get(0)));
+    started(nodeOf.apply(member));
+    return member;
+  }
+
   @SuppressWarnings("unchecked") // the application declares the command type of its customizer
-  public void accept(PaxosNode.Builder<?, ?> node) {
+  private void accept(PaxosNode.Builder<?, ?> node) {
     Settings settings = properties.settings();
     beans.getBeanProvider(PaxosConfig.class).ifAvailable(node::config);
     test.ifPresentOrElse(it -> it.place(node, settings), () -> place(node, settings));
     beans.getBeanProvider(NodeCustomizer.class).orderedStream().forEach(it -> it.customize(node));
   }
 
-  /** Returns a node that has just been started, when the application may use it. */
-  <C, R> PaxosNode<C, R> started(PaxosNode<C, R> node) {
-    test.ifPresent(it -> TestMember.upgrade(node));
-    return node;
-  }
-
-  <C, R, E> Endpoint<C, R, E> started(Endpoint<C, R, E> endpoint) {
-    started(endpoint.node());
-    return endpoint;
-  }
-
-  private void place(PaxosNode.Builder<?, ?> node, Settings settings) {
-    if (!settings.has("id")) {
+  /** Checks that the stored data belongs to these groups; empty if the starter stores none. */
+  Optional<Owners> check(Layout layout) throws IOException {
+    if (test.isPresent()) {
+      return Optional.empty();
+    }
+    if (!settings().has("id")) {
       throw new IllegalArgumentException(
           "paxos.id is missing; set paxos.id, paxos.members and paxos.data for a member, or"
               + " paxos.servers for a remote client; a test needs only paxos.test-member=true");
     }
+    Optional<Path> data = has(DurableLog.class) ? Optional.empty() : settings().path("data");
+    return data.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Owners.checked(settings(), layout, data.get()));
+  }
+
+  /** Starts a host without groups, whose cluster has this name unless a property says otherwise. */
+  PaxosHost startHost(String cluster) throws IOException {
+    PaxosHost.Builder host = PaxosHost.builder().cluster(cluster);
+    beans.getBeanProvider(PaxosConfig.class).ifAvailable(host::config);
+    if (test.isPresent()) {
+      // A host always binds its port, although nobody will connect.
+      Settings loopback = Settings.of(Map.of("members", "1=127.0.0.1:" + Loopback.freePort()));
+      return host.settings(test.get().placed(settings().or(loopback))).start();
+    }
+    for (Class<?> part : List.of(DurableLog.class, Transport.class)) {
+      if (has(part)) {
+        throw new IllegalStateException(
+            "a %s bean serves one group, but this member is set up for several; remove the bean, and use the properties paxos.* in its place"
+                .formatted(part.getSimpleName()));
+      }
+    }
+    return host.transport(tls()).settings(settings()).start();
+  }
+
+  void isolateInTest(PaxosNode.Builder<?, ?> node) {
+    test.ifPresent(it -> TestMember.isolate(node));
+  }
+
+  /** Returns when the application may use a node that has just been started. */
+  void started(PaxosNode<?, ?> node) {
+    test.ifPresent(it -> TestMember.upgrade(node));
+  }
+
+  private boolean has(Class<?> part) {
+    return beans.getBeanProvider(part).getIfAvailable() != null;
+  }
+
+  private void place(PaxosNode.Builder<?, ?> node, Settings settings) {
     warnBeside(DurableLog.class, "segment-bytes|block-bytes|durability|unwritten-bytes");
     warnBeside(
         Transport.class,
@@ -70,7 +130,7 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
   }
 
   private void warnBeside(Class<?> part, String keys) {
-    if (beans.getBeanProvider(part).getIfAvailable() != null) {
+    if (has(part)) {
       properties
           .settings()
           .warn(
@@ -85,11 +145,13 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
   }
 
   private Transport transport() {
-    NettyOptions options =
-        bundles
-            .ofMembers()
-            .map(context -> NettyOptions.defaults().withTls(Tls.fromContext(context)))
-            .orElse(NettyOptions.defaults());
-    return NettyTransport.create(options.with(properties.settings()));
+    return NettyTransport.create(tls().with(properties.settings()));
+  }
+
+  private NettyOptions tls() {
+    return bundles
+        .ofMembers()
+        .map(context -> NettyOptions.defaults().withTls(Tls.fromContext(context)))
+        .orElse(NettyOptions.defaults());
   }
 }

@@ -32,9 +32,9 @@ abstract class OnProperties extends SpringBootCondition {
     }
   }
 
-  static final class AsMember extends OnProperties {
-    AsMember() {
-      super("no paxos.servers", it -> !it.isRemote());
+  static final class Locks extends OnProperties {
+    Locks() {
+      super("paxos.coordination", it -> it.settings().isOn("coordination"));
     }
   }
 

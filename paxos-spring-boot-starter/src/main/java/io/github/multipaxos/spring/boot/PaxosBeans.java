@@ -3,11 +3,15 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
@@ -41,6 +45,11 @@ public final class PaxosBeans {
   }
 
   @Bean
+  static MissingLocks paxosMissingLocks() {
+    return new MissingLocks();
+  }
+
+  @Bean
   PaxosProperties paxosProperties(ConfigurableEnvironment environment) {
     return PaxosProperties.of(environment, AsyncLogger.of(PaxosProperties.class)::warn);
   }
@@ -52,12 +61,32 @@ public final class PaxosBeans {
 
   @Bean
   Connection paxosConnection(
-      Optional<PaxosNode<?, ?>> node,
-      Optional<PaxosClient<?, ?, ?>> client,
+      Optional<PaxosHost> host,
+      List<PaxosNode<?, ?>> nodes,
+      ObjectProvider<PaxosNode<?, ?>> node,
+      ObjectProvider<Endpoint<?, ?, ?>> endpoints,
+      List<PaxosClient<?, ?, ?>> clients,
+      ObjectProvider<PaxosClient<?, ?, ?>> client,
       Optional<Coordination> coordination) {
-    Connection connection = Connection.of(node, client, coordination);
+    if (host.isPresent()) {
+      endpoints.forEach(started -> {}); // as the nodes are, also if beans are lazy
+      return Connection.of(host.get(), coordination);
+    }
+    PaxosClient<?, ?, ?> primary = client.getIfUnique();
+    Connection connection =
+        Connection.of(
+            nodes.isEmpty() ? Optional.empty() : Optional.of(node.getObject()),
+            primary == null ? clients : List.of(primary),
+            coordination);
     connection.health(); // a remote client opens its session now, and not in the first probe
     return connection;
+  }
+
+  @Bean
+  @Lazy(false)
+  SmartInitializingSingleton paxosUnusedParts(
+      Connection connection, PaxosProperties properties, ConfigurableListableBeanFactory beans) {
+    return new UnusedParts(connection, properties.settings(), beans);
   }
 
   @Bean
@@ -69,9 +98,13 @@ public final class PaxosBeans {
 
   @Bean
   LeaderTasks paxosLeaderTasks(
-      Connection connection, ListableBeanFactory beans, Environment environment) {
+      Connection connection,
+      Optional<Groups> groups,
+      ListableBeanFactory beans,
+      Environment environment) {
     return new LeaderTasks(
         connection,
+        groups,
         beans.getBeansOfType(LeaderTask.class),
         environment.getProperty("spring.application.name", "application"));
   }

@@ -17,6 +17,8 @@ final class PaxosProperties {
           "enabled",
           "readiness",
           "test-member",
+          "coordination",
+          "main",
           "ssl-bundle",
           "client.ssl-bundle",
           "serve.ssl-bundle",
@@ -28,7 +30,7 @@ final class PaxosProperties {
 
   private static final String OF_CLIENTS =
       "enabled|readiness|test-member|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*"
-          + "|transactions\\..*";
+          + "|transactions\\..*|coordination|main";
 
   private final Settings settings;
 

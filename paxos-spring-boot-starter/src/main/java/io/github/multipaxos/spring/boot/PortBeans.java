@@ -4,13 +4,16 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.OperationsSettings;
+import io.github.multipaxos.spring.boot.Groups.Served;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -31,22 +34,31 @@ final class PortBeans {
   @ConditionalOnMissingBean
   @SuppressWarnings({"unchecked", "rawtypes"}) // the application declares its authorizer's type
   ClientServer paxosClientServer(
-      Optional<Endpoint<?, ?, ?>> endpoint,
+      ObjectProvider<Endpoint<?, ?, ?>> endpoint,
+      Optional<Groups> groups,
       Connection connection,
       ObjectProvider<Authorizer<?>> authorizer,
       PaxosProperties properties,
       Bundles bundles)
       throws IOException {
-    Endpoint<?, ?, ?> served =
-        endpoint
-            .or(() -> connection.coordination().flatMap(Coordination::endpoint))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "paxos.serve.* needs a ServiceMachine or coordination; a plain"
-                            + " StateMachine has no clients"));
-    ClientServer.Builder<?> server = ClientServer.builder(served);
-    authorizer.ifAvailable(rules -> server.authorizer((Authorizer) rules));
+    List<Served> served =
+        groups.isPresent()
+            ? groups.get().served()
+            : Optional.<Endpoint<?, ?, ?>>ofNullable(endpoint.getIfAvailable())
+                .or(() -> connection.coordination().flatMap(Coordination::endpoint))
+                .map(it -> new Served(it, authorizer.getIfAvailable(Authorizer::allowingAll)))
+                .stream()
+                .toList();
+    if (served.isEmpty()) {
+      throw new IllegalArgumentException(
+          "paxos.serve.* needs a ServiceMachine or coordination; a plain StateMachine has no"
+              + " clients");
+    }
+    ClientServer.Builder<?> server = ClientServer.builder(served.get(0).endpoint());
+    server.authorizer((Authorizer) served.get(0).rules());
+    for (Served other : served.subList(1, served.size())) {
+      server.add((Endpoint) other.endpoint(), (Authorizer) other.rules());
+    }
     configure(server, properties.settings(), bundles);
     return server.start();
   }
@@ -91,6 +103,10 @@ final class PortBeans {
   @ConditionalOnMissingBean
   OperationsServer paxosOperationsServer(
       Connection connection, PaxosProperties properties, Bundles bundles) throws IOException {
+    if (connection.host().isPresent()) {
+      return HostOperations.start(
+          connection.host().get(), operations(properties.settings(), bundles));
+    }
     return OperationsServer.start(
         connection.nodeFor("paxos.status.listen"), operations(properties.settings(), bundles));
   }

@@ -30,7 +30,7 @@ final class PropertyScan {
 
   private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
   private static final Pattern LIST =
-      Pattern.compile("(members|servers|serveaddresses|skipcommands)([0-9]*)");
+      Pattern.compile("((?:groups.+)?(?:members|skipcommands)|servers|serveaddresses)([0-9]*)");
 
   private static final PropertyPlaceholderHelper STRICT =
       new PropertyPlaceholderHelper("${", "}", ":", '\\', false);
@@ -127,7 +127,7 @@ final class PropertyScan {
     Object value = resolved(name, source);
     found.putIfAbsent(name, value);
     // As elsewhere in Spring, a list is replaced as a whole, and a map entry by entry.
-    return whole.equals("members") && !value.toString().contains("=") ? key : whole;
+    return whole.endsWith("members") && !value.toString().contains("=") ? key : whole;
   }
 
   private Object resolved(String name, PropertySource<?> source) {

@@ -9,44 +9,108 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.function.ThrowingSupplier;
 
 /** Connects to the servers, unless the application has a client of its own. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnProperties.AsClient.class)
 @ConditionalOnMissingBean({PaxosClient.class, Coordination.class})
+@Import(RemoteBeans.OfServices.class)
 final class RemoteBeans {
 
-  private final PaxosProperties properties;
+  private final Settings settings;
   private final Bundles bundles;
   private final ClientOptions options;
 
   RemoteBeans(PaxosProperties properties, Bundles bundles, ClientOptions options) {
-    this.properties = properties;
+    this.settings = properties.settings();
     this.bundles = bundles;
     this.options = options;
   }
 
   @Bean
-  @ConditionalOnBean(Service.class)
-  PaxosClient<?, ?, ?> paxosServiceClient(Service<?, ?, ?> service) throws IOException {
-    return start(service);
-  }
-
-  @Bean
   @ConditionalOnMissingBean(Service.class)
   PaxosClient<Request, Reply, Event> paxosCoordinationClient() throws IOException {
-    return start(CoordinationService.SERVICE);
+    return start(CoordinationService.SERVICE, Optional.empty());
   }
 
-  private <C, R, E> PaxosClient<C, R, E> start(Service<C, R, E> service) throws IOException {
+  @Bean("paxosCoordination")
+  @Conditional(OnProperties.Locks.class)
+  @ConditionalOnBean(Service.class)
+  Coordination locksBesideAService() throws IOException {
+    refuseCommonGroup();
+    return Coordination.over(start(CoordinationService.SERVICE, Optional.empty()));
+  }
+
+  private void refuseCommonGroup() {
+    settings.refuse(
+        "client.group"::equals,
+        "would hold for every client of this application; remove it, and put @PaxosGroup on the"
+            + " Service bean that it is for");
+  }
+
+  /** Without a group, the server chooses by the name of the service. */
+  private <C, R, E> PaxosClient<C, R, E> start(Service<C, R, E> service, Optional<String> group)
+      throws IOException {
     RemoteClient.Builder<C, R, E> client = RemoteClient.builder(service).options(options);
     bundles.follow("client.ssl-bundle", bundle -> {}).ifPresent(client::tls);
-    return client.settings(properties.settings()).start();
+    group
+        .map(it -> settings.get("main", it::equalsIgnoreCase).orElse(false) ? PaxosHost.MAIN : it)
+        .ifPresent(client::group);
+    return client.settings(settings).start();
+  }
+
+  /** Declares a client for the service, or {@code BEAN.client} for each of several. */
+  static final class OfServices implements ImportBeanDefinitionRegistrar {
+
+    private final ConfigurableListableBeanFactory beans;
+
+    OfServices(BeanFactory beans) {
+      this.beans = (ConfigurableListableBeanFactory) beans;
+    }
+
+    @Override
+    public void registerBeanDefinitions(
+        AnnotationMetadata unused, BeanDefinitionRegistry registry) {
+      List<Declared> all = Declared.candidates(Service.class, beans);
+      boolean hasGroups = all.stream().anyMatch(it -> it.group().isPresent());
+      List<Declared> services =
+          Declared.unique(all).filter(it -> !hasGroups).map(List::of).orElse(all);
+      for (Declared service : services) {
+        String name = services.size() == 1 ? "paxosServiceClient" : service.name() + ".client";
+        RootBeanDefinition definition = service.derived(PaxosClient.class, Service.class);
+        definition.setInstanceSupplier(
+            ThrowingSupplier.of(() -> start(service, name, services.size() > 1)));
+        registry.registerBeanDefinition(name, definition);
+      }
+    }
+
+    private PaxosClient<?, ?, ?> start(Declared service, String name, boolean hasOthers)
+        throws IOException {
+      RemoteBeans remote =
+          Declared.all(RemoteBeans.class, beans).get(0).get(RemoteBeans.class, name);
+      if (hasOthers) {
+        remote.refuseCommonGroup();
+      }
+      Service<?, ?, ?> bean = service.get(Service.class, name);
+      return remote.start(bean, service.group());
+    }
   }
 }

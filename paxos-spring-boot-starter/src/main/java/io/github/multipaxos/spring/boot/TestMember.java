@@ -39,7 +39,7 @@ final class TestMember implements AutoCloseable {
           .filter(
               key ->
                   key.matches(
-                      "id|members|join.*|existing|bootstrap|data|listen|servers|trusted-network"
+                      "id|members|join.*|existing|bootstrap|generation|data|listen|servers|trusted-network"
                           + "|(tls|status|serve)\\..*|(client\\.)?(user|password.*|ssl-bundle)"))
           .flatMap(key -> Stream.of(key, key.replaceFirst("^serve\\.(?=max|idle)", "")))
           .map(key -> key.replaceAll("[.-]", ""))
@@ -66,24 +66,25 @@ final class TestMember implements AutoCloseable {
 
   /** Returns whether a property has no effect, given the letters and digits of its key. */
   static boolean ignores(String letters) {
-    return IGNORED.contains(letters.replaceFirst("[0-9]+$", ""));
+    String key = letters.replaceFirst("[0-9]+$", "");
+    return IGNORED.contains(key) || key.matches("groups.+(data|members|join|existing|generation)");
   }
 
   void place(PaxosNode.Builder<?, ?> node, Settings given) {
-    Settings settings =
-        given.or(
-            Settings.of(
-                Map.of(
-                    "id",
-                    1,
-                    "members",
-                    "1=test-member:1",
-                    "data",
-                    directory,
-                    "segment-bytes",
-                    "1m")));
+    Settings settings = placed(given);
+    isolate(node.settings(settings).log(FileLog.from(settings)));
+  }
+
+  Settings placed(Settings given) {
     AsyncLogger.of(TestMember.class).info("starts a member for a test directory={}", directory);
-    node.settings(settings).log(FileLog.from(settings)).transport(new NoPeers());
+    return given.or(
+        Settings.of(
+            Map.of(
+                "id", 1, "members", "1=test-member:1", "data", directory, "segment-bytes", "1m")));
+  }
+
+  static void isolate(PaxosNode.Builder<?, ?> node) {
+    node.transport(new NoPeers());
   }
 
   /** Lets a test see the newest commands, which a new cluster would use only after a delay. */

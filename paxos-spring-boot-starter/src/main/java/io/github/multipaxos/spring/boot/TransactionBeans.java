@@ -49,8 +49,8 @@ final class TransactionBeans {
               coordination.orElseThrow(
                   () ->
                       new IllegalStateException(
-                          "paxos.transactions.enabled needs the coordination service, but this"
-                              + " application has its own state machine; add a Coordination bean")));
+                          "paxos.transactions.enabled needs the lock service; "
+                              + MissingLocks.NEXT_STEP)));
       new XaBeans(beans).addTo(builder);
       return builder.start();
     }

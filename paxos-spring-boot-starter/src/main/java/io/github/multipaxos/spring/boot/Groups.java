@@ -1,0 +1,209 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.member.Authorizer;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.spring.NodeCustomizer;
+import io.github.multipaxos.spring.boot.Layout.Group;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
+
+/** Starts the groups of a {@link Layout} on a host, each with the beans that belong to it. */
+final class Groups {
+
+  record Started(PaxosNode<?, ?> node, Optional<Endpoint<?, ?, ?>> endpoint) {
+    static Started of(Endpoint<?, ?, ?> endpoint) {
+      return new Started(endpoint.node(), Optional.of(endpoint));
+    }
+  }
+
+  private final NodeSetup setup;
+  private final ConfigurableListableBeanFactory beans;
+  private final Layout layout;
+  private final Optional<Owners> owners;
+  private final Map<Group, Started> started = new HashMap<>();
+
+  Groups(NodeSetup setup, ConfigurableListableBeanFactory beans) throws IOException {
+    this.setup = setup;
+    this.beans = beans;
+    this.layout = Layout.of(setup.settings(), beans);
+    for (Class<?> type : List.of(NodeCustomizer.class, Authorizer.class, SessionLimits.class)) {
+      Declared.all(type, beans).forEach(this::requireGroup);
+    }
+    this.owners = setup.check(layout);
+  }
+
+  private void requireGroup(Declared part) {
+    if (part.group().filter(it -> layout.named(it).isEmpty()).isPresent()) {
+      throw new IllegalStateException(
+          "the bean %s belongs to the group '%s', but the groups are %s; correct its @PaxosGroup"
+              .formatted(
+                  part, part.group().get(), layout.groups().stream().map(Group::name).toList()));
+    }
+  }
+
+  PaxosHost startHost() throws IOException {
+    return setup.startHost(layout.main().map(Group::kind).orElse(Layout.PLAIN));
+  }
+
+  boolean hasLocksBesideMain() {
+    return layout.groups().stream().anyMatch(it -> it.machine().isEmpty() && !layout.isMain(it));
+  }
+
+  PaxosNode<?, ?> mainNode() throws IOException {
+    return start(layout.main().orElseThrow().machine()).node();
+  }
+
+  @SuppressWarnings("unchecked") // no machine stands for that service
+  Endpoint<Request, Reply, Event> locks() throws IOException {
+    return (Endpoint<Request, Reply, Event>) start(Optional.empty()).endpoint().orElseThrow();
+  }
+
+  /** Starts the group of a state machine, or else the lock service, unless it runs. */
+  synchronized Started start(Optional<Declared> machine) throws IOException {
+    Group group =
+        layout.groups().stream()
+            .filter(it -> it.machine().equals(machine))
+            .findFirst()
+            .orElseThrow();
+    Started known = started.get(group);
+    if (known != null) {
+      return known;
+    }
+    Started fresh = startNew(group);
+    started.put(group, fresh);
+    owners.ifPresent(it -> it.note(group));
+    setup.started(fresh.node());
+    return fresh;
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // the layout has matched the type arguments
+  private Started startNew(Group group) throws IOException {
+    List<NodeCustomizer> customizers = customizersOf(group);
+    PaxosHost host = beans.getBean(HostBeans.HOST, PaxosHost.class);
+    Consumer<PaxosNode.Builder<?, ?>> place =
+        node -> {
+          (layout.isMain(group) ? host.main() : host.group(group.name())).accept(node);
+          setup.isolateInTest(node);
+          customizers.forEach(it -> it.customize(node));
+        };
+    if (group.machine().isEmpty()) {
+      return Started.of(CoordinationService.start(place));
+    }
+    StateMachine machine = group.machine().get().get(StateMachine.class, HostBeans.HOST);
+    Object part = group.part().orElseThrow().get(Object.class, HostBeans.HOST);
+    if (part instanceof Service service) {
+      return Started.of(Endpoint.start(service, (ServiceMachine) machine, limitsOf(group), place));
+    }
+    PaxosNode.Builder builder = PaxosNode.builder(machine, (Codec) part);
+    place.accept(builder);
+    return new Started(builder.start(), Optional.empty());
+  }
+
+  @SuppressWarnings("rawtypes") // a class literal has no arguments
+  private List<NodeCustomizer> customizersOf(Group group) {
+    List<NodeCustomizer> own =
+        partsOf(group, NodeCustomizer.class).stream()
+            .map(it -> it.get(NodeCustomizer.class, HostBeans.HOST))
+            .toList();
+    return own.size() < 2
+        ? own
+        : beans
+            .getBeanProvider(NodeCustomizer.class)
+            .orderedStream()
+            .filter(own::contains)
+            .toList();
+  }
+
+  /** Limits decide what a log does, so those without a group hold whichever group is main. */
+  private SessionLimits limitsOf(Group group) {
+    List<Declared> all = Declared.candidates(SessionLimits.class, beans);
+    List<Declared> own = annotatedFor(group, all);
+    return only(
+            own.isEmpty() ? all.stream().filter(it -> it.group().isEmpty()).toList() : own, group)
+        .map(it -> it.get(SessionLimits.class, HostBeans.HOST))
+        .orElseGet(SessionLimits::defaults);
+  }
+
+  /** A bean without a group belongs to main, unless it is declared for the commands of others. */
+  private List<Declared> partsOf(Group group, Class<?> type) {
+    List<Declared> all = Declared.candidates(type, beans);
+    List<Declared> parts = new ArrayList<>(annotatedFor(group, all));
+    for (Declared part : all) {
+      ResolvableType[] commands = part.argumentsAs(type);
+      boolean isForMain =
+          layout.main().filter(it -> it.accepts(commands)).isPresent()
+              || layout.groups().stream().noneMatch(it -> it.accepts(commands));
+      if (part.group().isEmpty() && (isForMain ? layout.isMain(group) : group.accepts(commands))) {
+        parts.add(part);
+      }
+    }
+    return parts;
+  }
+
+  private static List<Declared> annotatedFor(Group group, List<Declared> all) {
+    return all.stream().filter(it -> it.group().equals(Optional.of(group.name()))).toList();
+  }
+
+  private static Optional<Declared> only(List<Declared> parts, Group group) {
+    Optional<Declared> part = Declared.unique(parts);
+    if (part.isEmpty() && !parts.isEmpty()) {
+      throw new IllegalStateException(
+          "the beans %s all fit the group '%s'; give each the @PaxosGroup that it is for"
+              .formatted(parts, group.name()));
+    }
+    return part;
+  }
+
+  record Served(Endpoint<?, ?, ?> endpoint, Authorizer<?> rules) {}
+
+  /**
+   * Returns the groups that remote clients may use, main first. Where some group has rules, a new
+   * one must not be open to every client.
+   */
+  List<Served> served() throws IOException {
+    boolean hasRules = !Declared.candidates(Authorizer.class, beans).isEmpty();
+    List<Served> served = new ArrayList<>();
+    for (Group group :
+        layout.groups().stream().sorted(Comparator.comparing(it -> !layout.isMain(it))).toList()) {
+      Optional<Endpoint<?, ?, ?>> endpoint = start(group.machine()).endpoint();
+      if (endpoint.isEmpty()) {
+        continue;
+      }
+      List<Declared> parts = partsOf(group, Authorizer.class);
+      List<Declared> own = annotatedFor(group, parts);
+      Optional<Declared> rules = only(own.isEmpty() ? parts : own, group);
+      if (rules.isPresent()) {
+        served.add(new Served(endpoint.get(), rules.get().get(Authorizer.class, HostBeans.HOST)));
+      } else if (hasRules) {
+        AsyncLogger.of(Groups.class)
+            .warn(
+                "remote clients cannot reach the group '{}', since only others have an Authorizer;"
+                    + " to admit them, add one with its @PaxosGroup",
+                group.name());
+      } else {
+        served.add(new Served(endpoint.get(), Authorizer.allowingAll()));
+      }
+    }
+    return served;
+  }
+}

@@ -1,0 +1,108 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** What the starter runs, given the properties and the beans that are declared so far. */
+enum MemberKind {
+  /** Nothing: the application is a remote client, or has a bean that is its member. */
+  NONE,
+  NODE,
+  HOST;
+
+  static MemberKind of(Environment environment, ConfigurableListableBeanFactory beans) {
+    var properties = PaxosProperties.of((ConfigurableEnvironment) environment, warning -> {});
+    if (properties.isRemote()) {
+      return NONE;
+    }
+    if (properties.settings().has("main") || properties.settings().isOn("coordination")) {
+      refuse(PaxosHost.class, "paxos.main or paxos.coordination", beans);
+      return HOST;
+    }
+    List<Declared> machines = Declared.candidates(StateMachine.class, beans);
+    if (has(PaxosHost.class, beans)) {
+      return NONE;
+    } else if (machines.stream().anyMatch(it -> it.group().isPresent())) {
+      return HOST;
+    } else if (has(PaxosNode.class, beans) || has(Endpoint.class, beans)) {
+      return NONE;
+    }
+    boolean isPlaced = properties.settings().has("id") || properties.isTestMember();
+    if (has(Coordination.class, beans) && (machines.isEmpty() || !isPlaced)) {
+      return NONE;
+    }
+    return machines.isEmpty() || onlyMachine(beans).isPresent() ? NODE : HOST;
+  }
+
+  /** Returns the state machine of a {@link #NODE}. Any others may be its parts. */
+  static Optional<Declared> onlyMachine(ConfigurableListableBeanFactory beans) {
+    List<Declared> served = Declared.candidates(ServiceMachine.class, beans);
+    return Declared.unique(
+        served.isEmpty() ? Declared.candidates(StateMachine.class, beans) : served);
+  }
+
+  /** Refuses a bean of the application where properties ask the starter for the same. */
+  static void refuse(Class<?> type, String keys, ConfigurableListableBeanFactory beans) {
+    List<Declared> own = Declared.all(type, beans);
+    if (!own.isEmpty()) {
+      throw new IllegalStateException(
+          "with %s the starter gives a %s, but the application has the bean %s of that type; remove the bean or the property"
+              .formatted(keys, type.getSimpleName(), own.get(0)));
+    }
+  }
+
+  private static boolean has(Class<?> type, ConfigurableListableBeanFactory beans) {
+    return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
+  }
+
+  private abstract static class On extends SpringBootCondition implements ConfigurationCondition {
+    private final String description;
+    private final Predicate<MemberKind> test;
+
+    On(String description, Predicate<MemberKind> test) {
+      this.description = description;
+      this.test = test;
+    }
+
+    @Override
+    public ConfigurationPhase getConfigurationPhase() {
+      return ConfigurationPhase.REGISTER_BEAN;
+    }
+
+    @Override
+    public ConditionOutcome getMatchOutcome(
+        ConditionContext context, AnnotatedTypeMetadata unused) {
+      var kind = of(context.getEnvironment(), Objects.requireNonNull(context.getBeanFactory()));
+      return new ConditionOutcome(test.test(kind), "needs " + description);
+    }
+  }
+
+  static final class OnAny extends On {
+    OnAny() {
+      super("no paxos.servers, and no member among the application's beans", it -> it != NONE);
+    }
+  }
+
+  static final class OnNode extends On {
+    OnNode() {
+      super("a member with one group", it -> it == NODE);
+    }
+  }
+}

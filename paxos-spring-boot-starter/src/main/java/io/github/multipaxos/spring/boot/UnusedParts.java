@@ -1,0 +1,66 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.text.Settings;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/** Reports the properties and state machines that a bean of the application has left unused. */
+record UnusedParts(Connection connection, Settings settings, ConfigurableListableBeanFactory beans)
+    implements SmartInitializingSingleton {
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    connection.host().ifPresent(host -> host.warnings().forEach(UnusedParts::warn));
+    if (!Declared.all(Groups.class, beans).isEmpty()) {
+      return;
+    }
+    if (!Declared.all(NodeSetup.class, beans).isEmpty()) {
+      MemberKind.onlyMachine(beans).ifPresent(this::warnOfOthers);
+    } else if (settings.has("id")) {
+      reportOwnMember();
+    }
+  }
+
+  private void warnOfOthers(Declared running) {
+    List<Declared> others =
+        Declared.candidates(StateMachine.class, beans).stream()
+            .filter(it -> !it.equals(running))
+            .toList();
+    if (!others.isEmpty()) {
+      warn(
+          "the member runs the state machine %s, but not %s; to run each in a group of its own, set paxos.main"
+              .formatted(running, others));
+    }
+  }
+
+  private void reportOwnMember() {
+    List<Declared> own =
+        Stream.of(PaxosHost.class, Endpoint.class, PaxosNode.class, Coordination.class)
+            .flatMap(type -> Declared.all(type, beans).stream())
+            .limit(1)
+            .toList();
+    if (own.isEmpty()) {
+      return; // a parent context has the member
+    }
+    if (!connection.isMember() && settings.has("data")) {
+      throw new IllegalStateException(
+          "paxos.id and paxos.data ask for a member, but the Coordination bean %s takes the place of its lock service, and is only a client; remove the bean, or those properties"
+              .formatted(own.get(0)));
+    }
+    warn(
+        "the starter runs no member, because the application has the bean %s; paxos.id, paxos.members and paxos.data have no effect unless that bean reads them. To run one beside it, set paxos.main"
+            .formatted(own.get(0)));
+  }
+
+  private static void warn(String text) {
+    AsyncLogger.of(UnusedParts.class).warn("{}", text);
+  }
+}
