@@ -38,19 +38,25 @@ async function choose(number) {
   const person = byId('person').value;
   const seat = seats.get(number);
   const action = seat.status === 'HELD' && seat.person === person ? 'book' : 'hold';
+  await post(`seats/${number}/${action}`, {person});
+}
+
+async function post(path, fields) {
   if (!source) {
     byId('message').textContent = 'No instance serves the seats now.';
     return;
   }
   byId('message').textContent = '';
   try {
-    const response = await fetch(`${source.origin}/seats/${number}/${action}`,
-        {method: 'POST', body: new URLSearchParams({person})});
+    const response = await fetch(`${source.origin}/${path}`,
+        {method: 'POST', body: new URLSearchParams(fields)});
     if (!response.ok) {
       byId('message').textContent = (await response.json()).detail ?? `Status ${response.status}`;
+    } else if (path === 'print') {
+      byId('message').textContent = 'The tickets are printed.';
     }
   } catch {
-    byId('message').textContent = 'The instance did not answer. The seat will show what happened.';
+    byId('message').textContent = 'The instance did not answer. The seats will show what happened.';
   }
 }
 
@@ -114,5 +120,6 @@ async function pollInstances() {
   }
 }
 
+byId('print').onclick = () => post('print', {});
 pollInstances();
 followAny();

@@ -67,6 +67,7 @@ final class Visitor {
         "the job goes on with a higher token",
         () -> changes(other).path(0).path("token").asLong(0) > job.path("token").asLong(0));
     until("Ada books seat 1", () -> post(seats + "1/book?person=Ada") == 200 || isBooked(other));
+    until("her ticket is printed", () -> post(instances.origin(other) + "/print") == 200);
     until("the instance restarts", () -> post(page + "/instances/" + leader + "/start") == 200);
     awaitReady(leader);
     until("it knows the booking", () -> isBooked(leader));

@@ -1,0 +1,55 @@
+package io.github.multipaxos.seats;
+
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.Permit;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.CrossOrigin;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Prints the tickets of the booked seats. The instances share one slow printer, for which their
+ * output stands in, and a lock keeps two runs from mixing.
+ *
+ * <p>The lock guards only the printer. It would not keep a former holder from changing the seats,
+ * unless {@link Seats} checked its token, as it does for the job.
+ */
+@RestController
+@CrossOrigin("${seats.page}")
+class TicketPrinter {
+
+  private final PaxosClient<Command, Reply, Change> client;
+  private final Coordination locks;
+
+  TicketPrinter(PaxosClient<Command, Reply, Change> client, Coordination locks) {
+    this.client = client;
+    this.locks = locks;
+  }
+
+  @PostMapping("/print")
+  ResponseEntity<Reply> print() throws InterruptedException {
+    Optional<Permit> acquired = locks.lock("printer").acquire(Duration.ZERO).join();
+    if (acquired.isEmpty()) {
+      return conflict("the printer is busy");
+    }
+    try (Permit permit = acquired.get()) {
+      Reply.Hall hall = (Reply.Hall) client.query(new Command.Show()).join().value();
+      for (Change change : hall.changes()) {
+        if (!permit.isValid()) { // a printer checks no token, so stop as soon as there is doubt
+          return conflict("this instance has lost the printer");
+        } else if (change instanceof Change.Seat seat && seat.status() == Change.Status.BOOKED) {
+          System.out.println("Ticket for seat " + seat.seat());
+          Thread.sleep(1000);
+        }
+      }
+      return ResponseEntity.ok(new Reply.Done());
+    }
+  }
+
+  private static ResponseEntity<Reply> conflict(String detail) {
+    return ResponseEntity.status(409).body(new Reply.Conflict(detail));
+  }
+}
