@@ -61,6 +61,9 @@ class RunningNodeTest {
   private final Members members = Loopback.members(2);
   private final String newcomer = "127.0.0.1:" + Loopback.freePort();
 
+  /** Started before the nodes, which register their event types only with a started recorder. */
+  private final FlightRecorder recorder = FlightRecorder.getFlightRecorder();
+
   @AfterEach
   void close() throws Exception {
     for (AutoCloseable each : started) {
@@ -231,9 +234,9 @@ class RunningNodeTest {
   }
 
   /** Returns the event types that nodes have registered by using them. */
-  private static List<String> flightEvents() {
+  private List<String> flightEvents() {
     List<String> lines = new ArrayList<>();
-    for (EventType type : FlightRecorder.getFlightRecorder().getEventTypes()) {
+    for (EventType type : recorder.getEventTypes()) {
       if (type.getName().startsWith("io.github.multipaxos.")) {
         for (ValueDescriptor field : type.getFields()) {
           if (!List.of("startTime", "duration", "eventThread", "stackTrace")
