@@ -87,10 +87,15 @@ class OutboxTest {
   @Test
   void doesNotChangeReturnedEffects() {
     outbox.persist(new LogRecord.ChosenThrough(1));
+    outbox.ready(1);
+    outbox.failed(2);
     Effects first = outbox.drain();
 
     outbox.persist(new LogRecord.ChosenThrough(2));
+    outbox.ready(3);
 
     assertThat(first.records()).containsExactly(new LogRecord.ChosenThrough(1));
+    assertThat(first.reads()).containsExactly(1L);
+    assertThat(first.failedReads()).containsExactly(2L);
   }
 }

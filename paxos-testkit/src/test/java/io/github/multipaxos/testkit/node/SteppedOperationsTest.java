@@ -52,6 +52,16 @@ class SteppedOperationsTest {
   }
 
   @Test
+  void showsTheProgressOfANewLeaderInTheTickOfItsElection() {
+    CompletableFuture<Void> transfer = transfer();
+    while (cluster.leader() != follower && !transfer.isDone()) {
+      cluster.pass(Duration.ofMillis(50));
+    }
+
+    assertThat(cluster.node(follower).status().supported()).containsKey(NodeId.of(follower));
+  }
+
+  @Test
   void completesATransferWhenTheTargetLeads() {
     CompletableFuture<Void> transfer = transfer();
     cluster.pass(TIMEOUT);

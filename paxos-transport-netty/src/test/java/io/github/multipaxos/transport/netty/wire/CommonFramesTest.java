@@ -3,11 +3,17 @@ package io.github.multipaxos.transport.netty.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the short path with the generated classes. */
 class CommonFramesTest {
@@ -58,5 +64,27 @@ class CommonFramesTest {
       }
     }
     assertThat(read).isGreaterThan(1000);
+  }
+
+  /** Variants of one Accepted, which changing bits does not produce. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "aa0108 0a04 0801 1002 108300", // a padded number that the lengths do not include
+        "aa0106 0a04 0801 1002 1000", // a zero after the end of the message
+        "aa010c 0a08 0801 108280808010 1003", // a node of 2^32 + 2
+        "aa0108 0a8480808010 0801 1002 1003", // a length of 2^32 + 4
+        "aa010a 0a04 0801 1002 1003 1004", // a second slot
+        ""
+      })
+  void leavesOtherEncodingsToThem(String hex) {
+    assertThat(decode("aa0108 0a04 0801 1002 1003"))
+        .isEqualTo(new Message.Accepted(new Ballot(1, NodeId.of(2)), 3));
+
+    assertThat(decode(hex)).isNull();
+  }
+
+  private static @Nullable Message decode(String hex) {
+    return CommonFrames.decode(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 }

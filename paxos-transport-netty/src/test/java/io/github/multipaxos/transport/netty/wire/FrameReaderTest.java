@@ -115,4 +115,13 @@ class FrameReaderTest {
     reader.read(ByteBuffer.wrap(FRAME, 23, FRAME.length - 23));
     assertThat(reader.isMidFrame()).isFalse();
   }
+
+  @Test
+  void findsAnEmptyFrameWithoutWaitingForMoreBytes() throws Exception {
+    FrameReader reader = new FrameReader(4096);
+
+    assertThat(reader.read(header(0, checksumOf(0)))).isEmpty();
+    assertThat(reader.isMidFrame()).isFalse();
+    assertThat(reader.read(ByteBuffer.wrap(FRAME))).isEqualTo(body(FRAME));
+  }
 }
