@@ -232,7 +232,11 @@ public final class Values {
 
   /** Returns what all spellings of a name have in common. */
   static String letters(String name) {
-    return name.replaceAll("[-_. ]", "").toLowerCase(Locale.ROOT);
+    return name.replace("-", "")
+        .replace("_", "")
+        .replace(".", "")
+        .replace(" ", "")
+        .toLowerCase(Locale.ROOT);
   }
 
   /** Returns the text in quotes, shortened, and with control characters made visible. */
