@@ -7,6 +7,8 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredMembers;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * Decides whether a replica opens its directory, founds its group or joins it, and under which id
@@ -42,12 +45,16 @@ final class Founding {
    */
   record Start(GroupNote note, Members members, boolean joins, boolean isExisting) {}
 
+  private static final long MAX_WAIT_NANOS = 5_000_000_000L;
+
   private final HostOptions options;
   private final HostDirectory directory;
   private final Replicas replicas;
 
   /** The members in the directories that were read. Those do not change until their group runs. */
   private final Map<String, Optional<ClusterConfiguration>> stored = new HashMap<>();
+
+  private final Map<String, Long> startedNanos = new HashMap<>();
 
   /** The groups whose directories were there at the start of the host, with a note or without. */
   private final SortedSet<String> found = new TreeSet<>();
@@ -69,12 +76,22 @@ final class Founding {
     if (owner.isPresent()) {
       HostDirectory.requireOwn(options, group, owner.get());
       start = reopen(group, owner.get().node(), note);
+    } else if (!path.equals(options.usualDirectoryOf(group))
+        && HostDirectory.hasLog(options.usualDirectoryOf(group))) {
+      throw new IOException(
+          "the log of the group '%s' is in %s, but %s names %s; move it there, or remove the setting"
+              .formatted(
+                  group,
+                  options.usualDirectoryOf(group),
+                  options.settings().group(group).nameOf("data"),
+                  path));
     } else if (note.isPresent()) {
       start = replace(group, note.get());
     } else {
       start = create(group);
     }
     stored.remove(group);
+    startedNanos.put(group, System.nanoTime());
     return start;
   }
 
@@ -153,6 +170,9 @@ final class Founding {
     if (own.isOn("join") || (own.has("generation") && options.generationOf(group) > 0)) {
       return join(joining, Origin.ADDED);
     }
+    if (options.joins() && isBeingAdded()) {
+      return join(joining, Origin.FIRST);
+    }
     Optional<Hosts> model = model(group);
     Optional<Members> given = options.firstMembersOf(group);
     if (model.isEmpty() || !model.get().has(options.id())) {
@@ -177,6 +197,30 @@ final class Founding {
     return found(
         withAddresses(group, founders, List.of(options.members())),
         hosts.isPlain() ? Origin.ADDED : Origin.PARTIAL);
+  }
+
+  /** Returns whether a group with which this host has joined has yet to make it a member. */
+  private boolean isBeingAdded() {
+    for (var entry : replicas.all().entrySet()) {
+      GroupNote note = directory.notes().get(entry.getKey());
+      if (note != null && !note.isAdded()) {
+        NodeStatus status = await(entry.getValue(), Founding::isRecovering);
+        if (status.members().isChanging() && mayHaveJoined(entry.getKey())) {
+          status = await(entry.getValue(), it -> it.members().isChanging());
+        }
+        ConfiguredMember self = status.members().members().get(note.replica());
+        if (status.failure().isEmpty() && (self == null || self.kind() == Kind.JOINING)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** A new member keeps up for three heartbeats before it votes (rule M8). */
+  private boolean mayHaveJoined(String group) {
+    long age = System.nanoTime() - startedNanos.getOrDefault(group, 0L);
+    return age > 3 * options.configOf(group).heartbeat().toNanos();
   }
 
   private Start foundWithTheHost(String group, Members members) throws IOException {
@@ -237,8 +281,15 @@ final class Founding {
             : Optional.empty();
     if (resting.isEmpty()) {
       for (var entry : running.entrySet()) {
-        NodeStatus status = recovered(entry.getKey(), entry.getValue());
+        NodeStatus status = await(entry.getValue(), Founding::isRecovering);
+        if (isRecovering(status)) {
+          throw new IOException(
+              "the group '"
+                  + entry.getKey()
+                  + "' does not know its members yet; add groups when it is ready");
+        }
         if (standsForHost(entry.getKey(), status)) {
+          status = await(entry.getValue(), it -> it.members().isChanging());
           return hasFormed(status)
               ? Optional.of(hostsOf(entry.getKey(), status.members()))
               : Optional.empty();
@@ -291,21 +342,20 @@ final class Founding {
         .toList();
   }
 
-  /** A node shows the members in its log only after its first step. */
-  private static NodeStatus recovered(String group, PaxosNode<?, ?> node) throws IOException {
+  /** Waits for a moment, because a replica may learn last of a change that has just ended. */
+  private static NodeStatus await(PaxosNode<?, ?> node, Predicate<NodeStatus> isBehind) {
     long begun = System.nanoTime();
     NodeStatus status = node.status();
-    while (isRecovering(status)) {
-      if (System.nanoTime() - begun > 10_000_000_000L) {
-        throw new IOException(
-            "the group '" + group + "' does not know its members yet; add groups when it is ready");
-      }
+    while (isBehind.test(status)
+        && status.failure().isEmpty()
+        && System.nanoTime() - begun < MAX_WAIT_NANOS) {
       LockSupport.parkNanos(1_000_000);
       status = node.status();
     }
     return status;
   }
 
+  /** A node shows the members in its log only after its first step. */
   private static boolean isRecovering(NodeStatus status) {
     var opened = status.identity().opened();
     return status.role() != Role.STOPPED

@@ -50,10 +50,11 @@ record HostOptions(
   }
 
   Path directoryOf(String group) {
-    return settings
-        .group(group)
-        .path("data")
-        .orElse(isMain(group) ? data : data.resolve(SharedLogs.GROUPS).resolve(group));
+    return settings.group(group).path("data").orElse(usualDirectoryOf(group));
+  }
+
+  Path usualDirectoryOf(String group) {
+    return isMain(group) ? data : data.resolve(SharedLogs.GROUPS).resolve(group);
   }
 
   ClusterId clusterOf(String group) {

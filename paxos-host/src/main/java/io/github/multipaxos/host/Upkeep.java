@@ -202,6 +202,7 @@ final class Upkeep implements Runnable {
               + " have no effect, because no group of that name has been started; correct the name, or remove them");
     }
     Set<Integer> hosts = modelOf(groups).map(it -> hostsIn(it.getValue())).orElse(Set.of());
+    SortedMap<NodeId, List<String>> awaited = new TreeMap<>();
     List<String> others = new ArrayList<>();
     groups.forEach(
         (group, status) -> {
@@ -209,25 +210,29 @@ final class Upkeep implements Runnable {
             others.add(group);
           }
           for (NodeId joining : status.members().all(Kind.JOINING)) {
-            if (ReplicaIds.generationOf(joining) > 0
-                && !status.connected().getOrDefault(joining, true)) {
-              warnings.add(
-                  "the group '%s' waits for replica %s; start host %d with groups.%s.generation=%d, and without a directory of that group"
-                      .formatted(
-                          group,
-                          joining,
-                          ReplicaIds.hostOf(joining),
-                          group,
-                          ReplicaIds.generationOf(joining)));
+            if (!status.connected().getOrDefault(joining, true)) {
+              awaited.computeIfAbsent(joining, it -> new ArrayList<>()).add(group);
             }
           }
         });
+    awaited.forEach((replica, waiting) -> warnings.add(awaiting(replica, waiting)));
     if (!others.isEmpty()) {
       warnings.add(
           "the groups %s do not have the hosts %s; unless a change of the members is running, repeat it"
               .formatted(others, hosts));
     }
     return warnings;
+  }
+
+  private static String awaiting(NodeId replica, List<String> groups) {
+    int generation = ReplicaIds.generationOf(replica);
+    return "the groups %s wait for host %d to join; start them there%s"
+        .formatted(
+            groups,
+            ReplicaIds.hostOf(replica),
+            generation == 0
+                ? ""
+                : ", each with groups.NAME.generation=" + generation + " and without a directory");
   }
 
   private static Set<Integer> hostsIn(NodeStatus status) {

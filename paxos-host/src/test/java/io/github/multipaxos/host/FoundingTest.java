@@ -27,7 +27,7 @@ class FoundingTest {
     try (TestHosts hosts = new TestHosts(root, 3).found(old)) {
       hosts.stop(3);
       hosts.start(4, old);
-      hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4))).join();
+      hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
       await()
           .until(
               () ->
@@ -52,11 +52,8 @@ class FoundingTest {
     try (TestHosts hosts = new TestHosts(root, 1, 2).found("main")) {
       hosts.start(2, "main");
       hosts.start(3, "main");
-      hosts
-          .host(1)
-          .changeMembers(to -> to.addWitness(2, hosts.address(2)).add(3, hosts.address(3)))
-          .join();
-      hosts.host(1).changeMembers(to -> to.votes(3, 2).priority(1, 5)).join();
+      hosts.change(1, to -> to.addWitness(2, hosts.address(2)).add(3, hosts.address(3)));
+      hosts.change(1, to -> to.votes(3, 2).priority(1, 5));
 
       for (int id = 1; id <= 3; id++) {
         int host = id;
@@ -92,6 +89,9 @@ class FoundingTest {
       Files.delete(hosts.data(1).resolve("host/near.group"));
       hosts.add(1, "near");
       assertThat(hosts.plus(1, "near", 2)).isEqualTo(2);
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(1, "near", "groups.near.data=" + root.resolve("other")))
+          .withMessageContaining("move it there");
     }
   }
 
@@ -124,17 +124,7 @@ class FoundingTest {
       hosts.start(2, "main a");
 
       for (String group : List.of("main", "a")) {
-        await()
-            .until(
-                () ->
-                    hosts.node(1, group).status().failure().isPresent()
-                        || hosts
-                            .node(1, group)
-                            .status()
-                            .peers()
-                            .get(NodeId.of(3))
-                            .problem()
-                            .isPresent());
+        await().until(() -> hosts.node(1, group).status().failure().isPresent());
         assertThat(hosts.node(1, group).status().awaited()).contains(NodeId.of(3));
         assertThat(hosts.node(1, group).status().chosenSlot()).isZero();
       }
@@ -146,7 +136,7 @@ class FoundingTest {
   void stopsAllGroupsWhenAPeerShowsThatOneHasLostItsDirectory() throws Exception {
     try (TestHosts hosts = new TestHosts(root, 1).found("a b")) {
       hosts.start(2, "a b");
-      hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2))).join();
+      hosts.change(1, to -> to.add(2, hosts.address(2)));
       hosts.lose(1, "");
       hosts.node(2, "a").close();
 
@@ -168,7 +158,7 @@ class FoundingTest {
 
       assertThatIOException()
           .isThrownBy(() -> hosts.start(2, "", taken))
-          .withMessageContaining("in use");
+          .withMessageContaining("already open");
       hosts.stop(1);
       assertThatIOException()
           .isThrownBy(() -> hosts.start(2, "", taken))

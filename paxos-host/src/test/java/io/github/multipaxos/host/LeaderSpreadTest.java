@@ -92,15 +92,7 @@ class LeaderSpreadTest {
       hosts.start(3, "main a b", "spread-leaders=true");
       await().until(() -> IntStream.of(1, 2, 3).allMatch(id -> led(hosts, id) == 1));
 
-      await()
-          .ignoreExceptions()
-          .until(
-              () ->
-                  hosts
-                      .host(1)
-                      .changeMembers(to -> to.priority(2, 1))
-                      .thenApply(it -> true)
-                      .join());
+      hosts.change(1, to -> to.priority(2, 1));
       await().until(() -> led(hosts, 2) == 3);
 
       assertThat(Upkeep.candidatesOf(hosts.node(2, "a").status())).containsExactly(2);

@@ -7,13 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,7 +27,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ManyGroupsTest {
 
+  /** The syncs of new directories overlap. */
+  private static final int AT_ONCE = 100;
+
   @TempDir private Path root;
+  private final ExecutorService starters = Executors.newCachedThreadPool();
+
+  @AfterEach
+  void stopStarters() {
+    starters.shutdown();
+  }
 
   @Test
   void refusesAGroupBeyondTheLimit() {
@@ -41,29 +55,22 @@ class ManyGroupsTest {
   @EnabledOnOs(OS.LINUX)
   void leavesNoThreadDescriptorOrReplicaOfAThousandGroupsBehind() throws IOException {
     try (TestHosts hosts = new TestHosts(root, 1)) {
-      hosts.start(
-          1,
-          "",
-          "cluster=many",
-          "tick=50ms",
-          "heartbeat=100ms",
-          "election-timeout=300ms",
-          "segment-bytes=32k");
+      hosts.start(1, "main", "cluster=many", "segment-bytes=32k").whenReady().join();
       List<WeakReference<?>> closed = new ArrayList<>(startAndClose(hosts, 0));
       long descriptors = descriptors();
 
-      for (int first = 100; first < 1000; first += 100) {
+      for (int first = AT_ONCE; first < 1000; first += AT_ONCE) {
         closed.addAll(startAndClose(hosts, first));
       }
 
-      await().until(() -> descriptors() <= descriptors);
+      await().until(() -> descriptors() <= descriptors + 20); // jars are opened on demand
       await()
           .until(
               () -> {
                 System.gc();
                 return closed.stream().allMatch(it -> it.get() == null);
               });
-      assertThat(hosts.host(1).groups()).isEmpty();
+      assertThat(hosts.host(1).groups()).containsOnlyKeys("main");
     }
     await()
         .untilAsserted(
@@ -73,23 +80,25 @@ class ManyGroupsTest {
   }
 
   /** Returns the state machines, which every part of a replica can reach. */
-  private static List<WeakReference<?>> startAndClose(TestHosts hosts, int first)
-      throws IOException {
-    List<WeakReference<?>> machines = new ArrayList<>();
-    List<PaxosNode<Long, Long>> nodes = new ArrayList<>();
-    for (int i = first; i < first + 100; i++) {
-      Total total = new Total(hosts.release);
-      var builder = PaxosNode.builder(total, Codec.longs());
-      hosts.host(1).group("g" + i).accept(builder);
-      nodes.add(builder.start());
-      machines.add(new WeakReference<>(total));
+  private List<WeakReference<?>> startAndClose(TestHosts hosts, int first) {
+    List<CompletableFuture<WeakReference<?>>> machines = new ArrayList<>();
+    for (int i = first; i < first + AT_ONCE; i++) {
+      String group = "g" + i;
+      machines.add(CompletableFuture.supplyAsync(() -> startAndClose(hosts, group), starters));
     }
-    nodes.stream()
-        .map(it -> it.propose(1L))
-        .toList()
-        .forEach(it -> assertThat(it.join()).isEqualTo(1));
-    nodes.forEach(PaxosNode::close);
-    return machines;
+    return machines.stream().<WeakReference<?>>map(CompletableFuture::join).toList();
+  }
+
+  private static WeakReference<?> startAndClose(TestHosts hosts, String group) {
+    Total total = new Total(hosts.release);
+    var builder = PaxosNode.builder(total, Codec.longs());
+    hosts.host(1).group(group).accept(builder);
+    try (PaxosNode<Long, Long> node = builder.start()) {
+      assertThat(node.propose(1L).join()).isEqualTo(1);
+      return new WeakReference<>(total);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static long descriptors() throws IOException {

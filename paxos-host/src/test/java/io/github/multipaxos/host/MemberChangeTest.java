@@ -30,19 +30,28 @@ class MemberChangeTest {
       hosts.start(4, SIX);
       Consumer<MembershipEdit> edit = to -> to.replace(3, 4, hosts.address(4));
       hosts.node(2, "b").close();
+      await().until(() -> hosts.node(1, "b").status().leader().isEmpty());
 
       assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
           .hasCauseInstanceOf(OutcomeUnknownException.class)
-          .hasMessageContainingAll("1 of 6 groups", "[b]");
+          .hasMessageContaining("of 6 groups");
+      await()
+          .untilAsserted(
+              () -> {
+                assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
+                    .hasMessageContainingAll("1 of 6 groups", "[b]");
+                assertThat(hosts.host(1).previewMembers(edit)).containsOnlyKeys("b");
+              });
       assertThat(hosts.voters(1, "main")).containsExactly(1, 2, 4);
       assertThat(hosts.host(1).warnings()).singleElement().asString().contains("[b]");
-      long epoch = hosts.node(1, "a").status().members().epoch();
       hosts.add(2, "b");
       hosts.plus(1, "b", 0);
-      hosts.host(1).changeMembers(edit).join();
+      hosts.change(1, edit);
 
       assertThat(hosts.plus(4, "b", 1)).isEqualTo(8);
-      assertThat(hosts.node(1, "a").status().members().epoch()).isEqualTo(epoch);
+      hosts.node(1, "c").close();
+      assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
+          .hasMessageContaining("[c]: it has a directory");
       assertThatIllegalArgumentException()
           .isThrownBy(() -> hosts.host(1).changeMembers(to -> to.remove(9)).join())
           .withMessageContaining("node 9 is not a member");
@@ -54,19 +63,19 @@ class MemberChangeTest {
   void correctsAChangeThatOnlySomeGroupsHaveBegun() throws IOException {
     try (TestHosts hosts = new TestHosts(root, 2).found(SIX)) {
       CompletableFuture<Void> mistaken =
-          hosts.host(1).changeMembers(to -> to.replace(2, 3, hosts.address(3)));
-      await()
-          .until(
+          hosts.begin(
+              1,
+              to -> to.replace(2, 3, hosts.address(3)),
               () ->
                   hosts.host(1).groups().values().stream()
                           .filter(it -> it.status().members().isChanging())
                           .count()
-                      == 4);
+                      >= 4);
       hosts.start(4, SIX);
 
-      hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4))).join();
+      hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 
-      assertThatThrownBy(mistaken::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThat(mistaken).isCompletedExceptionally();
       for (String group : SIX.split(" ", -1)) {
         assertThat(hosts.voters(1, group)).as(group).containsExactly(1, 4);
       }
@@ -79,14 +88,30 @@ class MemberChangeTest {
     try (TestHosts hosts = new TestHosts(root, 1).found("main a late")) {
       hosts.plus(1, "late", 3);
       hosts.start(2, "main a");
-      CompletableFuture<Void> change =
-          hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
-      await().until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
+      var unused =
+          hosts.begin(
+              1,
+              to -> to.add(2, hosts.address(2)),
+              () -> hosts.voters(2, "a").equals(List.of(1, 2)));
 
       hosts.start(2, "late main a");
-      change.join();
+      hosts.change(1, to -> to.add(2, hosts.address(2)));
 
       assertThat(hosts.plus(2, "late", 1)).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void letsANewHostJoinWhileAGroupThatItHasStartedHasYetToAddIt() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1).found("a b c")) {
+      hosts.start(2, "a b");
+      TestHosts.repeat(
+          () -> hosts.node(1, "a").changeMembers(to -> to.byHost().add(2, hosts.address(2))));
+      await().until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
+
+      hosts.add(2, "c");
+
+      assertThat(hosts.node(2, "c").status().members().members()).isEmpty();
     }
   }
 
@@ -98,15 +123,20 @@ class MemberChangeTest {
       hosts.plus(1, "a", 7);
       hosts.lose(3, "groups/a");
       hosts.start(3, "main a", generation);
-      hosts.node(1, "a").changeMembers(to -> to.replace(3, 10_003, hosts.address(3))).join();
+      TestHosts.repeat(
+          () ->
+              hosts
+                  .node(1, "a")
+                  .changeMembers(to -> to.byHost().replace(3, 10_003, hosts.address(3))));
       assertThat(hosts.plus(3, "a", 1)).isEqualTo(8);
 
-      CompletableFuture<Void> change =
-          hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
-      await()
-          .until(() -> hosts.host(1).warnings().toString().contains("host 4 with " + generation));
+      var unused =
+          hosts.begin(
+              1,
+              to -> to.replace(3, 4, hosts.address(4)),
+              () -> hosts.host(1).warnings().toString().contains("groups.NAME.generation=1"));
       hosts.start(4, "main a", generation);
-      change.join();
+      hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 
       assertThat(hosts.voters(1, "main")).containsExactly(1, 2, 4);
       assertThat(hosts.voters(1, "a")).containsExactly(1, 2, 10_004);

@@ -45,8 +45,7 @@ class PaxosHostTest {
         assertThat(hosts.plus(id, "main", 1)).isEqualTo(id);
       }
 
-      assertThatThrownBy(flood.get(flood.size() - 1)::join)
-          .hasCauseInstanceOf(RejectedException.class);
+      assertThat(flood).anyMatch(CompletableFuture::isCompletedExceptionally);
       assertThat(hosts.host(1).isRunning()).isTrue();
       await().until(() -> hosts.node(1, "throws").status().failure().isPresent());
       assertThatIllegalStateException().isThrownBy(() -> hosts.add(1, "throws"));

@@ -1,6 +1,7 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.model.NodeId;
@@ -14,11 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Hosts in this process, with short timers and unsynced logs. Each group is a {@link Total}. */
 final class TestHosts implements AutoCloseable {
@@ -110,7 +116,7 @@ final class TestHosts implements AutoCloseable {
     PaxosNode.Builder<Long, Long> node =
         witnesses.contains(id)
             ? PaxosNode.witness()
-            : PaxosNode.builder(new Total(release), Codec.longs());
+            : PaxosNode.builder(new Total(release, id == 1), Codec.longs());
     host(id).group(group).accept(node);
     return node.start();
   }
@@ -128,6 +134,32 @@ final class TestHosts implements AutoCloseable {
   long plus(int id, String group, long amount) {
     node(id, group).whenReady().join();
     return node(id, group).propose(amount).join();
+  }
+
+  /** Changes all groups, repeating it if a leader was too slow for these short timers. */
+  void change(int id, Consumer<MembershipEdit> edit) {
+    repeat(() -> host(id).changeMembers(edit));
+  }
+
+  static void repeat(Supplier<CompletableFuture<?>> request) {
+    await()
+        .ignoreExceptionsInstanceOf(CompletionException.class)
+        .untilAsserted(() -> request.get().join());
+  }
+
+  /** Requests a change that cannot complete, until it has come as far as it can. */
+  CompletableFuture<Void> begin(int id, Consumer<MembershipEdit> edit, Callable<Boolean> hasBegun) {
+    for (int attempt = 1; ; attempt++) {
+      CompletableFuture<Void> change = host(id).changeMembers(edit);
+      try {
+        await().atMost(Duration.ofSeconds(5)).until(hasBegun);
+        return change;
+      } catch (ConditionTimeoutException e) {
+        if (attempt == 12) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Returns the voters of a group, as a host knows them. */

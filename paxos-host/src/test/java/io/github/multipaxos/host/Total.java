@@ -16,15 +16,22 @@ final class Total implements StateMachine<Long, Long> {
   static final long HANG = -2;
 
   private final CompletableFuture<?> release;
+  private final boolean isFaulty;
   private long total;
 
   Total(CompletableFuture<?> release) {
+    this(release, false);
+  }
+
+  /** If all replicas threw, some might stop before the others know that the command is chosen. */
+  Total(CompletableFuture<?> release, boolean isFaulty) {
+    this.isFaulty = isFaulty;
     this.release = release;
   }
 
   @Override
   public Long apply(Long command, Moment at) {
-    if (command == THROW) {
+    if (command == THROW && isFaulty) {
       throw new IllegalStateException("a bad command");
     } else if (command == HANG) {
       release.join();
