@@ -194,9 +194,9 @@ final class CommonFrames {
       throws IOException {
     int tag = firstTag;
     for (int i = 0; i < tags.length; i++) {
-      if (i == NODE && numbers[BALLOT] == bytesOf(tags[COUNTER], numbers[COUNTER])) {
-        continue; // the ballot has ended, and the slot has the same tag
-      } else if (tag == tags[i]) {
+      // The slot, which follows the ballot, has the same tag as the node.
+      boolean hasEnded = i == NODE && numbers[BALLOT] == bytesOf(tags[COUNTER], numbers[COUNTER]);
+      if (tag == tags[i] && !hasEnded) {
         numbers[i] = in.readRawVarint64();
         boolean isSigned = i == CLOCK || i == ELAPSED;
         if ((numbers[i] < 0 && !isSigned) || (i == COMMANDS && numbers[i] > MAX_BATCH_BYTES)) {
