@@ -39,8 +39,10 @@ final class Dialler implements ConnectionEvents {
   private final RateLimitedLog log;
   private final String unreachable; // rate-limiting key for "cannot reach" log lines
   private final Turns.@Nullable Caller turn; // only in a group other than main
+  private final @Nullable HostLinks hosts;
 
   private Member member;
+  private @Nullable String declinedKind; // of the latest log line about a declined call
   private @Nullable Member advertised; // the peer's advertised address, if not the configured one
   private @Nullable Connection connection;
   private @Nullable Connection successor; // replaces the current connection once that has closed
@@ -69,6 +71,7 @@ final class Dialler implements ConnectionEvents {
     this.log = log;
     this.unreachable =
         unreachableKind(seat == null ? member.id().value() : Seat.hostOf(member.id()));
+    this.hosts = seat == null ? null : seat.port().links();
     String group = seat == null ? null : seat.group();
     this.turn =
         seat == null || group == null
@@ -165,8 +168,9 @@ final class Dialler implements ConnectionEvents {
   private void declined(GroupCall.Declined declined, List<String> parked) {
     link.setProblem(declined.problem());
     String others = String.join(",", parked.subList(0, Math.min(parked.size(), NAMED_GROUPS)));
+    declinedKind = declined.topic() + " " + unreachable;
     log.infoThenWarn(
-        declined.topic() + " " + unreachable,
+        declinedKind,
         "cannot call a group peer="
             + member.id()
             + " address="
@@ -180,6 +184,12 @@ final class Dialler implements ConnectionEvents {
 
   private void unreachable(String reason) {
     link.setProblem(new ConnectionProblem(Kind.UNREACHABLE, reason));
+    if (hosts != null
+        && hosts.isConnected(Seat.hostOf(member.id()))
+        && !log.isRepeated(unreachable)) {
+      log.postpone(unreachable); // the other groups may be about to lose the host too
+      return;
+    }
     log.infoThenWarn(
         unreachable,
         "cannot reach peer="
@@ -271,6 +281,10 @@ final class Dialler implements ConnectionEvents {
       renewing = false;
     }
     log.reset(unreachable);
+    if (declinedKind != null) {
+      log.reset(declinedKind);
+      declinedKind = null;
+    }
     cancel(backoffReset);
     backoffReset = connections.schedule(backoff.maxMillis(), backoff::reset);
     link.dialled(established, peer);

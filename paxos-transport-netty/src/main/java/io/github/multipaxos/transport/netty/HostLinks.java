@@ -28,6 +28,10 @@ final class HostLinks {
     }
   }
 
+  synchronized boolean isConnected(int host) {
+    return groupsByHost.containsKey(host);
+  }
+
   /** Notes that a group has lost a host. The reason is null if the group itself has closed. */
   synchronized void disconnected(int host, @Nullable String reason) {
     Integer left = groupsByHost.compute(host, (id, n) -> n == null || n == 1 ? null : n - 1);

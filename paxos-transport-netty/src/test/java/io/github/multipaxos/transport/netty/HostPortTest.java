@@ -152,7 +152,7 @@ class HostPortTest {
     two.close();
     groups.forEach(group -> problem(group, 2, "refused"));
     assertThat(log.lines("disconnected host=2")).hasSize(1);
-    assertThat(log.lines("cannot reach peer=2")).hasSizeLessThan(2);
+    assertThat(log.lines("cannot reach peer=2")).isEmpty();
 
     groups(hosts.open(2), 2, 20);
     awaitConnected(groups, 2);
