@@ -61,9 +61,6 @@ class RunningNodeTest {
   private final Members members = Loopback.members(2);
   private final String newcomer = "127.0.0.1:" + Loopback.freePort();
 
-  /** Started before the nodes, which register their event types only with a started recorder. */
-  private final FlightRecorder recorder = FlightRecorder.getFlightRecorder();
-
   @AfterEach
   void close() throws Exception {
     for (AutoCloseable each : started) {
@@ -234,9 +231,9 @@ class RunningNodeTest {
   }
 
   /** Returns the event types that nodes have registered by using them. */
-  private List<String> flightEvents() {
+  private static List<String> flightEvents() {
     List<String> lines = new ArrayList<>();
-    for (EventType type : recorder.getEventTypes()) {
+    for (EventType type : FlightRecorder.getFlightRecorder().getEventTypes()) {
       if (type.getName().startsWith("io.github.multipaxos.")) {
         for (ValueDescriptor field : type.getFields()) {
           if (!List.of("startTime", "duration", "eventThread", "stackTrace")
