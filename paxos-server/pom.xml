@@ -38,6 +38,12 @@
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <dependency>
+      <!-- Programs use the jar as the whole library, and parts of paxos-operations need this. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-host</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-coordination</artifactId>
     </dependency>
