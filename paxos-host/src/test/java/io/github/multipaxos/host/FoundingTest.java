@@ -47,6 +47,7 @@ class FoundingTest {
     }
   }
 
+  @Tag("full")
   @Test
   void givesANewGroupTheWitnessAndTheSettingsOfTheOthers() throws IOException {
     try (TestHosts hosts = new TestHosts(root, 1, 2).found("main")) {

@@ -22,6 +22,7 @@ class MemberChangeTest {
 
   @TempDir private Path root;
 
+  @Tag("full")
   @Test
   void changesTheOtherGroupsIfOneHasStoppedAndCompletesWhenRepeated() throws IOException {
     try (TestHosts hosts = new TestHosts(root, 3).found(SIX)) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.testkit.simulation.Simulation;
@@ -37,6 +38,7 @@ public final class ExportedApi {
             FileLog.class,
             NettyTransport.class,
             CborCodec.class,
+            PaxosHost.class,
             PaxosClient.class,
             Coordination.class,
             AtomicCommit.class,
