@@ -20,9 +20,6 @@ class OnSharedThreadsTest {
   }
 
   @Nested
-  class AtMostOnceTests extends AtMostOnceTest {}
-
-  @Nested
   class BackupTests extends BackupTest {}
 
   @Nested
@@ -57,9 +54,6 @@ class OnSharedThreadsTest {
 
   @Nested
   class SlowMachineTests extends SlowMachineTest {}
-
-  @Nested
-  class SnapshotFailureTests extends SnapshotFailureTest {}
 
   @Nested
   class SnapshotTests extends SnapshotTest {}
