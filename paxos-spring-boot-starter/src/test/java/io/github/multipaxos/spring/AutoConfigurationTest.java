@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +23,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -348,6 +351,39 @@ class AutoConfigurationTest {
               assertThat(subjectAt(status, bundle("visitor", authority).createSslContext()))
                   .isEqualTo("CN=second");
             });
+  }
+
+  @Test
+  @Tag("full") // two members found two groups
+  void allGroupsShareTheBundleAndTheStatusPage() throws Exception {
+    X509Bundle authority =
+        certificate("authority").setIsCertificateAuthority(true).buildSelfSigned();
+    SslBundles bundles = new DefaultSslBundleRegistry("a", bundle("member", authority));
+    int peers = Loopback.freePort();
+    ApplicationContextRunner member =
+        member("paxos.ssl-bundle=a", "paxos.coordination=true", "paxos.election-timeout=1s")
+            .withPropertyValues("paxos.members=1=127.0.0.1:" + peers + ",2=" + port)
+            .withUserConfiguration(PlainMachine.class)
+            .withBean(SslBundles.class, () -> bundles);
+    String status = "127.0.0.1:" + Loopback.freePort();
+
+    member
+        .withPropertyValues("paxos.data=" + data.resolve("1"), "paxos.status.listen=" + status)
+        .run(
+            first ->
+                member
+                    .withPropertyValues("paxos.id=2", "paxos.data=" + data.resolve("2"))
+                    .run(
+                        second -> {
+                          assertThat(second.getBean(Coordination.class).reserveIds(1).join())
+                              .isPositive();
+                          assertThat(subjectAt(peers, bundles.getBundle("a").createSslContext()))
+                              .isEqualTo("CN=member");
+                          try (var page =
+                              URI.create("http://" + status + "/groups.txt").toURL().openStream()) {
+                            assertThat(page).asString(UTF_8).contains("main", "coordination");
+                          }
+                        }));
   }
 
   @Test
