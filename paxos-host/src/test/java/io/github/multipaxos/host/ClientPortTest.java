@@ -184,7 +184,9 @@ class ClientPortTest {
     var unusedWaiting = other.exec("hang");
     await().until(() -> server.requestsInFlight() > 0);
 
-    assertThat(client(ORDERS, server, "sound").exec("x").join()).isEqualTo("sound");
+    assertThat(client(ORDERS, server, "sound").exec("x"))
+        .succeedsWithin(Duration.ofSeconds(40)) // before the commands that hang time out
+        .isEqualTo("sound");
   }
 
   @Test
