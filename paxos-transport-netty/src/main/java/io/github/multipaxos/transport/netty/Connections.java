@@ -55,6 +55,15 @@ final class Connections {
     tls = sockets;
   }
 
+  boolean isEncrypted() {
+    return tls != null;
+  }
+
+  /** Returns whether an attempt that has taken so long was far from timing out. */
+  boolean isQuick(long nanos) {
+    return nanos < options.handshakeTimeout().toNanos() / 3;
+  }
+
   /** Creates the {@link Connection} for an accepted socket. */
   Connection inbound(ConnectionEvents handler) {
     return connection(null, handler);

@@ -51,6 +51,7 @@ final class Dialler implements ConnectionEvents {
   private @Nullable Future<?> retry;
   private @Nullable Future<?> backoffReset;
   private int attempts;
+  private long attemptNanos; // when the latest one began
   private Member dialled;
   private boolean closed;
 
@@ -134,6 +135,7 @@ final class Dialler implements ConnectionEvents {
       return;
     }
     attempts++;
+    attemptNanos = System.nanoTime();
     Member elsewhere = advertised;
     dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
     int attempt = elsewhere == null ? attempts : attempts / 2;
@@ -270,6 +272,9 @@ final class Dialler implements ConnectionEvents {
       return;
     }
     opening = null;
+    if (turn != null && connections.isQuick(System.nanoTime() - attemptNanos)) {
+      turn.speedUp();
+    }
     endTurn(null, false);
     Connection first = connection;
     renewal.opened(established.tls(), first != null, Instant.now());
@@ -351,7 +356,12 @@ final class Dialler implements ConnectionEvents {
   @Override
   public void closed(Connection ended, CloseReason reason) {
     if (ended == opening) {
-      endTurn(null, reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT);
+      // Whichever side times out first closes the socket. A later stall is one group's disk.
+      boolean isSlow = !connections.isQuick(System.nanoTime() - attemptNanos);
+      if (turn != null && isSlow && connections.isEncrypted() && ended.tls() == null) {
+        turn.slowDown();
+      }
+      endTurn(null, !isSlow);
     }
     link.closed(ended, reason);
     if (ended == connection) {

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Decides when each group of a host may call a peer. Thread-safe.
  *
  * <p>Only a few attempts per peer run at a time. Hundreds of TLS handshakes at once would all time
- * out, again and again.
+ * out, again and again. Their number begins small, and follows what the two hosts can compute.
  *
  * <p>Groups whose attempts have met the same <em>obstacle</em>, such as a dead peer, do not all
  * retry. One of them, the <em>scout</em>, does. The others are parked until it has another result.
  */
 final class Turns {
 
+  static final int FIRST_PER_PEER = 2;
   static final int MAX_PER_PEER = 16;
 
   /** With many peers, each has fewer turns, so that a host stays at about this number. */
@@ -39,6 +40,7 @@ final class Turns {
     final List<String> addresses;
     final Set<Caller> queued = new LinkedHashSet<>();
     final Map<String, Parking> parkings = new HashMap<>(); // by obstacle
+    int turns = FIRST_PER_PEER;
     int callers;
     int running;
     int refused;
@@ -60,7 +62,7 @@ final class Turns {
   }
 
   private void grant(Peer peer) {
-    int limit = Math.max(MIN_PER_PEER, Math.min(MAX_PER_PEER, MAX_PER_HOST / peers.size()));
+    int limit = Math.min(peer.turns, Math.max(MIN_PER_PEER, MAX_PER_HOST / peers.size()));
     while (peer.running < limit && !peer.queued.isEmpty()) {
       Iterator<Caller> first = peer.queued.iterator();
       Caller next = first.next();
@@ -135,6 +137,24 @@ final class Turns {
       synchronized (Turns.this) {
         if (peer != null && isRunning) {
           settle(peer, met, refused);
+        }
+      }
+    }
+
+    /** Gives the peer one more turn, because a handshake had time to spare. */
+    void speedUp() {
+      synchronized (Turns.this) {
+        if (peer != null) {
+          peer.turns = Math.min(MAX_PER_PEER, peer.turns + 1);
+        }
+      }
+    }
+
+    /** Halves the turns of the peer, because a TLS handshake has timed out. */
+    void slowDown() {
+      synchronized (Turns.this) {
+        if (peer != null) {
+          peer.turns = Math.max(1, peer.turns / 2);
         }
       }
     }

@@ -47,11 +47,32 @@ class TurnsTest {
     for (int peer = 0; peer < 31; peer++) {
       request(List.of("host-" + peer), 1);
     }
+    for (int quick = 0; quick < MAX_PER_PEER; quick++) {
+      callers.forEach(Turns.Caller::speedUp);
+    }
     for (int peer = 0; peer < 31; peer++) {
       request(List.of("host-" + peer), 255);
     }
 
     assertThat(running.size()).isBetween(31 * 2, Reception.MAX_UNIDENTIFIED / 2);
+  }
+
+  @Test
+  void addsATurnForEachQuickHandshakeAndHalvesThemForEachTimeout() {
+    request(PEER, 256);
+    assertThat(running).hasSize(Turns.FIRST_PER_PEER);
+
+    for (int quick = 0; quick < 30; quick++) {
+      running.element().speedUp();
+      running.remove().ended(null, false);
+    }
+    assertThat(running).hasSize(MAX_PER_PEER);
+
+    for (int slow = 0; slow < 30; slow++) {
+      running.element().slowDown();
+      running.remove().ended(null, false);
+    }
+    assertThat(running).hasSize(1);
   }
 
   @Test
@@ -80,7 +101,7 @@ class TurnsTest {
     callers.get(5).leave();
     running.remove().leave();
 
-    assertThat(running).hasSize(MAX_PER_PEER).doesNotContain(callers.get(5));
+    assertThat(running).hasSize(Turns.FIRST_PER_PEER).doesNotContain(callers.get(5));
     assertThat(endAll(null, false)).isEqualTo(254);
   }
 
