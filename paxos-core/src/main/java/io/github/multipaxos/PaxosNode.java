@@ -13,6 +13,7 @@ import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.node.observe.EventLogger;
@@ -361,6 +362,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private @Nullable Transport transport;
     private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
 
+    static {
+      BuilderAccess.register(
+          new BuilderAccess() {
+            @Override
+            @SuppressWarnings("unchecked") // the guests of a builder's tenancy take a PaxosNode
+            protected void place(Object builder, Tenancy<?> place) {
+              ((Builder<?, ?>) builder).tenancy = (Tenancy<PaxosNode<?, ?>>) place;
+            }
+          });
+    }
+
     private Builder(StateMachine<C, R> machine, Codec<C> codec) {
       this.machine = machine;
       this.codec = codec;
@@ -554,16 +566,6 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /** Sets the listener that receives the events of the node. */
     public Builder<C, R> listener(NodeListener listener) {
       this.listener = required(listener, "listener(…)");
-      return this;
-    }
-
-    /**
-     * Places the node on a host. Only {@code PaxosHost} can call this; it is no part of the API.
-     *
-     * @hidden
-     */
-    public Builder<C, R> hostedBy(Tenancy<PaxosNode<?, ?>> place) {
-      this.tenancy = required(place, "hostedBy(…)");
       return this;
     }
 

@@ -86,13 +86,12 @@ final class RunningHost {
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
     Replica replica = new Replica(group, node);
     if (HostOptions.isMain(group)) {
-      node.log(FileLog.in(path, options.logOf(group)))
-          .transport(port.main())
-          .hostedBy(threads.tenancyApart(group, replica));
+      node.log(FileLog.in(path, options.logOf(group))).transport(port.main());
+      threads.tenancyApart(group, replica).assignTo(node);
     } else {
       node.log(logs.in(group, path, options.logOf(group)))
-          .transport(port.group(group, options.transportOf(group)))
-          .hostedBy(threads.tenancy(group, replica));
+          .transport(port.group(group, options.transportOf(group)));
+      threads.tenancy(group, replica).assignTo(node);
     }
   }
 

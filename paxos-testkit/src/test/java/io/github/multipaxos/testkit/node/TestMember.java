@@ -105,7 +105,10 @@ final class TestMember<M extends StateMachine<String, String>> {
               .transport(transport.apply(new WithoutIds(cluster.network().newTransport())))
               .config(config.build())
               .listener(this::happened);
-      node = (tenancy == null ? builder : builder.hostedBy(tenancy)).start();
+      if (tenancy != null) {
+        tenancy.assignTo(builder);
+      }
+      node = builder.start();
       machine = fresh;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
