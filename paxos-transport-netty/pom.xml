@@ -113,7 +113,7 @@
             <configuration>
               <includes>
                 <include>${netty.oldest.tests}</include>
-                <include>HostPortTest#delivers*</include>
+                <include>HostPortTest</include>
               </includes>
               <reportNameSuffix>oldest-netty</reportNameSuffix>
               <systemPropertyVariables>
