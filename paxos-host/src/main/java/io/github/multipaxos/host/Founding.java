@@ -120,7 +120,9 @@ final class Founding {
     boolean isAsListed = !options.joins() && ReplicaIds.generationOf(replica) == 0;
     boolean isAdded =
         !HostOptions.isMain(group) && !voters.isEmpty() && !voters.equals(Set.copyOf(listed.ids()));
-    Origin origin = note.map(GroupNote::origin).orElse(isAdded ? Origin.ADDED : Origin.FIRST);
+    Optional<Origin> known =
+        given.isEmpty() ? originIfUnfinished(group, replica, voters) : note.map(GroupNote::origin);
+    Origin origin = known.orElse(isAdded ? Origin.ADDED : Origin.FIRST);
     Members members;
     if (voters.isEmpty()) {
       members = membersToJoin(replica);
@@ -136,6 +138,22 @@ final class Founding {
         members,
         voters.isEmpty(),
         isExisting);
+  }
+
+  /** A start that is cut short can leave the log of an added group without its note. */
+  private Optional<Origin> originIfUnfinished(String group, NodeId replica, Set<NodeId> voters)
+      throws IOException {
+    if (!voters.contains(replica)
+        || ReplicaIds.generationOf(replica) > 0
+        || options.settings().group(group).isOn("existing")) {
+      return Optional.empty();
+    }
+    Optional<Hosts> model = model(group).filter(it -> it.has(options.id()));
+    if (model.isEmpty() || StoredMembers.in(options.directoryOf(group)).isPresent()) {
+      return Optional.empty();
+    }
+    boolean isWhole = model.get().isPlain() || options.firstMembersOf(group).isPresent();
+    return Optional.of(isWhole ? Origin.ADDED : Origin.PARTIAL);
   }
 
   private Start replace(String group, GroupNote lost) throws IOException {
@@ -307,7 +325,8 @@ final class Founding {
         stored.put(group, StoredMembers.in(path));
       }
       Optional<ClusterConfiguration> members = stored.getOrDefault(group, Optional.empty());
-      if (resting.isPresent() || isComplete(group, members)) {
+      boolean isUnfinished = members.isEmpty() && !directory.notes().containsKey(group);
+      if (resting.isPresent() || (!isUnfinished && isComplete(group, members))) {
         return members.map(it -> hostsOf(group, it));
       }
     }

@@ -9,7 +9,9 @@ import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +69,30 @@ class FoundingTest {
       assertThat(members.membership().settings(NodeId.of(10_002)).isWitness()).isTrue();
       assertThat(members.membership().settings(NodeId.of(3)).weight()).isEqualTo(2);
       assertThat(members.membership().settings(NodeId.of(1)).priority()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void finishesAddingGroupsAfterACrashBeforeTheirNotes() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2).found("old")) {
+      hosts.change(1, to -> to.priority(1, 5));
+      await().until(() -> hosts.node(1, "old").status().members().epoch() > 0);
+      hosts.add(1, "a");
+      hosts.add(1, "b");
+      hosts.stop(1);
+      Map<Path, String> notes = new HashMap<>();
+      for (String name : List.of("a.group", "b.group")) {
+        Path file = hosts.data(1).resolve("host").resolve(name);
+        notes.put(file, Files.readString(file));
+        Files.delete(file);
+      }
+
+      hosts.start(1, "a old b", "existing=true");
+
+      notes.forEach(
+          (file, text) -> assertThat(file).hasContent(text).content().contains("PARTIAL"));
+      hosts.add(2, "a");
+      assertThat(hosts.plus(1, "a", 5)).isEqualTo(5);
     }
   }
 
