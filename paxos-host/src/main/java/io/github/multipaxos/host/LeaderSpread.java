@@ -2,6 +2,7 @@ package io.github.multipaxos.host;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,12 @@ final class LeaderSpread {
   private final long minWait;
   private final Map<Integer, Peer> peers = new TreeMap<>();
 
-  /** The longest leadership moves first, so that one that an operator has just moved stays. */
-  private final Set<String> own = new LinkedHashSet<>();
+  /**
+   * Since when this host leads each group. The longest leadership moves first. A new one stays,
+   * because a leader takes all voters for responsive at first, even the frozen one that it
+   * replaces.
+   */
+  private final Map<String, Long> own = new LinkedHashMap<>();
 
   /** A host gets groups when it has been a candidate for {@code minWait}. */
   LeaderSpread(int self, long minWait) {
@@ -59,13 +64,18 @@ final class LeaderSpread {
       byName.put(led.group(), led);
       candidates.addAll(led.candidates());
       if (led.leader() == self) {
-        own.add(led.group());
+        own.putIfAbsent(led.group(), now);
       }
     }
-    own.removeIf(it -> !byName.containsKey(it) || byName.get(it).leader() != self);
+    own.keySet().removeIf(it -> !byName.containsKey(it) || byName.get(it).leader() != self);
     observe(candidates, now);
     List<Led> movable = new ArrayList<>();
-    own.forEach(it -> movable.add(byName.get(it)));
+    own.forEach(
+        (group, since) -> {
+          if (now - since >= minWait) {
+            movable.add(byName.get(group));
+          }
+        });
     groups.stream().filter(it -> it.leader() != self).forEach(movable::add);
     Map<String, Integer> moves = plan(movable, load, now);
     for (var entry : peers.entrySet()) {

@@ -84,6 +84,17 @@ class LeaderSpreadTest {
     assertThat(leaders).isEqualTo(Map.of("a", 1, "b", 2));
   }
 
+  @Test
+  void keepsGroupsThatItHasJustTakenOverFromAHostThatStillLooksReady() {
+    LeaderSpread spread = new LeaderSpread(1, WAIT);
+    Set<Integer> both = Set.of(1, 2);
+    assertThat(spread.due(List.of(new Led("a", 2, both), new Led("b", 2, both)), 0)).isEmpty();
+    List<Led> takenOver = List.of(new Led("a", 1, both), new Led("b", 1, both));
+
+    assertThat(spread.due(takenOver, 100)).isEmpty();
+    assertThat(spread.due(takenOver, 100 + WAIT)).isEqualTo(Map.of("a", 2));
+  }
+
   @Tag("full")
   @Test
   void givesARestartedHostItsShareAndRespectsPriorities(@TempDir Path root) throws IOException {
