@@ -112,6 +112,24 @@ class RestoredHostTest {
     assertThat(hosts.plus(2, other, 0)).isEqualTo(kept);
   }
 
+  /** Rule N13, although the peer calls a replica of another generation. */
+  @Test
+  void foundsNoSecondClusterAfterLosingTheRestoredVolume() throws IOException {
+    hosts = new TestHosts(root, 1).found(GROUPS);
+    backUp();
+    hosts.lose(1, "");
+    paxos("restore /backups --all --host 1 --to /host-1 --cluster shop-2");
+    hosts.start(1, GROUPS, "cluster=shop-2").whenReady().join();
+    hosts.start(2, GROUPS, "cluster=shop-2", "generation=1");
+    hosts.change(1, to -> to.add(2, hosts.address(2)));
+    hosts.lose(1, "");
+
+    PaxosHost lost = hosts.start(1, "main", "cluster=shop-2", "max-reconnect=1m");
+
+    TestHosts.await().until(() -> lost.failure().isPresent());
+    assertThat(lost.failure()).get().asString().contains("must not found a second cluster");
+  }
+
   @Test
   void doesNotStartUntilAllGroupsAreWritten() throws IOException {
     hosts = new TestHosts(root, 1);

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("deprecation") // see above
 public final class HandshakeRules {
 
+  /** The id of a replica is its generation times this, plus the id of its host. */
+  private static final int HOSTS = 10_000;
+
   private final Identity self;
   private final String address;
   private final Transport.Receiver node;
@@ -82,6 +85,9 @@ public final class HandshakeRules {
     if (claims.from() == self.node().value()) {
       return refuse(RefusalReason.OWN_ID, ownId());
     }
+    if (claims.to() > self.node().value() && claims.to() % HOSTS == self.node().value()) {
+      reportIfMistaken(claims); // a host without its volume forgets that it was restored
+    }
     if (claims.to() != self.node().value() || (target != null && target.value() != claims.from())) {
       return refuse(RefusalReason.WRONG_TARGET, wrongTarget(claims, target));
     }
@@ -104,7 +110,7 @@ public final class HandshakeRules {
     long expected =
         claims.knownIncarnation() != 0
             ? claims.knownIncarnation()
-            : claims.directories().incarnations().getOrDefault(self.node(), 0L);
+            : claims.directories().incarnations().getOrDefault(NodeId.of(claims.to()), 0L);
     if (claims.from() > 0 && expected != 0 && expected != self.incarnation()) {
       node.mistaken(
           NodeId.of(claims.from()), expected, claims.firstMembers(), claims.directories());
