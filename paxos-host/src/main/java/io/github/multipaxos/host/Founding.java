@@ -250,6 +250,17 @@ final class Founding {
               + " ever had a leader. Check that the right volume is mounted, and start the other"
               + " groups first");
     }
+    for (var other : replicas.all().entrySet()) {
+      NodeStatus status = other.getValue().status();
+      if (status.failure().isPresent()
+          && hasFormed(status)
+          && !members.ids().containsAll(status.members().members().keySet())) {
+        throw new IOException(
+            ("cannot add the group '%s': the members have changed since the first start, and the"
+                    + " group '%s', which knows them, has stopped; repair it, and restart the host")
+                .formatted(group, other.getKey()));
+      }
+    }
     return found(members, Origin.FIRST);
   }
 

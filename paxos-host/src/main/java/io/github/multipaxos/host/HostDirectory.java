@@ -53,17 +53,17 @@ final class HostDirectory implements Closeable {
     Path data = options.data();
     SharedLogs.requireFinished(data);
     Path groups = data.resolve(SharedLogs.GROUPS);
+    // A log on another disk does not show that this one, which has the notes, is mounted.
     boolean isUsed =
-        hasLog(options.directoryOf(PaxosHost.MAIN))
-            || hasLog(data)
-            || namesIn(directory).stream().anyMatch(it -> it.endsWith(SUFFIX));
+        hasLog(data) || namesIn(directory).stream().anyMatch(it -> it.endsWith(SUFFIX));
     for (String name : isUsed ? List.<String>of() : namesIn(groups)) {
-      isUsed |= hasLog(groups.resolve(name));
+      Path group = groups.resolve(name);
+      isUsed |= hasLog(group) && (Files.isDirectory(directory) || isRestored(group));
     }
     if (options.isExisting() && !isUsed) {
       throw new IOException(
           data
-              + " contains no log of any group, but this host was told to use an existing data"
+              + " contains neither a log nor the notes of a host, but this host was told to use an existing data"
               + " directory. Check the path, and that the volume is mounted. If the directory is"
               + " lost, leave the host stopped and replace it by a new one. Only for the first start"
               + " of a new cluster or a new host, leave out existing() and the setting existing, and"
@@ -73,6 +73,13 @@ final class HostDirectory implements Closeable {
     if (main.isPresent()) {
       requireOwn(options, PaxosHost.MAIN, main.get());
     }
+  }
+
+  /** The commands that restore groups write no notes. */
+  private static boolean isRestored(Path group) throws IOException {
+    return SharedLogs.ownerOf(group)
+        .filter(it -> ReplicaIds.generationOf(it.node()) > 0)
+        .isPresent();
   }
 
   /** Throws if the log of a group belongs to another host or cluster. */

@@ -1,0 +1,47 @@
+package io.github.multipaxos.host;
+
+import static io.github.multipaxos.host.TestHosts.await;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A host founds no group from what is left after a loss. */
+class LostVolumeTest {
+
+  @TempDir private Path root;
+
+  @Test
+  void takesNoLogOnAnotherDiskForItsVolume() throws IOException {
+    String disk = "groups.main.data=" + root.resolve("disk");
+    try (TestHosts hosts = new TestHosts(root, 1)) {
+      hosts.start(1, "main a", disk);
+
+      for (String lost : List.of("host", "")) { // first as if only "groups" were mounted
+        hosts.lose(1, lost);
+        assertThatIOException()
+            .isThrownBy(() -> hosts.start(1, "", disk, "existing=true"))
+            .withMessageContaining("volume is mounted");
+      }
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void addsNoGroupWithTheFirstMembersIfOnlyAStoppedOneKnowsBetter() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1).found("main")) {
+      hosts.start(2, "main");
+      hosts.change(1, to -> to.add(2, hosts.address(2)));
+      var unused = hosts.node(1, "main").propose(Total.THROW);
+      await().until(() -> hosts.node(1, "main").status().failure().isPresent());
+
+      assertThatIOException()
+          .isThrownBy(() -> hosts.add(1, "new"))
+          .withMessageContaining("'main', which knows them, has stopped");
+    }
+  }
+}
