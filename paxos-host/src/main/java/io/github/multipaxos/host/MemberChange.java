@@ -14,6 +14,7 @@ import io.github.multipaxos.model.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One edit of the members in all groups of a host. The group that stands for the host changes last:
- * until then a new host joins the groups that it starts, instead of founding them (rule G3).
+ * until then a new host joins the groups that it starts, instead of founding them (rule G3). While
+ * another group has failed, this host stays a voter there, so that nobody founds that group again.
  */
 final class MemberChange {
 
@@ -40,25 +43,39 @@ final class MemberChange {
   private static final String NOT_STARTED =
       "it has a directory on this host, but does not run; start it, or remove the group";
 
+  private static final String STARTED_LATE = "it was started during the change";
+  private static final String REMOVED =
+      "this host is not a member of the cluster any more; repeat the change on a member";
+  private static final String HELD_BACK =
+      "it changes after the others, because this host would not vote any more";
+
   private record Step(String group, PaxosNode<?, ?> node, Consumer<MembershipEdit> edit) {}
 
   private final Deque<Step> waiting = new ArrayDeque<>();
   private final SortedMap<String, Throwable> failures = new TreeMap<>();
   private final SortedMap<String, MembershipPreview> previews = new TreeMap<>();
   private final CompletableFuture<Void> result;
-  private final int groups;
+  private final Set<String> groups;
+  private final Supplier<Set<String>> started;
   private int running;
   private boolean hasChanged;
 
-  /** Throws the reason of the first group if none accepts the edit. Changes nothing. */
+  /**
+   * Throws the reason of the first group if none accepts the edit. Changes nothing.
+   *
+   * @param started returns the groups that run when it is called
+   */
   MemberChange(
       SortedMap<String, PaxosNode<?, ?>> nodes,
       Set<String> unstarted,
+      Supplier<Set<String>> started,
       Consumer<MembershipEdit> change) {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("this host runs no group; start its groups first");
     }
-    this.groups = nodes.size() + unstarted.size();
+    this.groups = new HashSet<>(nodes.keySet());
+    groups.addAll(unstarted);
+    this.started = started;
     this.result = PaxosHost.newFuture(nodes.values());
     Consumer<MembershipEdit> edit = to -> change.accept(to.byHost());
     Optional<ClusterConfiguration> begun =
@@ -86,6 +103,8 @@ final class MemberChange {
             step.group(),
             new RejectedException(
                 RejectionReason.STOPPED, "it has stopped: " + status.failure().get()));
+      } else if (isRemoved(status)) {
+        failures.put(step.group(), new RejectedException(RejectionReason.REMOVED, REMOVED));
       } else if (!hasResult(status, status.members(), step.edit())) {
         add(step, status);
       }
@@ -96,6 +115,12 @@ final class MemberChange {
         failures.put(step.group(), refusal);
       }
     }
+  }
+
+  private static boolean isRemoved(NodeStatus status) {
+    NodeId self = status.identity().node();
+    return !status.members().members().containsKey(self)
+        && self.value() <= status.members().lastId();
   }
 
   /** Plans an edit that corrects or cancels a change which this group has not begun. */
@@ -146,20 +171,22 @@ final class MemberChange {
     return to;
   }
 
-  /** A leader in this epoch shows that a quorum of its voters has all before it (rule M2). */
+  /**
+   * A leader in this epoch shows that a quorum of its voters has all before it (rule M2). A replica
+   * that is no member hears of no later change.
+   */
   private static boolean hasResult(
       NodeStatus status, ClusterConfiguration from, Consumer<MembershipEdit> edit) {
     ClusterConfiguration now = status.members();
-    if (now.members().isEmpty()) {
+    if (!now.members().containsKey(status.identity().node())) {
       return false;
     }
-    boolean isRemoved = !now.members().containsKey(status.identity().node());
     boolean isLed = status.leader().isPresent() && status.ballot().epoch() == now.epoch();
     var wanted = edited(from, edit).wanted();
     return wanted.members().equals(now.members())
         && wanted.quorums().equals(now.quorums())
         && !wanted.isUpgrade()
-        && (isLed || isRemoved);
+        && isLed;
   }
 
   /** Returns what the groups that have to change would become. */
@@ -177,11 +204,19 @@ final class MemberChange {
   }
 
   private void proceed(Executor thread) {
+    for (String group : started.get()) {
+      if (groups.add(group)) {
+        failures.put(group, unchanged(STARTED_LATE));
+      }
+    }
     while (!result.isDone()
         && !waiting.isEmpty()
         && running < (waiting.size() == 1 ? 1 : AT_ONCE)) {
       Step step = waiting.removeFirst();
       try {
+        if (waiting.isEmpty() && isAnyLeftBehind() && !staysVoter(step)) {
+          throw unchanged(HELD_BACK);
+        }
         var unused =
             step.node()
                 .changeMembers(step.edit())
@@ -194,6 +229,24 @@ final class MemberChange {
     if (running == 0 && waiting.isEmpty()) {
       finish();
     }
+  }
+
+  /** Ignores the groups that this host has left already. */
+  private boolean isAnyLeftBehind() {
+    return !failures.values().stream()
+        .allMatch(
+            it -> it instanceof RejectedException why && why.reason() == RejectionReason.REMOVED);
+  }
+
+  private static boolean staysVoter(Step step) {
+    NodeStatus status = step.node().status();
+    var self =
+        edited(status.members(), step.edit()).wanted().members().get(status.identity().node());
+    return self != null && self.kind() == Kind.VOTER;
+  }
+
+  private static RejectedException unchanged(String why) {
+    return new RejectedException(RejectionReason.MEMBERS_UNCHANGED, why);
   }
 
   private void onEnd(Step step, @Nullable Throwable failure, Executor thread) {
@@ -234,7 +287,7 @@ final class MemberChange {
     return "the change fails in %d of %d groups; repeat it when they are repaired, or on another host. %s"
         .formatted(
             failures.size(),
-            groups,
+            groups.size(),
             byReason.entrySet().stream()
                 .map(it -> it.getValue() + ": " + it.getKey())
                 .collect(Collectors.joining(". ")));

@@ -194,7 +194,8 @@ final class RunningHost {
   }
 
   MemberChange plan(Consumer<MembershipEdit> edit) {
-    return new MemberChange(replicas.all(), founding.unstarted(), edit);
+    return new MemberChange(
+        replicas.all(), founding.unstarted(), () -> replicas.all().keySet(), edit);
   }
 
   CompletableFuture<Void> changeMembers(Consumer<MembershipEdit> edit) {

@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberChangeTest {
 
@@ -56,6 +58,37 @@ class MemberChangeTest {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> hosts.host(1).changeMembers(to -> to.remove(9)).join())
           .withMessageContaining("node 9 is not a member");
+    }
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leavesNoGroupBehindThatTheNewHostWouldFoundAgain(boolean startsLate) throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1).found(startsLate ? "main a" : "main a x")) {
+      Consumer<MembershipEdit> edit = to -> to.replace(1, 2, hosts.address(2));
+      if (!startsLate) {
+        hosts.node(1, "x").close();
+      }
+      CompletableFuture<Void> change =
+          hosts.begin(1, edit, () -> hosts.node(1, "a").status().members().isChanging());
+      hosts.add(1, "x");
+      hosts.plus(1, "x", 7);
+      hosts.start(2, "main a");
+
+      assertThatThrownBy(change::join).hasMessageContainingAll("[x]", "[main]");
+      hosts.add(2, "x");
+      await()
+          .untilAsserted(
+              () -> {
+                // This host cannot tell what has become of a group that it has left.
+                assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
+                    .hasMessageContaining("not a member of the cluster any more");
+                assertThat(hosts.voters(2, "main")).containsExactly(2);
+              });
+      hosts.change(2, edit);
+
+      assertThat(hosts.plus(2, "x", 1)).isEqualTo(8);
     }
   }
 
