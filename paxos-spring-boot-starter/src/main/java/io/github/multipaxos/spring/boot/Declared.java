@@ -67,7 +67,7 @@ record Declared(String name, ConfigurableListableBeanFactory beans) {
     ResolvableType declared =
         definition()
             .map(AbstractBeanDefinition::getResolvableType)
-            .filter(it -> it.as(raw) != ResolvableType.NONE)
+            .filter(it -> !it.as(raw).equals(ResolvableType.NONE))
             .orElseGet(() -> ResolvableType.forClass(beans.getType(name, false)));
     ResolvableType[] types = declared.as(raw).getGenerics();
     return Arrays.stream(types).allMatch(it -> it.resolve() != null)
