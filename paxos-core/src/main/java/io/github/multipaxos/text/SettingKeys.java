@@ -51,7 +51,7 @@ final class SettingKeys {
   /** Begins the keys of one group of a host: {@code groups.NAME.KEY}. */
   static final String GROUPS = "groups.";
 
-  private static final Pattern OF_GROUP = Pattern.compile("(?i)groups[-._\\[]+([a-z0-9].*)");
+  private static final Pattern OF_GROUP = Pattern.compile("(?i)groups?[-._\\[]+([a-z0-9].*)");
 
   /** The key of one element of a list: the list, and an index or an id. */
   private static final Pattern ELEMENT =

@@ -35,6 +35,7 @@ class SettingsTest {
       strings = {
         "paxos.groups.user-sessions.max-pending-bytes",
         "paxos.groups[user.sessions].maxPendingBytes",
+        "PAXOS_GROUP_USER_SESSIONS_MAX_PENDING_BYTES",
         "PAXOS_GROUPS_USER_SESSIONS_MAX_PENDING_BYTES"
       })
   void keepsTheSettingsOfAGroupApart(String key) {
@@ -45,6 +46,12 @@ class SettingsTest {
     assertThat(settings.group("User_Sessions").nameOf("max-pending-bytes")).isEqualTo(key);
     assertThat(settings.group("user").givenKeys()).isEmpty();
     assertThat(settings.has("max-pending-bytes")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PAXOS_GROUP", "PAXOS_GROUP_ID", "PAXOS_GROUP_NAME"})
+  void ignoresTheVariablesOfAUnixGroup(String name) {
+    assertThat(Settings.of(Map.of(name, "1000"), "paxos").givenKeys()).isEmpty();
   }
 
   @ParameterizedTest
