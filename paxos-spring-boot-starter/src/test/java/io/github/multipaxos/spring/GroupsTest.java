@@ -27,6 +27,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -357,6 +358,27 @@ class GroupsTest {
         member(Words.class)
             .withPropertyValues("paxos.cluster=coordination", "paxos.coordination=true"),
         "no note of the state machine");
+  }
+
+  @Test
+  @Tag("full") // restarts its member
+  void aNoteThatAnOperatorHasWrittenCountsOrIsRefused() throws IOException {
+    ApplicationContextRunner shop = member(Words.class).withPropertyValues("paxos.cluster=shop");
+    shop.run(it -> assertThat(it).hasNotFailed());
+    Path note = data.resolve(".state-machines");
+
+    Files.writeString(note, "numbers=Main \r\n", StandardCharsets.UTF_16);
+    assertRefused(shop, "has the data of 'numbers'");
+    Files.writeString(note, "numbers=main # the old one");
+    assertRefused(shop, "must be NAME=main or NAME=group");
+  }
+
+  @Test
+  void aSettingUnderTheOwnNameOfTheMainGroupIsRefused() {
+    assertRefused(
+        member(Words.class)
+            .withPropertyValues("paxos.coordination=true", "paxos.groups.words.heartbeat=30ms"),
+        "begin with paxos.groups.main");
   }
 
   @Test

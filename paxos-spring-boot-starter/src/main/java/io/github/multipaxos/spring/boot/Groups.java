@@ -50,6 +50,14 @@ final class Groups {
       Declared.all(type, beans).forEach(this::requireGroup);
     }
     this.owners = setup.check(layout);
+    layout
+        .main()
+        .map(it -> setup.settings().group(it.name()))
+        .ifPresent(
+            own ->
+                own.refuse(
+                    key -> true,
+                    "is for the main group, whose settings begin with paxos.groups.main; rename it"));
   }
 
   private void requireGroup(Declared part) {

@@ -5,14 +5,16 @@ import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.spring.boot.Layout.Group;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -44,12 +46,24 @@ final class Owners {
   static Owners checked(Settings settings, Layout layout, Path data) throws IOException {
     Owners owners = new Owners(settings, layout, data);
     if (Files.exists(data.resolve(FILE))) {
-      try (InputStream in = Files.newInputStream(data.resolve(FILE))) {
-        owners.places.load(in);
-      }
+      owners.read(data.resolve(FILE));
     }
     owners.check();
     return owners;
+  }
+
+  /** Operators edit the file, and a line that is passed over would leave data without an owner. */
+  private void read(Path file) throws IOException {
+    places.load(new StringReader(TextFile.read(file)));
+    for (String name : places.stringPropertyNames()) {
+      String place = places.getProperty(name).strip().toLowerCase(Locale.ROOT);
+      if (!place.equals(PaxosHost.MAIN) && !place.equals(GROUP)) {
+        throw new IllegalStateException(
+            "%s: the line of '%s' must be NAME=main or NAME=group; correct it"
+                .formatted(file, name));
+      }
+      places.setProperty(name, place);
+    }
   }
 
   private void check() throws IOException {
@@ -181,7 +195,7 @@ final class Owners {
 
   private List<String> recorded(String place) {
     return places.stringPropertyNames().stream()
-        .filter(it -> places.getProperty(it).strip().equals(place))
+        .filter(it -> places.getProperty(it).equals(place))
         .sorted()
         .toList();
   }
