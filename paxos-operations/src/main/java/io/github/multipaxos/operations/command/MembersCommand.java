@@ -88,7 +88,7 @@ final class MembersCommand implements Callable<Integer> {
     show(
         first.startsWith("waiting")
             ? first
-            : "waiting for the groups; 'paxos members' names those that differ");
+            : "waiting for the groups; 'paxos status' says what they need");
   }
 
   private void showProgress(String prefix) throws Failure, IOException, InterruptedException {
