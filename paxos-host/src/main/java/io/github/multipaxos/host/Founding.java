@@ -344,13 +344,15 @@ final class Founding {
     return Optional.empty();
   }
 
-  /** Returns the groups that have a log on this host and were not started, or were closed. */
+  /**
+   * Returns the groups that have a log or a note on this host and were not started, or were closed.
+   */
   SortedSet<String> unstarted() {
     SortedSet<String> known = new TreeSet<>(found);
     known.add(PaxosHost.MAIN);
     known.addAll(directory.notes().keySet());
     known.removeAll(replicas.all().keySet());
-    known.removeIf(group -> !Files.exists(identityOf(group)));
+    known.removeIf(it -> !Files.exists(identityOf(it)) && !Files.exists(directory.fileOf(it)));
     return known;
   }
 
@@ -362,7 +364,7 @@ final class Founding {
   private List<String> byLastStart(String except) throws IOException {
     Map<String, FileTime> starts = new HashMap<>();
     for (String group : unstarted()) {
-      if (!group.equals(except)) {
+      if (!group.equals(except) && Files.exists(identityOf(group))) {
         starts.put(group, Files.getLastModifiedTime(identityOf(group)));
       }
     }

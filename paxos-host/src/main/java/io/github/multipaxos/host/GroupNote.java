@@ -4,6 +4,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Locale;
 import java.util.Properties;
 
 /**
@@ -35,13 +36,13 @@ record GroupNote(NodeId replica, Members members, Origin origin) {
   /** Throws an {@link IllegalArgumentException} if the text is no note of this format. */
   static GroupNote parse(String text) throws IOException {
     Properties lines = new Properties();
-    lines.load(new StringReader(text));
+    lines.load(new StringReader(text.replaceAll("(?m)\\h+$", "")));
     if (!lines.getProperty("format", "").equals("1")) {
       throw new IllegalArgumentException("expected the line format=1");
     }
     return new GroupNote(
         NodeId.of(Integer.parseInt(lines.getProperty("replica", ""))),
         Members.parse(lines.getProperty("members", "")),
-        Origin.valueOf(lines.getProperty("origin", "")));
+        Origin.valueOf(lines.getProperty("origin", "").toUpperCase(Locale.ROOT)));
   }
 }

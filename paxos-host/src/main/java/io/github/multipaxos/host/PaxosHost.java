@@ -108,7 +108,10 @@ public final class PaxosHost implements AutoCloseable {
     return byName;
   }
 
-  /** Returns the groups that have a directory on this host, but are not among {@link #groups}. */
+  /**
+   * Returns the groups that have a directory on this host, or have lost it, but are not among
+   * {@link #groups}.
+   */
   public List<String> unstartedGroups() {
     return running.unstartedGroups();
   }

@@ -97,6 +97,12 @@ class FoundingTest {
   }
 
   @Test
+  void readsANoteWithSpacesAtTheEndsOfItsLinesAndInLowerCase() throws IOException {
+    assertThat(GroupNote.parse("format=1 \nreplica=1 \nmembers=1=a:1 \norigin=added ").text())
+        .isEqualTo("format=1\nreplica=1\nmembers=1=a:1\norigin=ADDED\n");
+  }
+
+  @Test
   void refusesAGroupWhoseDirectoryIsLostEvenOnEveryHost() throws IOException {
     String disk = "groups.far.data=" + root.resolve("disk");
     try (TestHosts hosts = new TestHosts(root, 1).found("main near far", disk)) {
@@ -113,7 +119,9 @@ class FoundingTest {
             .withMessageContainingAll("volume is mounted", "groups." + group + ".generation=1");
       }
       assertThat(hosts.data(1).resolve("groups")).doesNotExist();
+      assertThat(hosts.host(1).unstartedGroups()).containsExactly("far", "near");
       Files.delete(hosts.data(1).resolve("host/near.group"));
+      assertThat(hosts.host(1).unstartedGroups()).containsExactly("far");
       hosts.add(1, "near");
       assertThat(hosts.plus(1, "near", 2)).isEqualTo(2);
       assertThatIOException()

@@ -16,8 +16,8 @@ import java.util.SortedMap;
 final class GroupsReport {
 
   static final String UNSTARTED =
-      "this host has its data, but has not started it. Start it, or move its directory away if the"
-          + " group is retired";
+      "this host has run it before, but has not started it. Start it, or if the group is retired,"
+          + " move its directory and host/NAME.group away";
 
   private static final List<String> STATES =
       List.of("stopped", "blocked", "not started", "not ready", "ready");
