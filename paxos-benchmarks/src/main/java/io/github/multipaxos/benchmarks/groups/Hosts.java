@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -81,7 +82,7 @@ final class Hosts implements AutoCloseable {
     List<Long> led = leaders();
     int id = 1 + led.indexOf(led.stream().max(Long::compare).orElseThrow());
     long start = System.nanoTime();
-    running.remove(id).kill();
+    Objects.requireNonNull(running.remove(id)).kill();
     awaitLeaders();
     return secondsSince(start);
   }
