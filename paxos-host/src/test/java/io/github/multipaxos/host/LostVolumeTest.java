@@ -32,6 +32,27 @@ class LostVolumeTest {
 
   @Tag("full")
   @Test
+  void stopsASecondClusterWhenAFounderOfAnAddedGroupCalls() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 1).found("old")) {
+      hosts.start(2, "old");
+      hosts.change(1, to -> to.add(2, hosts.address(2)));
+      await().until(() -> hosts.voters(2, "old").equals(List.of(1, 2)));
+      hosts.add(1, "new");
+      hosts.add(2, "new");
+      hosts.plus(2, "new", 7);
+      hosts.stop(2);
+      hosts.lose(1, "");
+      PaxosHost lost = hosts.start(1, "new");
+      hosts.plus(1, "new", 100);
+
+      hosts.start(2, "new");
+
+      await().until(() -> lost.failure().orElse("").contains("must not found a second cluster"));
+    }
+  }
+
+  @Tag("full")
+  @Test
   void addsNoGroupWithTheFirstMembersIfOnlyAStoppedOneKnowsBetter() throws IOException {
     try (TestHosts hosts = new TestHosts(root, 1).found("main")) {
       hosts.start(2, "main");

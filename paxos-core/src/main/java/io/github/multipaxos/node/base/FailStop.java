@@ -39,6 +39,11 @@ public final class FailStop {
     this.host = host;
   }
 
+  /** Returns whether the node belongs to a group of a host other than its main group. */
+  public boolean isBesideMain() {
+    return !group.isEmpty() && !group.equals("main");
+  }
+
   /** Stops the other nodes of the host, if there is one (rule N13), and returns {@code why}. */
   public String stopHost(String why) {
     if (host != null) {

@@ -192,7 +192,7 @@ public final class FoundingGuard {
     if (failStop.hasFailed() || firstMembers.contains(caller)) {
       return; // another first member never confirms this directory, or is a stranger (N4, N7)
     }
-    if (isUnused() || (itsFirstMembers.isEmpty() && mayBeSecondCluster(named))) {
+    if (isUnused() || (cameLater(itsFirstMembers) && mayBeSecondCluster(named))) {
       notes.put(new KnownPeer(self.node(), expected, 1, 0, LogPosition.NONE), () -> {});
       failStop.fail(
           "node "
@@ -202,6 +202,12 @@ public final class FoundingGuard {
               + explanation(expected));
       failStop.reason().ifPresent(failStop::stopHost);
     }
+  }
+
+  /** A host that joined later is a first member of the groups that were added since (rule G3). */
+  private boolean cameLater(SortedSet<NodeId> itsFirstMembers) {
+    return itsFirstMembers.isEmpty()
+        || (failStop.isBesideMain() && itsFirstMembers.containsAll(firstMembers));
   }
 
   /**
