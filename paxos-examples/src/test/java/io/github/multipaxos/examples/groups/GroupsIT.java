@@ -1,0 +1,152 @@
+package io.github.multipaxos.examples.groups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.examples.groups.HostProcess.Reply;
+import io.github.multipaxos.testkit.process.ProcessSuspension;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Freezes, cuts off, kills and replaces hosts with 100 groups and TLS, under load. After each fault
+ * every group must serve on every host that can, and in the end its history must be linearizable.
+ */
+@Tag("full")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+class GroupsIT {
+
+  private static final int HOSTS = 4;
+  private static final int GROUPS = ListHost.GROUPS.size();
+
+  private final Network network = new Network(HOSTS);
+  private final ListWorkload workload = new ListWorkload();
+  private final List<HostProcess> started = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void writeFiles() throws Exception {
+    X509Bundle authority =
+        new CertificateBuilder().subject("CN=ca").setIsCertificateAuthority(true).buildSelfSigned();
+    for (int id = 1; id <= HOSTS; id++) {
+      X509Bundle issued =
+          new CertificateBuilder()
+              .subject("CN=host")
+              .addSanUriName("paxos://" + ListHost.CLUSTER + "/" + id)
+              .buildIssuedBy(authority);
+      Path files = Files.createDirectory(directory.resolve("host-" + id));
+      Files.writeString(files.resolve("tls.crt"), issued.getCertificatePEM());
+      Files.writeString(files.resolve("tls.key"), issued.getPrivateKeyPEM());
+      Files.writeString(files.resolve("ca.crt"), authority.getCertificatePEM());
+      Files.writeString(files.resolve("hosts"), network.hostsFile(id));
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    workload.close();
+    started.forEach(HostProcess::close);
+    network.close();
+  }
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES) // its JVMs may share a fraction of a core
+  void everyGroupStaysLinearizableAndServesAfterEachFault() throws IOException {
+    HostProcess one = start(1, "found");
+    HostProcess two = start(2, "found");
+    HostProcess three = start(3, "found");
+    workload.awaitProgress("the start", one, two, three);
+
+    freeze(one, two, three);
+    cutOff(two, one, three);
+
+    awaitLeading(three);
+    three.close();
+    HostProcess four = start(4, "join");
+    workload.awaitProgress("the loss of host 3", one, two);
+
+    // All that have the data die while some groups have changed their members and others have not.
+    CompletableFuture<Reply> interrupted = replaceThree(one);
+    Awaitility.await("a part of the change")
+        .atMost(ListWorkload.PATIENCE)
+        .until(() -> count(one, "knows 4") >= GROUPS / 3 || interrupted.isDone());
+    one.close();
+    two.close();
+    HostProcess oneAgain = start(1, "restart");
+    HostProcess twoAgain = start(2, "restart");
+    workload.awaitProgress("the restart of hosts 1 and 2", oneAgain, twoAgain);
+    Awaitility.await("the repeated change of members")
+        .atMost(ListWorkload.PATIENCE)
+        .untilAsserted(() -> assertThat(replaceThree(twoAgain).get()).matches(Reply::isOk));
+
+    oneAgain.close(); // a majority is left only if the new host votes in every group
+    workload.awaitProgress("the replacement and the loss of host 1", twoAgain, four);
+    workload.verify();
+  }
+
+  private void freeze(HostProcess frozen, HostProcess one, HostProcess other) throws IOException {
+    awaitLeading(frozen);
+    ProcessSuspension suspension = ProcessSuspension.of(frozen.child().process().toHandle());
+    try (suspension) {
+      workload.awaitProgress("freezing a host", one, other);
+      workload.readAll(frozen); // it wakes up to these, and still takes itself for a leader
+    }
+    workload.awaitProgress("thawing it", frozen, one, other);
+  }
+
+  private void cutOff(HostProcess alone, HostProcess one, HostProcess other) {
+    awaitLeading(alone);
+    network.cutOff(alone.id());
+    long mark = workload.mark();
+    workload.awaitProgress("cutting a host off", one, other);
+    workload.readAll(alone);
+    alone.ask("leads").join(); // it has begun the reads
+    assertThat(workload.groupsServed(alone, mark)).as("groups served without a majority").isZero();
+    network.heal();
+    workload.awaitProgress("healing the network", alone, one, other);
+  }
+
+  /** A fault should hit leaders as well as followers. */
+  private static void awaitLeading(HostProcess host) {
+    Awaitility.await("leaders on host " + host.id())
+        .atMost(ListWorkload.PATIENCE)
+        .until(() -> count(host, "leads") >= GROUPS / 10);
+  }
+
+  private static int count(HostProcess host, String request) throws Exception {
+    Reply reply = host.ask(request).get();
+    assertThat(reply).as("reply of %s", host).matches(Reply::isOk);
+    return Integer.parseInt(reply.text());
+  }
+
+  private CompletableFuture<Reply> replaceThree(HostProcess at) {
+    return at.ask("replace 3 4 " + network.address(4));
+  }
+
+  private HostProcess start(int id, String mode) throws IOException {
+    String members =
+        mode.equals("join")
+            ? network.address(id)
+            : "1=" + network.address(1) + ",2=" + network.address(2) + ",3=" + network.address(3);
+    HostProcess host = new HostProcess(id, directory.resolve("host-" + id), mode, members);
+    started.add(host);
+    workload.add(host);
+    return host;
+  }
+}
