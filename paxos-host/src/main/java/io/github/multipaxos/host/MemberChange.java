@@ -1,5 +1,6 @@
 package io.github.multipaxos.host;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.NodeStatus;
@@ -46,11 +47,17 @@ final class MemberChange {
   private static final String STARTED_LATE = "it was started during the change";
   private static final String REMOVED =
       "this host is not a member of the cluster any more; repeat the change on a member";
+  private static final String OUTDATED = "this host had not learnt of an earlier change";
+
   private static final String HELD_BACK =
       "it changes after the others, because this host would not vote any more";
 
   private record Step(String group, PaxosNode<?, ?> node, Consumer<MembershipEdit> edit) {}
 
+  /** A group that seems to have the result in this epoch. */
+  private record Skipped(String group, PaxosNode<?, ?> node, long epoch) {}
+
+  private final List<Skipped> skipped = new ArrayList<>();
   private final Deque<Step> waiting = new ArrayDeque<>();
   private final SortedMap<String, Throwable> failures = new TreeMap<>();
   private final SortedMap<String, MembershipPreview> previews = new TreeMap<>();
@@ -107,6 +114,8 @@ final class MemberChange {
         failures.put(step.group(), new RejectedException(RejectionReason.REMOVED, REMOVED));
       } else if (!hasResult(status, status.members(), step.edit())) {
         add(step, status);
+      } else if (!status.members().membership().settings(status.identity().node()).isWitness()) {
+        skipped.add(new Skipped(step.group(), step.node(), status.members().epoch()));
       }
     } catch (IllegalArgumentException refusal) {
       if (begun.isEmpty()
@@ -199,8 +208,26 @@ final class MemberChange {
 
   /** Runs on {@code thread}, a single one, because the futures complete on those of the groups. */
   CompletableFuture<Void> start(Executor thread) {
-    thread.execute(() -> proceed(thread));
+    var confirmations =
+        skipped.stream().map(it -> confirm(it, thread)).toArray(CompletableFuture<?>[]::new);
+    var unused = CompletableFuture.allOf(confirmations).thenRunAsync(() -> proceed(thread), thread);
     return result;
+  }
+
+  /** A replica that was just cut off or frozen still trusts its members and its leader. */
+  private CompletableFuture<?> confirm(Skipped it, Executor thread) {
+    return it.node()
+        .read(Consistency.LINEARIZABLE, () -> true)
+        .handleAsync(
+            (read, failure) -> {
+              if (failure != null) {
+                failures.put(it.group(), failure);
+              } else if (it.node().status().members().epoch() != it.epoch()) {
+                failures.put(it.group(), unchanged(OUTDATED));
+              }
+              return true;
+            },
+            thread);
   }
 
   private void proceed(Executor thread) {

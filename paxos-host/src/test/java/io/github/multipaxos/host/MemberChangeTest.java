@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +60,19 @@ class MemberChangeTest {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> hosts.host(1).changeMembers(to -> to.remove(9)).join())
           .withMessageContaining("node 9 is not a member");
+    }
+  }
+
+  @Tag("full")
+  @Test
+  void skipsNoGroupWhoseMembersAMajorityDoesNotConfirm() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2).found("a", "operation-timeout=1s")) {
+      Consumer<MembershipEdit> edit = to -> to.priority(1, 5);
+      hosts.change(1, edit);
+      await().until(() -> hosts.node(1, "a").status().leader().equals(Optional.of(NodeId.of(1))));
+      hosts.stop(2); // host 1 takes itself for the leader for another election timeout
+
+      assertThatThrownBy(hosts.host(1).changeMembers(edit)::join).hasMessageContaining("[a]");
     }
   }
 
