@@ -22,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +83,7 @@ final class ListHost {
         Tls.fromPem(files.resolve("tls.crt"), files.resolve("tls.key"), files.resolve("ca.crt"));
     NettyOptions network =
         NettyOptions.builder()
-            .listen(new InetSocketAddress(Network.LISTEN, 0))
+            .listen(new InetSocketAddress(InetAddress.getAllByName(Network.LISTEN)[0], 0))
             .keepAlive(Duration.ofSeconds(3))
             .handshakeTimeout(Duration.ofMinutes(1)) // hundreds of them, on cores that may be busy
             .build();
