@@ -566,7 +566,7 @@ public final class RocksStore implements DiskState, Closeable {
     }
   }
 
-  private synchronized RocksDB db() {
+  synchronized RocksDB db() {
     requireNotClosed();
     if (db == null) {
       throw new IllegalStateException(

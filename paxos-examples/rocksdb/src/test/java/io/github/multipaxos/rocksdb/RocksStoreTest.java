@@ -339,7 +339,8 @@ class RocksStoreTest {
   }
 
   /** Fails a flush, after which RocksDB refuses writes. Returns the links that cause that. */
-  private List<Path> fillDisk(RocksStore store, String name) throws IOException {
+  private List<Path> fillDisk(RocksStore store, String name) throws Exception {
+    store.db().disableFileDeletions(); // or RocksDB deletes the links as strays, and has room again
     List<Path> tables = new ArrayList<>();
     for (int number = 1; number < 200; number++) {
       Path table = database(name).resolve(String.format(Locale.ROOT, "%06d.sst", number));
@@ -352,7 +353,7 @@ class RocksStoreTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   @Tag("full") // RocksDB looks for room every five seconds
-  void slotsThatEndOnAFullDiskAreInTheNextSnapshot() throws IOException {
+  void slotsThatEndOnAFullDiskAreInTheNextSnapshot() throws Exception {
     RocksStore store = newStore("a");
     slot(store, 1);
     List<Path> tables = fillDisk(store, "a");
@@ -376,7 +377,7 @@ class RocksStoreTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aFullDiskDoesNotFillTheMemory() throws IOException {
+  void aFullDiskDoesNotFillTheMemory() throws Exception {
     RocksStore store = newStore("a");
     slot(store, 1);
     fillDisk(store, "a");
