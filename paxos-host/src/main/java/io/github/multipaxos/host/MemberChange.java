@@ -114,7 +114,9 @@ final class MemberChange {
         failures.put(step.group(), new RejectedException(RejectionReason.REMOVED, REMOVED));
       } else if (!hasResult(status, status.members(), step.edit())) {
         add(step, status);
-      } else if (!status.members().membership().settings(status.identity().node()).isWitness()) {
+      } else if (status.members().membership().settings(status.identity().node()).isWitness()) {
+        waiting.add(step); // it cannot confirm its members with a read, so it asks the leader
+      } else {
         skipped.add(new Skipped(step.group(), step.node(), status.members().epoch()));
       }
     } catch (IllegalArgumentException refusal) {

@@ -77,6 +77,24 @@ class MemberChangeTest {
   }
 
   @Tag("full")
+  @Test
+  void aWitnessAsksTheLeaderInsteadOfSkippingAGroup() throws IOException {
+    try (TestHosts hosts = new TestHosts(root, 2, 3).found("a")) {
+      hosts.start(3, "a");
+      Consumer<MembershipEdit> edit = to -> to.addWitness(3, hosts.address(3));
+      hosts.change(1, edit);
+      long epoch = hosts.node(1, "a").status().members().epoch();
+      await().until(() -> hosts.node(3, "a").status().ballot().epoch() == epoch);
+      await().until(() -> hosts.node(3, "a").status().members().epoch() == epoch);
+      await().until(() -> hosts.node(3, "a").status().leader().isPresent());
+
+      hosts.change(3, edit);
+
+      assertThat(hosts.node(3, "a").status().members().epoch()).isGreaterThan(epoch);
+    }
+  }
+
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void leavesNoGroupBehindThatTheNewHostWouldFoundAgain(boolean startsLate) throws IOException {
