@@ -180,6 +180,8 @@ class ListenerTest {
           cluster.testMembers().stream()
               .map(testMember -> OperationResult.of(testMember.propose("by " + testMember.id())))
               .toList();
+      // On shared threads, its turn may come only when the pool has replaced a blocked thread.
+      cluster.testMember(1).events().awaitOne("the first event", it -> true);
       int told = cluster.testMember(1).events().size();
       gate.open();
 
