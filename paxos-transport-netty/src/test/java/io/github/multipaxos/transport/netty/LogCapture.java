@@ -14,12 +14,15 @@ import org.slf4j.LoggerFactory;
 /** Collects what the transport logs while a test runs. */
 final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(20);
+
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
   private final Logger logger =
       (Logger) LoggerFactory.getLogger("io.github.multipaxos.transport.netty");
   private final Level before = logger.getLevel();
 
   static LogCapture begin() {
+    AsyncLogger.flush(FLUSH_TIMEOUT); // or the last lines of the previous test could be counted
     LogCapture capture = new LogCapture();
     capture.start();
     capture.logger.setLevel(Level.INFO);
@@ -34,7 +37,7 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
   }
 
   List<String> lines(String containing) {
-    AsyncLogger.flush(Duration.ofSeconds(20));
+    AsyncLogger.flush(FLUSH_TIMEOUT);
     return lines.stream().filter(line -> line.contains(containing)).toList();
   }
 
