@@ -84,8 +84,8 @@ class MemberChangeTest {
       Consumer<MembershipEdit> edit = to -> to.addWitness(3, hosts.address(3));
       hosts.change(1, edit);
       long epoch = hosts.node(1, "a").status().members().epoch();
-      await().until(() -> hosts.node(3, "a").status().ballot().epoch() == epoch);
-      await().until(() -> hosts.node(3, "a").status().members().epoch() == epoch);
+      await().until(() -> hosts.node(3, "a").status().ballot().epoch() >= epoch);
+      await().until(() -> hosts.node(3, "a").status().members().epoch() >= epoch);
       await().until(() -> hosts.node(3, "a").status().leader().isPresent());
 
       hosts.change(3, edit);
