@@ -43,7 +43,6 @@ final class RunningHost {
   private final Upkeep upkeep;
   private final Future<?> rounds;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private volatile @Nullable String failure;
   private volatile boolean isClosing;
   private @Nullable MemberChange change; // guarded by this
 
@@ -67,7 +66,7 @@ final class RunningHost {
     this.port =
         SharedPort.open(options.cluster(), options.self(), options.transportOf(PaxosHost.MAIN));
     this.threads =
-        new SharedThreads(name(), options.config().with(options.settings()), this::onFatal);
+        new SharedThreads(name(), options.config().with(options.settings()), why -> closeApart());
     this.logs = new SharedLogs(threads::pool, threads.timer());
     this.changes = threads.pool("members", 1).lane("");
     long period = upkeep.period().toNanos();
@@ -234,11 +233,11 @@ final class RunningHost {
   }
 
   boolean isRunning() {
-    return !isClosing && failure == null;
+    return !isClosing && failure().isEmpty();
   }
 
   Optional<String> failure() {
-    return Optional.ofNullable(failure);
+    return threads.fatal();
   }
 
   Optional<String> awaitStop() throws InterruptedException {
@@ -247,7 +246,7 @@ final class RunningHost {
           "awaitStop() was called on a thread of the host; call it on one of your own");
     }
     synchronized (this) {
-      while (!closed.isDone() && (isClosing || failure != null || groupFailure().isEmpty())) {
+      while (!closed.isDone() && (!isRunning() || groupFailure().isEmpty())) {
         wait();
       }
     }
@@ -256,11 +255,6 @@ final class RunningHost {
 
   private synchronized void wakeWaiters() {
     notifyAll();
-  }
-
-  private void onFatal(String reason) {
-    failure = reason;
-    closeApart();
   }
 
   void close() {
@@ -302,7 +296,7 @@ final class RunningHost {
             () -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
       }
       threads.closeNodes();
-      String reason = failure;
+      String reason = failure().orElse(null);
       if (reason != null && FoundingGuard.isRefusal(reason)) {
         directory.noteRefusal(reason);
       }

@@ -176,6 +176,7 @@ class FoundingTest {
       hosts.node(2, "a").close();
 
       PaxosHost lost = hosts.start(1, "a b", "max-reconnect=1m");
+      lost.groups().get("a").awaitStop(); // which may be before the host's next round
 
       assertThat(lost.awaitStop()).get().asString().contains("knows another data directory");
       assertThat(lost.groups().get("a").status().failure()).isPresent();

@@ -158,8 +158,8 @@ public final class EpochTracker {
     missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     relays.begin(addresses(next), next.membership());
     identities.forget(it -> MembershipStatus.of(it, next).isRemoved());
+    operations.accept(next); // first, so that whoever hears of a removal is also rejected for it
     statusView.enter(next);
-    operations.accept(next);
     MembershipStatus memberStatus = MembershipStatus.of(self.node(), next);
     if (memberStatus.isRemoved()) {
       LOG.warn("{}; stop this node when local reads are not needed", memberStatus.problem());

@@ -8,6 +8,7 @@ import io.github.multipaxos.node.base.SharedLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -131,6 +132,11 @@ public final class SharedThreads implements AutoCloseable {
     } catch (Throwable e) { // the rounds must go on, because they shut the nodes down
       nodes.onError(e);
     }
+  }
+
+  /** Returns why all nodes were failed. It is known up to a round before the call of onFatal. */
+  public Optional<String> fatal() {
+    return Optional.ofNullable(nodes.fatal());
   }
 
   /** Returns whether the caller is on a thread that closing would have to wait for. */
