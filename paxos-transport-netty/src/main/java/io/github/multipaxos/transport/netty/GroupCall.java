@@ -103,7 +103,7 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
 
   private void read(ChannelHandlerContext context, ByteBuf bytes) throws MalformedFrameException {
     if (!Preface.mayBegin(bytes)) {
-      fail(context, noHost(Kind.REFUSED_BY_PEER));
+      fail(context, noHost());
       return;
     }
     Preface answer = Preface.read(bytes);
@@ -140,10 +140,23 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
         Kind.REFUSED_BY_PEER, "answer " + answer.kind(), "revision " + answer.revision(), reason);
   }
 
-  /** A lone node closes the connection, or with TLS refuses it in a frame. */
-  private Declined noHost(Kind kind) {
+  /** A lone node closes the connection, and so does a proxy in front of a host that is down. */
+  private Declined noAnswer() {
     return new Declined(
-        kind,
+        Kind.UNREACHABLE,
+        "no host",
+        "no host",
+        peer
+            + " does not answer the call for group '"
+            + group
+            + "'; check that it is running and that its address is correct, also behind a proxy. If"
+            + " it is a node without groups, start it as a PaxosHost with that group");
+  }
+
+  /** A lone node with TLS may refuse the call in a frame. */
+  private Declined noHost() {
+    return new Declined(
+        Kind.REFUSED_BY_PEER,
         "no host",
         "no host",
         peer
@@ -156,13 +169,13 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     boolean isReset = cause instanceof IOException && !(cause instanceof ConnectException);
-    fail(context, isReset ? noHost(Kind.UNREACHABLE) : cause);
+    fail(context, isReset ? noAnswer() : cause);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (!isOver) {
-      fail(context, noHost(Kind.UNREACHABLE)); // a proxy without a backend does the same
+      fail(context, noAnswer());
     }
   }
 

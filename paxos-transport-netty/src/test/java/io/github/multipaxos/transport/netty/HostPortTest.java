@@ -102,6 +102,19 @@ class HostPortTest {
     awaitConnected(List.of(hosts.group(hosts.open(2), "locks", 2)), 1);
   }
 
+  /** So does a proxy whose backend is down. */
+  @Test
+  void doesNotTakeAPeerThatClosesWithoutAnAnswerForALoneNode() throws Exception {
+    try (ServerSocket two = new ServerSocket(hosts.port(2), 5, InetAddress.getLoopbackAddress())) {
+      TestNode locks = hosts.group(hosts.open(1), "locks", 1);
+      two.accept().close();
+
+      ConnectionProblem problem = problem(locks, 2, "group 'locks'");
+      assertThat(problem.kind()).isEqualTo(ConnectionProblem.Kind.UNREACHABLE);
+      assertThat(problem.reason()).contains("check that it is running", "proxy");
+    }
+  }
+
   /** So does a node of commit 022ffe1c with TLS. */
   @Test
   void explainsAPeerThatAnswersThePrefaceWithAFrame() throws Exception {
