@@ -417,6 +417,30 @@ class GroupsTest {
   }
 
   @Test
+  @Tag("full") // restarts its member
+  void anEmptiedNoteLetsNoGroupTakeTheLogOfAnother() throws IOException {
+    ApplicationContextRunner twins = member(NamedWords.class, MoreWords.class);
+    twins.withPropertyValues("paxos.main=first").run(it -> assertThat(it).hasNotFailed());
+    Files.writeString(data.resolve(".state-machines"), "");
+
+    assertRefused(twins.withPropertyValues("paxos.main=more"), "Set paxos.main=first");
+    twins.withPropertyValues("paxos.main=first").run(it -> assertThat(it).hasNotFailed());
+  }
+
+  @Test
+  @Tag("full") // restarts its member
+  void aLostNoteLetsNoRenamedGroupBeginAgain() throws IOException {
+    ApplicationContextRunner words = member(Words.class).withPropertyValues("paxos.main=words");
+    words.withUserConfiguration(Numbers.class).run(it -> assertThat(it).hasNotFailed());
+    Files.delete(data.resolve(".state-machines"));
+    ApplicationContextRunner renamed = words.withUserConfiguration(RenamedNumbers.class);
+
+    assertRefused(renamed, "@PaxosGroup(\"numbers\")");
+    Files.writeString(data.resolve(".state-machines"), "words=main");
+    renamed.run(it -> assertThat(it).hasNotFailed());
+  }
+
+  @Test
   void refusesWhatCannotWork() {
     assertRefused(member(Words.class, Jobs.class), "has @SchedulerLock, but there is no");
     assertRefused(member(Words.class, Numbers.class), "[words, numbers], and only one can be main");

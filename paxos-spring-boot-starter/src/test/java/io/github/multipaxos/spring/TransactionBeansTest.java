@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.commit.EnlistingDataSource;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
@@ -107,6 +110,40 @@ class TransactionBeansTest {
             });
 
     assertThat(shop[0].hasWorkedAtTheEnd()).isTrue();
+  }
+
+  @Test
+  void commitsInTwoDatabasesBesideAStateMachineOrNamesTheNextStep() {
+    ApplicationContextRunner application =
+        member("paxos.transactions.enabled=true", "paxos.tick=10ms")
+            .withClassLoader(new FilteredClassLoader("jakarta.jms"))
+            .withUserConfiguration(Databases.class, GroupsTest.Words.class);
+    assertFails(application, "needs the lock service; set paxos.coordination=true");
+
+    application
+        .withPropertyValues("paxos.coordination=true")
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              List<DataSource> both = List.of(shop.usual(), shop.stock());
+              both.forEach(it -> update(it, "CREATE TABLE sold (id INT)"));
+              new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                  .executeWithoutResult(
+                      status -> both.forEach(it -> update(it, "INSERT INTO sold VALUES (1)")));
+
+              assertThat(both).map(it -> update(it, "DELETE FROM sold")).containsExactly(1, 1);
+              assertThat(context.getBean(PaxosHost.class).groups())
+                  .containsOnlyKeys("main", "coordination");
+            });
+  }
+
+  private static int update(DataSource source, String sql) {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      return statement.executeUpdate(sql);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static String describe(DataSource source) {

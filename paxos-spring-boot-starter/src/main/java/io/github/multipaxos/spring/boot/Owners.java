@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * Remembers which state machine has written which directory, and refuses a layout in which one
@@ -86,11 +87,17 @@ final class Owners {
           "'%s' has its data in %s, and would begin again as the main group; set paxos.main=%s and paxos.cluster as before"
               .formatted(main.get().name(), directoryOf(main.get().name()), Layout.NO_MAIN));
     }
-    for (String name : recorded(GROUP)) {
+    for (String name : places.isEmpty() ? stored() : recorded(GROUP)) {
       if (layout.named(name).isEmpty() && hasDirectory(name)) {
         abandon(name, directoryOf(name), cluster.isEmpty() && main.isPresent());
       }
     }
+  }
+
+  /** Returns the groups that have a directory, in place of a file that is lost or empty. */
+  private List<String> stored() {
+    String[] names = data.resolve(SharedLogs.GROUPS).toFile().list();
+    return names == null ? List.of() : Stream.of(names).sorted().toList();
   }
 
   /** Without {@code paxos.cluster}, a cluster has the name of its state machine. */
@@ -127,9 +134,15 @@ final class Owners {
     return Optional.empty();
   }
 
-  /** A main group may gain an annotation, as long as no other group takes its former name. */
+  /**
+   * A main group may gain an annotation, as long as no other group takes its former name. A group
+   * with a directory of its own was not main.
+   */
   private boolean is(Group group, String name) {
-    return group.name().equals(name) || (group.kind().equals(name) && layout.named(name).isEmpty());
+    return group.name().equals(name)
+        || (group.kind().equals(name)
+            && layout.named(name).isEmpty()
+            && !hasDirectory(group.name()));
   }
 
   private void checkFormerMain(String owner, Path directory) {
@@ -157,9 +170,13 @@ final class Owners {
   /** Data that nobody claims stays. Beside a group that is about to begin, it looks renamed. */
   private void abandon(String name, Path directory, boolean isMainNew) {
     if (isMainNew || hasNewGroup()) {
+      String release =
+          places.isEmpty()
+              ? "write a line NAME=main or NAME=group for each of the others into"
+              : "delete its line in";
       throw new IllegalStateException(
-          "%s has the data of '%s', which this application does not run, and a group of %s would begin empty. If '%s' was renamed, give its state machine @PaxosGroup(\"%s\"). If it was removed for good, delete its line in %s"
-              .formatted(directory, name, names(), name, name, data.resolve(FILE)));
+          "%s has the data of '%s', which this application does not run, and a group of %s would begin empty. If '%s' was renamed, give its state machine @PaxosGroup(\"%s\"). If it was removed for good, %s %s"
+              .formatted(directory, name, names(), name, name, release, data.resolve(FILE)));
     }
     AsyncLogger.of(Owners.class)
         .warn("the application does not run the group '{}'; its data stays in {}", name, directory);
