@@ -92,6 +92,7 @@ final class Founding {
     }
     stored.remove(group);
     startedNanos.put(group, System.nanoTime());
+    replicas.opening(group);
     return start;
   }
 
@@ -158,7 +159,9 @@ final class Founding {
 
   private Start replace(String group, GroupNote lost) throws IOException {
     NodeId next = ReplicaIds.of(options.generationOf(group), options.id());
-    if (next.compareTo(lost.replica()) <= 0) {
+    // The generation with which a host has joined says nothing about the groups added since.
+    boolean isMeant = !lost.isAdded() || options.settings().group(group).has("generation");
+    if (!isMeant || next.compareTo(lost.replica()) <= 0) {
       int generation = ReplicaIds.generationOf(lost.replica()) + 1;
       throw new IOException(
           ("%s has no identity file, but this host has run the group '%s' before. Check the path, and that"
@@ -218,8 +221,8 @@ final class Founding {
   }
 
   /** Returns whether a group with which this host has joined has yet to make it a member. */
-  private boolean isBeingAdded() {
-    for (var entry : replicas.all().entrySet()) {
+  private boolean isBeingAdded() throws IOException {
+    for (var entry : replicas.whenOpened().entrySet()) {
       GroupNote note = directory.notes().get(entry.getKey());
       if (note != null && !note.isAdded()) {
         NodeStatus status = await(entry.getValue(), Founding::isRecovering);
@@ -302,7 +305,7 @@ final class Founding {
 
   /** Returns the members of the group that stands for the host; empty if it has not formed. */
   private Optional<Hosts> model(String except) throws IOException {
-    Map<String, PaxosNode<?, ?>> running = replicas.all();
+    Map<String, PaxosNode<?, ?>> running = replicas.whenOpened();
     boolean isMainDue = !HostOptions.isMain(except) && !running.containsKey(PaxosHost.MAIN);
     Optional<String> resting =
         isMainDue && HostDirectory.hasLog(options.directoryOf(PaxosHost.MAIN))

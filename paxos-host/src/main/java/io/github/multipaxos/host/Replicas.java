@@ -1,6 +1,7 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,10 @@ final class Replicas {
 
   private final SortedMap<String, PaxosNode<?, ?>> nodes = new TreeMap<>(MAIN_FIRST);
   private final List<BiConsumer<String, PaxosNode<?, ?>>> listeners = new ArrayList<>();
+
+  /** The groups that are opening their directories, with the threads that start them. */
+  private final Map<String, Thread> opening = new TreeMap<>();
+
   private boolean isClosed;
 
   synchronized void requireFree(String group) {
@@ -48,10 +53,36 @@ final class Replicas {
     taken.put(group, group);
   }
 
+  /**
+   * Notes that the calling thread opens a group's directory, until it adds or removes the group.
+   */
+  synchronized void opening(String group) {
+    opening.put(group, Thread.currentThread());
+  }
+
+  /**
+   * Returns {@link #all} once no other thread opens a directory. Until then, neither the files nor
+   * the node of that group can tell its members.
+   */
+  synchronized SortedMap<String, PaxosNode<?, ?>> whenOpened() throws InterruptedIOException {
+    try {
+      while (!opening.values().stream().allMatch(Thread.currentThread()::equals)) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException(
+          "interrupted while the groups " + opening.keySet() + " were starting; repeat the start");
+    }
+    return all();
+  }
+
   void add(String group, PaxosNode<?, ?> node) {
     List<BiConsumer<String, PaxosNode<?, ?>>> waiting;
     synchronized (this) {
       nodes.put(group, node);
+      opening.remove(group);
+      notifyAll();
       waiting = List.copyOf(listeners);
     }
     waiting.forEach(it -> it.accept(group, node));
@@ -60,6 +91,8 @@ final class Replicas {
   synchronized void remove(String group) {
     nodes.remove(group);
     taken.remove(group);
+    opening.remove(group);
+    notifyAll();
   }
 
   void listen(BiConsumer<String, PaxosNode<?, ?>> listener) {

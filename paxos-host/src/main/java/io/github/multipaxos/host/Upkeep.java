@@ -215,7 +215,9 @@ final class Upkeep implements Runnable {
             }
           }
         });
-    awaited.forEach((replica, waiting) -> warnings.add(awaiting(replica, waiting)));
+    boolean hasGenerations =
+        groups.values().stream().anyMatch(it -> it.members().lastId() >= ReplicaIds.HOSTS);
+    awaited.forEach((replica, waiting) -> warnings.add(awaiting(replica, waiting, hasGenerations)));
     if (!others.isEmpty()) {
       warnings.add(
           "the groups %s do not have the hosts %s; unless a change of the members is running, repeat it"
@@ -224,15 +226,18 @@ final class Upkeep implements Runnable {
     return warnings;
   }
 
-  private static String awaiting(NodeId replica, List<String> groups) {
-    int generation = ReplicaIds.generationOf(replica);
+  /** A host that needs a generation for one group may have been given it for all. */
+  private static String awaiting(NodeId replica, List<String> groups, boolean hasGenerations) {
     return "the groups %s wait for host %d to join; start them there%s"
         .formatted(
             groups,
             ReplicaIds.hostOf(replica),
-            generation == 0
-                ? ""
-                : ", each with groups.NAME.generation=" + generation + " and without a directory");
+            hasGenerations
+                ? ", each with groups.NAME.generation="
+                    + ReplicaIds.generationOf(replica)
+                    + ". If one was started there with another generation, first delete its files"
+                    + " and host/NAME.group on that host"
+                : "");
   }
 
   private static Set<Integer> hostsIn(NodeStatus status) {

@@ -112,6 +112,44 @@ class RestoredHostTest {
     assertThat(hosts.plus(2, other, 0)).isEqualTo(kept);
   }
 
+  private void restoreAndAddAGroup() throws IOException {
+    hosts = new TestHosts(root, 1).found("main");
+    backUp();
+    hosts.lose(1, "");
+    paxos("restore /backups --all --host 1 --to /host-1 --cluster shop-2");
+    hosts.start(1, "main late", "cluster=shop-2").whenReady().join();
+  }
+
+  @Test
+  void namesTheGenerationOfAGroupThatWasAddedAfterTheRestore() throws IOException {
+    restoreAndAddAGroup();
+    hosts.start(2, "main late", "cluster=shop-2", "generation=1");
+
+    var unused =
+        hosts.begin(
+            1,
+            to -> to.add(2, hosts.address(2)),
+            () -> hosts.host(1).warnings().toString().contains("[late] wait for host 2"));
+    assertThat(hosts.host(1).warnings().toString())
+        .contains("groups.NAME.generation=0", "host/NAME.group");
+    hosts.lose(2, "groups/late");
+    hosts.lose(2, "host/late.group");
+    hosts.start(2, "main late", "cluster=shop-2", "generation=1", "groups.late.generation=0");
+    hosts.change(1, to -> to.add(2, hosts.address(2)));
+
+    assertThat(hosts.voters(1, "main")).containsExactly(10_001, 10_002);
+    assertThat(hosts.voters(1, "late")).containsExactly(1, 2);
+  }
+
+  @Test
+  void theGenerationOfAHostDoesNotHideTheLossOfAnAddedGroup() throws IOException {
+    restoreAndAddAGroup();
+    hosts.lose(1, "groups/late");
+
+    assertThatThrownBy(() -> hosts.start(1, "main late", "cluster=shop-2", "generation=1"))
+        .hasMessageContainingAll("volume is mounted", "groups.late.generation=1");
+  }
+
   /** Rule N13, although the peer calls a replica of another generation. */
   @Test
   void foundsNoSecondClusterAfterLosingTheRestoredVolume() throws IOException {
