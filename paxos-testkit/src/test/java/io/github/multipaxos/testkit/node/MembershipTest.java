@@ -247,12 +247,15 @@ class MembershipTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("nodes 2 and 4 would have the same address");
     cluster.kill(2);
-    assertThatThrownBy(
-            () -> cluster.node(1).changeMembers(to -> to.remove(3)).get(20, TimeUnit.SECONDS))
-        .isInstanceOf(ExecutionException.class)
-        .cause()
-        .isInstanceOf(RejectedException.class)
-        .hasMessageContaining("missing are [2]");
+    // The outcome of a request that meets two leaders is unknown, and node 2 may have led.
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> await(cluster.node(1).changeMembers(to -> to.remove(3))))
+                    .cause()
+                    .isInstanceOf(RejectedException.class)
+                    .hasMessageContaining("missing are [2]"));
   }
 
   /** Such a node knows no leader, and not even who the present members are. */
