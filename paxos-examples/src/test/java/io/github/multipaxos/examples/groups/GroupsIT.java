@@ -9,8 +9,10 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -82,18 +84,21 @@ class GroupsIT {
     workload.awaitProgress("the loss of host 3", one, two);
 
     // All that have the data die while some groups have changed their members and others have not.
-    CompletableFuture<Reply> interrupted = replaceThree(one);
-    Awaitility.await("a part of the change")
-        .atMost(ListWorkload.PATIENCE)
-        .until(() -> count(one, "knows 4") >= GROUPS / 3 || interrupted.isDone());
+    workload.slowDown();
+    awaitChanged(GROUPS / 3, one, replaceThree(one));
     one.close();
     two.close();
     HostProcess oneAgain = start(1, "restart");
     HostProcess twoAgain = start(2, "restart");
     workload.awaitProgress("the restart of hosts 1 and 2", oneAgain, twoAgain);
-    Awaitility.await("the repeated change of members")
-        .atMost(ListWorkload.PATIENCE)
-        .untilAsserted(() -> assertThat(replaceThree(twoAgain).get()).matches(Reply::isOk));
+    Reply reply;
+    int attempts = 0;
+    do { // a group that changes its leader may leave the outcome unknown
+      CompletableFuture<Reply> repeated = replaceThree(twoAgain);
+      awaitChanged(GROUPS, twoAgain, repeated);
+      reply = Awaitility.await().atMost(ListWorkload.PATIENCE).until(() -> repeated.getNow(null), Objects::nonNull);
+    } while (!reply.isOk() && ++attempts < 10);
+    assertThat(reply).matches(Reply::isOk);
 
     oneAgain.close(); // a majority is left only if the new host votes in every group
     workload.awaitProgress("the replacement and the loss of host 1", twoAgain, four);
@@ -120,6 +125,17 @@ class GroupsIT {
     assertThat(workload.groupsServed(alone, mark)).as("groups served without a majority").isZero();
     network.heal();
     workload.awaitProgress("healing the network", alone, one, other);
+  }
+
+  /** The limit is for each group, because the time for all depends on the machine. */
+  private static void awaitChanged(int groups, HostProcess host, CompletableFuture<Reply> change) {
+    for (int next = 1; next <= groups && !change.isDone(); next++) {
+      int least = next;
+      Awaitility.await("the change of " + least + " groups")
+          .atMost(ListWorkload.PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .until(() -> count(host, "knows 4") >= least || change.isDone());
+    }
   }
 
   /** A fault should hit leaders as well as followers. */

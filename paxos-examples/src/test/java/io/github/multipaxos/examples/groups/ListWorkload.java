@@ -37,14 +37,14 @@ final class ListWorkload implements AutoCloseable {
    */
   private static final int TURNS = 6;
 
-  /** Leaves CPU time for elections and handshakes. */
-  private static final int MOST_PAUSE_MILLIS = 1000;
-
   private final History<Call, Answer> history = new History<>();
   private final List<Client> clients = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
   private final long startNanos = System.nanoTime();
+
+  /** Leaves CPU time for elections and handshakes. */
+  private volatile int mostPauseMillis = 1000;
 
   /** Gives the values, which also tell in which order the clients' rounds began. */
   private final AtomicLong lastValue = new AtomicLong();
@@ -68,7 +68,7 @@ final class ListWorkload implements AutoCloseable {
       later(next, 10);
       return;
     }
-    int pause = ThreadLocalRandom.current().nextInt(MOST_PAUSE_MILLIS);
+    int pause = ThreadLocalRandom.current().nextInt(mostPauseMillis);
     var unused =
         client
             .round()
@@ -80,6 +80,11 @@ final class ListWorkload implements AutoCloseable {
 
   private void later(Runnable task, int millis) {
     var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Lightens the load for a long phase, in which the build's other tests need the cores too. */
+  void slowDown() {
+    mostPauseMillis = 6000;
   }
 
   /** Returns a mark that only later rounds exceed. */
