@@ -59,6 +59,7 @@ public final class ClientOperations<C, R> {
   private final Identity self;
   private final PaxosConfig config;
   private final Ticks ticks;
+  private final int defaultTicks; // the conversion divides, which shows with small commands
   private final Inbox inbox;
   private final ProposalQueue<R> queue;
   private final ProposalScreen<R> screen;
@@ -95,6 +96,7 @@ public final class ClientOperations<C, R> {
     this.proposalEnds = stopwatch::proposalEnds;
     this.readEnds = stopwatch::readEnds;
     this.ticks = ticks;
+    this.defaultTicks = ticks.of(bounded(config.operationTimeout()));
     this.inbox = inbox;
     this.limiter = limiter;
     this.proposals = new PendingOperations<>(limiter);
@@ -144,7 +146,8 @@ public final class ClientOperations<C, R> {
     long now = ticks.nanos(); // read once, because reading the clock is expensive
     PendingOperation<R> operation =
         new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
-    queue.add(operation, payload, ticks.at(now) + ticks.of(timeout));
+    int timeoutTicks = timeout.equals(config.operationTimeout()) ? defaultTicks : ticks.of(timeout);
+    queue.add(operation, payload, ticks.at(now) + timeoutTicks);
     return operation.future();
   }
 

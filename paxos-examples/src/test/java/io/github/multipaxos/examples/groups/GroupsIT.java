@@ -96,7 +96,10 @@ class GroupsIT {
     do { // a group that changes its leader may leave the outcome unknown
       CompletableFuture<Reply> repeated = replaceThree(twoAgain);
       awaitChanged(GROUPS, twoAgain, repeated);
-      reply = Awaitility.await().atMost(ListWorkload.PATIENCE).until(() -> repeated.getNow(null), Objects::nonNull);
+      reply =
+          Awaitility.await()
+              .atMost(ListWorkload.PATIENCE)
+              .until(() -> repeated.getNow(null), Objects::nonNull);
     } while (!reply.isOk() && ++attempts < 10);
     assertThat(reply).matches(Reply::isOk);
 
