@@ -150,7 +150,7 @@
          busy, because many short tests wait for a timer or a disk. Two modules are built at once
          (.mvn/maven.config), so the ranges of ports allow four at most. -->
     <forkCount>3</forkCount>
-    <tests.forkSeconds>1800</tests.forkSeconds>
+    <tests.forkSeconds>5400</tests.forkSeconds>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
     <tests.full>false</tests.full>

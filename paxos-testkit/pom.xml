@@ -149,13 +149,6 @@
   </build>
   <profiles>
     <profile>
-      <!-- .ci/run has the searches of this module in a build of their own. -->
-      <id>no-searches</id>
-      <properties>
-        <excludedGroups>spec,search</excludedGroups>
-      </properties>
-    </profile>
-    <profile>
       <!-- Only the tests of other modules use the test kit, and mvn -Pseats runs none. -->
       <id>seats</id>
       <properties>

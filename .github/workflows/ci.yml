@@ -31,8 +31,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      # Each JDK has a job of its own here, so the script need not look for a second one.
-      - run: .ci/run --one-jdk
+      - run: .ci/run
       - name: keep the reports of a failure
         if: failure()
         uses: actions/upload-artifact@v7

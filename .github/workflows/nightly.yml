@@ -9,6 +9,21 @@ permissions:
   contents: read
 
 jobs:
+  verify:
+    name: all tests, and the searches at their full size
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # .ci/run builds an earlier commit, and upgrades a cluster from it
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: .ci/run --all
+
   simulate:
     name: simulate the ${{ matrix.profile }} profile
     runs-on: ubuntu-latest

@@ -14,7 +14,7 @@ permissions:
 jobs:
   release:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     environment: release
     steps:
       - uses: actions/checkout@v7
@@ -32,7 +32,7 @@ jobs:
       - name: make a signing key for the rehearsal
         if: github.event_name != 'push'
         run: gpg --batch --pinentry-mode loopback --passphrase rehearsal --quick-generate-key rehearsal@example.org ed25519 sign 1d
-      - run: .ci/run --one-jdk
+      - run: .ci/run --all
       - name: build, compare, sign and pack
         env:
           MAVEN_GPG_PASSPHRASE: ${{ github.event_name == 'push' && secrets.SIGNING_PASSPHRASE || 'rehearsal' }}

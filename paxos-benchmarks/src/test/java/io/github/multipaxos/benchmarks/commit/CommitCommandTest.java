@@ -45,6 +45,7 @@ class CommitCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts ten JVMs
   @Test
   void measuresEveryCoordinatorAndLeavesNoFiles() {

@@ -47,6 +47,7 @@ class GroupsCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts seven JVMs
   @Test
   void fillsBothTablesAndLeavesNoFiles() {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command {@code open} of the packaged jar. */
 @Tag("full")
+@Tag("nightly")
 class OpenIT {
 
   @TempDir private Path directory;

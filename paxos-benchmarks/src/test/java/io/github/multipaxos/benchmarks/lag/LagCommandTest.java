@@ -35,6 +35,7 @@ class LagCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @Test
   void measuresARealClusterAndLeavesNoFiles(@TempDir Path directory) {
     StringWriter out = new StringWriter();

@@ -60,6 +60,7 @@ class LocksCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"zookeeper", "etcd"})
   void measuresAPeer(String peer) {
@@ -76,6 +77,7 @@ class LocksCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @Test
   void measuresTimersHoldersAndSessions() {
     int code =

@@ -28,6 +28,7 @@ class TransferCommandTest {
   }
 
   @Tag("full")
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theDataCrossesTheLineNoFasterThanItCarries(boolean isSnapshot, @TempDir Path directory)
