@@ -16,6 +16,7 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -143,9 +144,15 @@ class WitnessTest {
     await().until(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
     assertThatThrownBy(() -> cluster.node(3).changeMembers(to -> to.upgrade()))
         .hasMessageContaining("request the upgrade on a member with a state machine");
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
-    assertThatThrownBy(() -> cluster.node(leader).transferLeadership(NodeId.of(3)).join())
-        .hasMessageContaining("node 3 is not among the members that may lead, [1, 2]");
+    await() // only a leader looks at the target, and an election may be in progress
+        .atMost(Duration.ofSeconds(60))
+        .ignoreException(NoSuchElementException.class)
+        .untilAsserted(
+            () -> {
+              int leader = cluster.node(1).status().leader().orElseThrow().value();
+              assertThatThrownBy(() -> cluster.node(leader).transferLeadership(NodeId.of(3)).join())
+                  .hasMessageContaining("node 3 is not among the members that may lead, [1, 2]");
+            });
     assertThatThrownBy(() -> cluster.node(1).changeMembers(to -> to.remove(1).remove(2)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("only witnesses would vote");
@@ -232,10 +239,16 @@ class WitnessTest {
                 cluster.node(1).status().supported().values().stream()
                     .anyMatch(it -> it.commands() == Versions.ANY_COMMANDS));
 
-    assertThatThrownBy(
-            () -> change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)))))
-        .hasCauseInstanceOf(RejectedException.class)
-        .hasMessageContaining("the witnesses [3] run without a state machine");
+    // The refusal takes two election timeouts. A new ballot meanwhile leaves the outcome unknown.
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> {
+              var asked = cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)));
+              assertThatThrownBy(() -> change(asked))
+                  .hasCauseInstanceOf(RejectedException.class)
+                  .hasMessageContaining("the witnesses [3] run without a state machine");
+            });
     write(1, 3);
   }
 
