@@ -140,6 +140,7 @@ class MembershipTest {
       cluster.kill(id);
     }
     write(5, 20);
+    requireEverything(6); // a change builds on the members that its node knows, and node 6 may lag
     cluster.join(7);
     cluster.join(8);
     await(
