@@ -244,6 +244,8 @@ class StoreOnDiskTest {
   void aSparedStoreIsReplacedFromThePeersLog() throws IOException {
     PaxosNode<String, String> first = start(1, store(1, false));
     PaxosNode<String, String> second = start(2, store(2, false));
+    // A change waits only two election timeouts for the upgrade, and then conflicts with it.
+    await(() -> first.status().members().epoch() > 0);
     first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
     write(first, "a", "b");
     compact(first, second, 2);
