@@ -129,15 +129,31 @@ class FlightRecorderTest {
     startRecording("LeadershipTransfer");
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
       cluster.node(1).propose(1L).join();
-      int leader = cluster.node(1).status().leader().orElseThrow().value();
-      int target = leader % 3 + 1;
 
-      cluster.node(leader).transferLeadership(NodeId.of(target)).join();
+      // A transfer fails if the leader has changed, or if it takes an election timeout.
+      int target =
+          Awaitility.await()
+              .atMost(MAX_WAIT)
+              .ignoreExceptions()
+              .until(() -> transferToNextNode(cluster), it -> true);
 
-      RecordedEvent transfer = awaitEvent("LeadershipTransfer");
-      assertThat(transfer.getInt("target")).isEqualTo(target);
-      assertThat(transfer.getBoolean("hasSucceeded")).isTrue();
+      Awaitility.await() // the events of failed transfers come first
+          .atMost(MAX_WAIT)
+          .untilAsserted(
+              () -> {
+                RecordedEvent transfer = awaitEvent("LeadershipTransfer");
+                assertThat(transfer.getInt("target")).isEqualTo(target);
+                assertThat(transfer.getBoolean("hasSucceeded")).isTrue();
+              });
     }
+  }
+
+  /** Returns the new leader. */
+  private static int transferToNextNode(MemoryCluster<Total, Long, Long> cluster) {
+    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int target = leader % 3 + 1;
+    cluster.node(leader).transferLeadership(NodeId.of(target)).join();
+    return target;
   }
 
   @Test
