@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -199,7 +200,15 @@ class PaxosCommandTest {
   }
 
   @Test
-  void transfersTheLeadership() throws IOException {
+  void transfersTheLeadership() {
+    // An election may come between any two steps, and a transfer has only an election timeout.
+    await()
+        .atMost(MAX_WAIT)
+        .ignoreException(NoSuchElementException.class)
+        .untilAsserted(this::assertOnlyTheLeaderTransfers);
+  }
+
+  private void assertOnlyTheLeaderTransfers() throws IOException {
     int leader = cluster.node(1).status().leader().orElseThrow().value();
     int target = leader == 3 ? 2 : 3;
     try (OperationsServer leading =
