@@ -164,16 +164,20 @@ class OperationsServerTest {
     try (OperationsServer server = serve()) {
       cluster.node(1).propose(7L).join();
       cluster.kill(3);
-      await().atMost(MAX_WAIT).until(() -> get(server, "status.txt").body().contains("node 3 is"));
 
-      assertThat(get(server, "status.txt").body())
-          .startsWith("node 1 of cluster memory is ")
-          .containsPattern("\nnode 3 is unreachable; the cluster stops if one more voter fails\n")
-          .containsPattern("\nNODE  ROLE     CONNECTION     BEHIND  ADDRESS\n1     ")
-          .containsPattern("\n2     (voter |leader)   connected  .*  memory:2\n")
-          .containsPattern("\n3     (voter |leader)   unreachable +-  memory:3\n")
-          .containsPattern("\n[0-9:]{8}  node 3 disconnected: ");
+      // If node 3 has led, the text describes an election for a while.
+      await().atMost(MAX_WAIT).untilAsserted(() -> assertOnlyNode3IsUnreachable(server));
     }
+  }
+
+  private void assertOnlyNode3IsUnreachable(OperationsServer server) throws Exception {
+    assertThat(get(server, "status.txt").body())
+        .startsWith("node 1 of cluster memory is ")
+        .containsPattern("\nnode 3 is unreachable; the cluster stops if one more voter fails\n")
+        .containsPattern("\nNODE  ROLE     CONNECTION     BEHIND  ADDRESS\n1     ")
+        .containsPattern("\n2     (voter |leader)   connected  .*  memory:2\n")
+        .containsPattern("\n3     (voter |leader)   unreachable +-  memory:3\n")
+        .containsPattern("\n[0-9:]{8}  node 3 disconnected: ");
   }
 
   @Test
