@@ -12,12 +12,16 @@ import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates name hosts, and the log of node 2 is older than its settings. */
 class PeerHostsTest {
+
+  /** The first TLS handshake of a JVM takes seconds on busy cores. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
 
@@ -39,12 +43,16 @@ class PeerHostsTest {
     X509Bundle other = authority.issue(it -> it.addSanDnsName("other"));
     Members members = Loopback.members(3);
     NettyOptions options =
-        NettyOptions.defaults().withTls(Tls.fromFiles(authority.write(directory, local)));
+        NettyOptions.builder()
+            .handshakeTimeout(MAX_WAIT)
+            .build()
+            .withTls(Tls.fromFiles(authority.write(directory, local)));
 
     try (TestNode two = TestNode.join(members, options, 2)) {
       two.transport().setMembers(Members.of(List.of(members.get(NodeId.of(2)).orElseThrow())));
 
-      await().until(() -> isWrongCertificate(answer(members, local, 1))); // it was removed
+      // Node 1 was removed.
+      await().atMost(MAX_WAIT).until(() -> isWrongCertificate(answer(members, local, 1)));
       assertThat(answer(members, other, 3)).matches(PeerHostsTest::isWrongCertificate);
       assertThat(answer(members, local, 4)).matches(PeerHostsTest::isWrongCertificate);
       assertThat(answer(members, local, 3)).isInstanceOf(Hello.class);
