@@ -1,6 +1,5 @@
 package io.github.multipaxos.server.coordination;
 
-import static io.github.multipaxos.server.coordination.Programs.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +38,9 @@ class AllLimitsIT {
   private static final int DIRECT_MEBIBYTES = 256;
   private static final int BATCH = 4000;
   private static final long HOUR_MILLIS = 3_600_000;
+
+  /** A request can wait behind 7,680 listings of all locks, on cores that other tests share. */
+  private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
   private final int port = Loopback.freePort();
