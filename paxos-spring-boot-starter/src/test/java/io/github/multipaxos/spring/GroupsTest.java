@@ -25,6 +25,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.util.FileSystemUtils;
 
 /** Several state machines and the lock service in one member. */
 class GroupsTest {
@@ -324,7 +326,7 @@ class GroupsTest {
 
   @Test
   @Tag("full") // restarts its member four times
-  void aStateMachineGainsLocksAndGoesBackAndNeitherBeginsAgain() {
+  void aStateMachineGainsLocksAndGoesBackAndNeitherBeginsAgain() throws IOException {
     long[] before = new long[1];
     member(Words.class).run(it -> assertThat(countWord(it)).isOne());
     member(Words.class)
@@ -345,6 +347,19 @@ class GroupsTest {
     member()
         .withPropertyValues("paxos.main=none", "paxos.cluster=words")
         .run(it -> assertThat(token(it)).isGreaterThan(before[0]));
+
+    ApplicationContextRunner grown =
+        member(Numbers.class)
+            .withPropertyValues(
+                "paxos.main=none", "paxos.cluster=words", "paxos.coordination=true");
+    assertRefused(grown, "move all out of that directory except groups, host and .state-machines");
+    for (File file : data.toFile().listFiles()) {
+      if (!List.of("groups", "host", ".state-machines").contains(file.getName())) {
+        FileSystemUtils.deleteRecursively(file);
+      }
+    }
+    Files.deleteIfExists(data.resolve("host/main.group"));
+    grown.run(it -> assertThat(token(it)).isGreaterThan(before[0]));
   }
 
   @Test

@@ -170,16 +170,24 @@ final class Owners {
   /** Data that nobody claims stays. Beside a group that is about to begin, it looks renamed. */
   private void abandon(String name, Path directory, boolean isMainNew) {
     if (isMainNew || hasNewGroup()) {
-      String release =
-          places.isEmpty()
-              ? "write a line NAME=main or NAME=group for each of the others into"
-              : "delete its line in";
       throw new IllegalStateException(
-          "%s has the data of '%s', which this application does not run, and a group of %s would begin empty. If '%s' was renamed, give its state machine @PaxosGroup(\"%s\"). If it was removed for good, %s %s"
-              .formatted(directory, name, names(), name, name, release, data.resolve(FILE)));
+          "%s has the data of '%s', which this application does not run, and a group of %s would begin empty. If '%s' was renamed, give its state machine @PaxosGroup(\"%s\"). If it was removed for good, %s"
+              .formatted(directory, name, names(), name, name, release(directory)));
     }
     AsyncLogger.of(Owners.class)
         .warn("the application does not run the group '{}'; its data stays in {}", name, directory);
+  }
+
+  /** Without its line, the log of a former main group would be offered to the others. */
+  private String release(Path directory) {
+    if (directory.equals(directoryOf(PaxosHost.MAIN))) {
+      return "move all out of that directory except groups, host and %s, and delete %s"
+          .formatted(FILE, data.resolve("host").resolve("main.group"));
+    }
+    return (places.isEmpty()
+            ? "write a line NAME=main or NAME=group for each of the others into "
+            : "delete its line in ")
+        + data.resolve(FILE);
   }
 
   private boolean hasNewGroup() {
