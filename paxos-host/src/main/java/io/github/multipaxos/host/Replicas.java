@@ -67,6 +67,9 @@ final class Replicas {
   synchronized SortedMap<String, PaxosNode<?, ?>> whenOpened() throws InterruptedIOException {
     try {
       while (!opening.values().stream().allMatch(Thread.currentThread()::equals)) {
+        if (isClosed) {
+          throw new IllegalStateException("cannot start a group: its host has stopped");
+        }
         wait();
       }
     } catch (InterruptedException e) {
@@ -111,5 +114,6 @@ final class Replicas {
 
   synchronized void refuseMore() {
     isClosed = true;
+    notifyAll();
   }
 }

@@ -228,13 +228,14 @@ final class Upkeep implements Runnable {
 
   /** A host that needs a generation for one group may have been given it for all. */
   private static String awaiting(NodeId replica, List<String> groups, boolean hasGenerations) {
+    int generation = ReplicaIds.generationOf(replica);
     return "the groups %s wait for host %d to join; start them there%s"
         .formatted(
             groups,
             ReplicaIds.hostOf(replica),
             hasGenerations
                 ? ", each with groups.NAME.generation="
-                    + ReplicaIds.generationOf(replica)
+                    + (generation == 0 ? "0 and groups.NAME.join=true" : generation)
                     + ". If one was started there with another generation, first delete its files"
                     + " and host/NAME.group on that host"
                 : "");

@@ -64,6 +64,17 @@ class ParallelStartTest {
   }
 
   @Test
+  void stopsWaitingForAStartWhenTheHostStops() {
+    Replicas replicas = new Replicas();
+    replicas.opening("a");
+    Future<?> waiting = threads.submit(replicas::whenOpened);
+
+    replicas.refuseMore();
+
+    assertThatThrownBy(waiting::get).hasMessageContaining("its host has stopped");
+  }
+
+  @Test
   void addsGroupsWhileOthersOpenTheirDirectories() throws Exception {
     try (TestHosts hosts = new TestHosts(root, 1).found("a b")) {
       hosts.plus(1, "a", 5);

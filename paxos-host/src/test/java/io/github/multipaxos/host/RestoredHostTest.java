@@ -131,10 +131,16 @@ class RestoredHostTest {
             to -> to.add(2, hosts.address(2)),
             () -> hosts.host(1).warnings().toString().contains("[late] wait for host 2"));
     assertThat(hosts.host(1).warnings().toString())
-        .contains("groups.NAME.generation=0", "host/NAME.group");
+        .contains("groups.NAME.generation=0 and groups.NAME.join=true", "host/NAME.group");
     hosts.lose(2, "groups/late");
     hosts.lose(2, "host/late.group");
-    hosts.start(2, "main late", "cluster=shop-2", "generation=1", "groups.late.generation=0");
+    hosts.start(
+        2,
+        "main late",
+        "cluster=shop-2",
+        "generation=1",
+        "groups.late.generation=0",
+        "groups.late.join=true");
     hosts.change(1, to -> to.add(2, hosts.address(2)));
 
     assertThat(hosts.voters(1, "main")).containsExactly(10_001, 10_002);
