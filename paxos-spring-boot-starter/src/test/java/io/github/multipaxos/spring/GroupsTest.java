@@ -325,7 +325,7 @@ class GroupsTest {
   }
 
   @Test
-  @Tag("full") // restarts its member four times
+  @Tag("full") // restarts its member
   void aStateMachineGainsLocksAndGoesBackAndNeitherBeginsAgain() throws IOException {
     long[] before = new long[1];
     member(Words.class).run(it -> assertThat(countWord(it)).isOne());
