@@ -366,7 +366,9 @@ class TlsTransportTest {
     tls(2, certificate(2));
 
     long sent = 0;
-    while (log.lines("renewed the connection").size() < 2 || Instant.now().isBefore(expires)) {
+    while (log.lines("renewed the connection to peer=1").isEmpty()
+        || log.lines("renewed the connection to peer=2").isEmpty()
+        || Instant.now().isBefore(expires)) {
       for (int i = 0; i < 50; i++) {
         one.send(2, new ReadIndexRequest(1, sent));
         two.send(1, new ReadIndexRequest(2, sent++));
@@ -381,7 +383,8 @@ class TlsTransportTest {
     await().until(() -> one.receivedCount() == all && two.receivedCount() == all);
     assertThat(two.receivedFrom(1)).isEqualTo(requests(1, all));
     assertThat(one.receivedFrom(2)).isEqualTo(requests(2, all));
-    assertThat(log.lines("renewed the connection")).hasSize(2);
+    // A renewal that comes when only one node has reloaded its files is followed by another.
+    assertThat(log.lines("renewed the connection")).hasSizeBetween(2, 4);
   }
 
   private static List<Message> requests(long boot, long count) {
