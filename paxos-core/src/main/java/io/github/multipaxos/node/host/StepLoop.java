@@ -84,7 +84,13 @@ final class StepLoop {
       try {
         now.executor().execute(now.onWakeup());
       } catch (RejectedExecutionException e) {
-        hasEnded.countDown(); // the executor has ended, and the loop cannot run again
+        if (!isClosed && !now.executor().isShutdown()) {
+          failStop.fail(
+              "the event loop refuses tasks; remove io.netty.eventLoop.maxPendingTasks or another"
+                  + " limit of its queue, and restart the node",
+              e);
+        }
+        hasEnded.countDown(); // the loop cannot run again
       }
     }
   }

@@ -16,7 +16,9 @@ import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,24 @@ class StepLoopTest {
     start();
 
     await().until(inbox::isEmpty);
+  }
+
+  @Test
+  void failsTheNodeIfARunningExecutorRefusesAStep() {
+    ScheduledExecutorService full =
+        new ScheduledThreadPoolExecutor(1) {
+          @Override
+          public void execute(Runnable task) {
+            throw new RejectedExecutionException();
+          }
+        };
+    try {
+      loop.start(new CountedSteps(), new Activity(), full, ticks, TICK);
+
+      await().until(() -> failStop.reason().orElse("").contains("refuses tasks"));
+    } finally {
+      full.shutdownNow();
+    }
   }
 
   @Test

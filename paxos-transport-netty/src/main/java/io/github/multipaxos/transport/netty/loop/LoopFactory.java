@@ -2,12 +2,14 @@ package io.github.multipaxos.transport.netty.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.ThreadFactory;
 
@@ -33,15 +35,25 @@ public interface LoopFactory {
   /** Creates a loop without a group, which leaves no thread behind when it ends. */
   final class Netty42 implements LoopFactory {
 
+    /**
+     * How long the loop runs tasks before it turns to its sockets and timers. The steps of a busy
+     * node follow each other without a gap, and Netty's default is a whole election timeout.
+     */
+    private static final long TASK_MILLIS = 1;
+
     @Override
     public EventLoop epoll(ThreadFactory threads, SelectStrategyFactory strategy) {
-      return new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory(0, strategy));
+      return loop(threads, EpollIoHandler.newFactory(0, strategy));
     }
 
     @Override
     public EventLoop nio(ThreadFactory threads, SelectStrategyFactory strategy) {
+      return loop(threads, NioIoHandler.newFactory(SelectorProvider.provider(), strategy));
+    }
+
+    private static EventLoop loop(ThreadFactory threads, IoHandlerFactory io) {
       return new SingleThreadIoEventLoop(
-          null, threads, NioIoHandler.newFactory(SelectorProvider.provider(), strategy));
+          null, threads, io, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASK_MILLIS);
     }
   }
 
