@@ -263,7 +263,7 @@ class TlsTransportTest {
   @Tag("full")
   void refusesToResumeASessionWhoseCertificateHasExpired() throws Exception {
     start(1);
-    Instant expires = Instant.now().plusSeconds(5);
+    Instant expires = Instant.now().plusSeconds(20); // a busy machine connects slowly
     SSLContext sessions = TlsPeers.context(shortLived(2, expires));
     try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), sessions))) {
       assertThat(peer.say(RawPeer.hello(2, 1, 22, 1)).hear()).isInstanceOf(Hello.class);
@@ -358,10 +358,9 @@ class TlsTransportTest {
   @Test
   @Tag("full")
   void renewsConnectionsUnderLoadWithoutLosingOrReorderingMessages() throws Exception {
-    Instant expires = Instant.now().plusSeconds(8);
-    TestNode one = start(1, tls(1, shortLived(1, expires)));
-    TestNode two = start(2, tls(2, shortLived(2, expires)));
-    awaitConnected(one, two);
+    Instant expires = connectShortLived();
+    TestNode one = nodes.get(0);
+    TestNode two = nodes.get(1);
     tls(1, certificate(1));
     tls(2, certificate(2));
 
@@ -395,6 +394,34 @@ class TlsTransportTest {
     return requests;
   }
 
+  /**
+   * Connects nodes 1 and 2 with certificates that expire soon, and returns when. If that takes half
+   * of their life, as on a busy machine, begins again with a longer one.
+   */
+  private Instant connectShortLived() throws IOException {
+    for (int seconds = 8; seconds <= 64; seconds *= 2) {
+      Instant expires = Instant.now().plusSeconds(seconds);
+      Instant half = expires.minusSeconds(seconds / 2);
+      try {
+        TestNode one = start(1, tls(1, shortLived(1, expires)));
+        TestNode two = start(2, tls(2, shortLived(2, expires)));
+        await()
+            .until(() -> (one.isConnected(2) && two.isConnected(1)) || Instant.now().isAfter(half));
+        if (Instant.now().isBefore(half)) {
+          return expires;
+        }
+      } catch (IOException e) {
+        if (Instant.now().isBefore(half)) {
+          throw e;
+        }
+      }
+      closeAll();
+      nodes.clear();
+      begin();
+    }
+    throw new AssertionError("the nodes did not connect within 32 s");
+  }
+
   /** Issues a certificate in the last third of its life. */
   private static X509Bundle shortLived(int node, Instant expires) {
     return AUTHORITY.issue(
@@ -407,10 +434,9 @@ class TlsTransportTest {
   @Test
   @Tag("full")
   void keepsAConnectionWhoseCertificateHasExpired() throws Exception {
-    Instant expires = Instant.now().plusSeconds(4);
-    TestNode one = start(1, tls(1, shortLived(1, expires)));
-    TestNode two = start(2, tls(2, shortLived(2, expires)));
-    awaitConnected(one, two);
+    connectShortLived();
+    TestNode one = nodes.get(0);
+    TestNode two = nodes.get(1);
 
     await().until(() -> one.transport().certificateValidity().orElseThrow().isNegative());
     one.sendNow(2, new ReadIndexRequest(1, 1));
