@@ -109,7 +109,7 @@ final class ColdRunner {
     private void failOver(
         ProcessCluster cluster, Measurement measurement, ReplicaProcess last, int leader)
         throws InterruptedException, FailedRunException {
-      report("loses its leader");
+      report("has its leader killed; the seconds now count from the kill");
       long killedNanos = System.nanoTime();
       cluster.host(leader).kill();
       ReplicaProcess driver = last;

@@ -51,13 +51,16 @@ public final class ReplicateCommand implements Callable<Integer> {
   @Option(
       names = "--chart",
       paramLabel = "FILE",
-      description = "Write a chart of the throughput relative to limit to this SVG file.")
+      description =
+          "Write a chart of the throughput relative to limit to this SVG file. Not with --cold.")
   private @Nullable Path chart;
 
   @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
   private boolean helpRequested;
 
   @Spec private @Nullable CommandSpec spec;
+
+  private volatile boolean isInterrupted;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -67,15 +70,32 @@ public final class ReplicateCommand implements Callable<Integer> {
       Runtime.getRuntime().addShutdownHook(cleaning);
       BenchmarkPlan plan = plan(scratch.path(), memory.path());
       PrintWriter err = given().commandLine().getErr();
-      Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
+      Progress progress =
+          Progress.of(
+              plan.measurements(),
+              "measurements",
+              line -> {
+                haltIfInterrupted();
+                err.println(line);
+              });
       List<?> runs =
           plan.setting().isCold() ? measureCold(plan, progress) : measure(plan, progress);
       Runtime.getRuntime().removeShutdownHook(cleaning);
       return runs.isEmpty() ? 1 : 0;
+    } finally {
+      haltIfInterrupted();
     }
   }
 
-  private static void clean(TemporaryDirectory scratch, TemporaryDirectory memory) {
+  /** After Ctrl-C the processes are gone, and reports of their failure would only mislead. */
+  private void haltIfInterrupted() {
+    if (isInterrupted) {
+      System.exit(1); // blocks until the JVM has exited
+    }
+  }
+
+  private void clean(TemporaryDirectory scratch, TemporaryDirectory memory) {
+    isInterrupted = true;
     try {
       ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
       ProcessHandle.current().children().forEach(child -> child.onExit().join());
@@ -89,6 +109,8 @@ public final class ReplicateCommand implements Callable<Integer> {
   private BenchmarkPlan plan(Path directory, Path memoryDirectory) {
     try {
       BenchmarkPlan plan = options.plan(directory, memoryDirectory);
+      requireWritable("--csv", csv);
+      requireWritable("--chart", chart);
       if (chart != null && plan.setting().isCold()) {
         throw new IllegalArgumentException("--chart shows warm results; with --cold, use --csv");
       }
@@ -100,6 +122,17 @@ public final class ReplicateCommand implements Callable<Integer> {
       return plan;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(given().commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private static void requireWritable(String option, @Nullable Path file) {
+    if (file == null) {
+      return;
+    }
+    Path directory = file.toAbsolutePath().resolveSibling(".");
+    if (Files.isDirectory(file) || !Files.isWritable(Files.exists(file) ? file : directory)) {
+      throw new IllegalArgumentException(
+          "cannot write " + file + "; give " + option + " a file in a writable directory");
     }
   }
 
@@ -134,8 +167,11 @@ public final class ReplicateCommand implements Callable<Integer> {
     ColdReport report = new ColdReport(runs);
     List<String> lines = new ArrayList<>(List.of("Operations per second (p99 in ms):", ""));
     lines.addAll(report.intervals());
-    lines.addAll(List.of("", "Seconds 10 to 20; JIT s is of the whole time:", ""));
+    lines.addAll(List.of("", "Seconds 10 to 20; JIT s includes the start or the election:", ""));
     lines.addAll(report.summary(Systems::isPeer, Systems.LIMIT, Baseline.NAME));
+    if (plan.setting().seconds() < 20) {
+      lines.addAll(List.of("", "The run ended before second 20; use --seconds 20 or more."));
+    }
     report(plan, lines);
     return runs;
   }

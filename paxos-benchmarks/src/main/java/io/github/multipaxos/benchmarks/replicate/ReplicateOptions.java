@@ -28,7 +28,7 @@ final class ReplicateOptions {
           "Start new processes for each system, load and repeat, and report each five seconds from"
               + " the first command, with a summary of seconds 10 to 20. With --kill-leader, the"
               + " leader is then killed and the same is measured from the kill; a load at the"
-              + " leader moves to the next one.")
+              + " leader moves to the next one. Not with --warmup, --settle or --slow-follower.")
   private boolean isCold;
 
   @Option(
@@ -141,8 +141,9 @@ final class ReplicateOptions {
   @Option(
       names = "--kill-leader",
       description =
-          "Kill the leader halfway through the measurement. The column gap shows the longest time"
-              + " without an acknowledgement. Requires --from follower, or --cold.")
+          "Kill the leader halfway through the measurement, or with --cold after it. The column gap"
+              + " shows the longest time without an acknowledgement. Requires --from follower, or"
+              + " --cold.")
   private boolean killsLeader;
 
   @Option(

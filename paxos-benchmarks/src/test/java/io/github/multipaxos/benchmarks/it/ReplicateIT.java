@@ -123,6 +123,17 @@ class ReplicateIT {
   }
 
   @Test
+  void refusesAFileThatItCannotWriteBeforeItMeasures() throws Exception {
+    Process replicate = start("--csv=" + directory.resolve("missing/runs.csv"));
+    boolean hasEnded = replicate.waitFor(1, TimeUnit.MINUTES);
+    replicate.destroyForcibly();
+
+    assertThat(hasEnded).isTrue();
+    assertThat(replicate.exitValue()).isEqualTo(2);
+    assertThat(directory.resolve("err.txt")).content().contains("give --csv a file");
+  }
+
+  @Test
   void leavesNoProcessOrFileWhenItIsKilled() throws Exception {
     Process replicate = start("--systems", "limit", "--warmup", "0", "--seconds", "60");
     Awaitility.await("replicas")
