@@ -333,8 +333,8 @@ class LostDirectoryTest {
   @Test
   void aNodeStopsBeforeItLearnsFromAPeerWithAnotherHistory() throws Exception {
     startAll();
+    three.close(); // first, or it may see node 2 get further than the copy, and refuse that
     two.copyTo(parent.resolve("copy"));
-    three.close();
     writeMany(one, "acknowledged", 10);
     one.close();
     two.close();
