@@ -1,6 +1,7 @@
 package io.github.multipaxos.examples.local;
 
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
@@ -39,7 +40,12 @@ public final class CuttableTransport extends ForwardingTransport {
 
   @Override
   public void send(NodeId to, Message message) {
-    if (!isDropped.test(to, message)) {
+    // For a moment after a restart or an upgrade, a message may travel through another node.
+    boolean drops =
+        message instanceof Relayed relayed
+            ? isDropped.test(relayed.to(), relayed.message())
+            : isDropped.test(to, message);
+    if (!drops) {
       super.send(to, message);
     }
   }
