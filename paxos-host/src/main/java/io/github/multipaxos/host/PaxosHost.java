@@ -149,7 +149,8 @@ public final class PaxosHost implements AutoCloseable {
    * <p>A group that refuses the edit, has stopped, is {@linkplain #unstartedGroups not started} or
    * has no quorum does not hold up the others. The future then fails and names it: with a {@link
    * RejectedException} if no group was changed, and otherwise with an {@link
-   * OutcomeUnknownException}.
+   * OutcomeUnknownException}. If a correction of a waiting change fails in a group that has not
+   * begun that change, repeat it as an edit of the members which that group still has.
    *
    * @param change edits the members; called several times for each group
    * @throws IllegalArgumentException if the edit is invalid in every group
