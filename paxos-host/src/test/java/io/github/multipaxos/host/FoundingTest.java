@@ -105,7 +105,8 @@ class FoundingTest {
   @Test
   void refusesAGroupWhoseDirectoryIsLostEvenOnEveryHost() throws IOException {
     String disk = "groups.far.data=" + root.resolve("disk");
-    try (TestHosts hosts = new TestHosts(root, 1).found("main near far", disk)) {
+    // Only the group that starts first is sure to be founded before another one has a leader.
+    try (TestHosts hosts = new TestHosts(root, 1).found("near main far", disk)) {
       assertThat(Files.readString(hosts.data(1).resolve("host/near.group")))
           .isEqualTo("format=1\nreplica=1\nmembers=1=" + hosts.address(1) + "\norigin=FIRST\n");
       hosts.lose(1, "groups");

@@ -128,7 +128,8 @@ class MemberChangeTest {
   @Tag("full")
   @Test
   void correctsAChangeThatOnlySomeGroupsHaveBegun() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2).found(SIX)) {
+    String patient = "election-timeout=2s"; // a group that refuses needs another edit afterwards
+    try (TestHosts hosts = new TestHosts(root, 2).found(SIX, patient)) {
       CompletableFuture<Void> mistaken =
           hosts.begin(
               1,
@@ -138,7 +139,7 @@ class MemberChangeTest {
                           .filter(it -> it.status().members().isChanging())
                           .count()
                       >= 4);
-      hosts.start(4, SIX);
+      hosts.start(4, SIX, patient);
 
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 

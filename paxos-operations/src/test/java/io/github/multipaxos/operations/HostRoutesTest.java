@@ -73,10 +73,15 @@ class HostRoutesTest {
     host.start("orders");
     server.addTable("Locks", List.of("Name"), () -> List.of(List.of("billing")));
 
-    assertThat(get("/status.txt"))
-        .startsWith("200 host 1 of cluster shop is ready\n")
-        .contains("\norders ", "billing");
-    assertThat(get("/status")).contains("\"ready\":true", "billing");
+    await() // a page omits a table that is late
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              assertThat(get("/status.txt"))
+                  .startsWith("200 host 1 of cluster shop is ready\n")
+                  .contains("\norders ", "billing");
+              assertThat(get("/status")).contains("\"ready\":true", "billing");
+            });
     assertThat(get("/members")).contains("these are the members of group orders");
     assertThat(post("/backup")).startsWith("400 this host has no main group; use --group");
     assertThat(post("/groups/orders/snapshot")).startsWith("200 took a snapshot");

@@ -82,7 +82,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   static Cluster<Journal> steady(int size) {
     Cluster<Journal> cluster = quick(size);
     cluster.testMembers().stream()
-        .skip(1)
+        .skip(size == 1 ? 0 : 1) // a sole voter campaigns at once
         .forEach(testMember -> testMember.config(it -> it.electionTimeout(CALM)));
     return cluster;
   }

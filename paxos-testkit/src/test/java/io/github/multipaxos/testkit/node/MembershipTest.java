@@ -9,7 +9,9 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.DataInputStream;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -285,9 +288,21 @@ class MembershipTest {
     write(other, 1);
     write(caller, 1);
     long epoch = cluster.node(caller).status().members().epoch();
-    cluster.network().loseIf(sent -> sent.to().value() == caller);
+    AtomicBoolean isProposed = new AtomicBoolean();
+    cluster
+        .network()
+        .loseIf(
+            sent -> {
+              if (sent.message() instanceof Message.Accept accept
+                  && accept.decree() instanceof Decree.StopSign) {
+                isProposed.set(true); // until then, the caller may have to repeat its request
+              }
+              return isProposed.get() && sent.to().value() == caller;
+            });
     var change = cluster.node(caller).changeMembers(to -> to.priority(leader, 1));
-    Awaitility.await().until(() -> cluster.node(other).status().members().epoch() > epoch);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> cluster.node(other).status().members().epoch() > epoch);
     for (int snapshots = 0; snapshots < 3; snapshots++) {
       write(leader, 5);
       for (int node : List.of(leader, other)) {
