@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Role;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,13 +101,14 @@ class CloseTest {
       leaderless.close();
       cluster.isolate(leaderless.id());
       leaderless.start();
-      Observations<Message> forwards = new Observations<>();
-      cluster.network().loseIf(sent -> isForward(sent.message(), forwards));
+      Observations<Message> commands = new Observations<>();
+      cluster.network().loseIf(sent -> isVote(sent.message(), commands));
 
       CompletableFuture<String> waiting = leaderless.propose("waiting");
       CompletableFuture<String> proposed = leader.propose("proposed");
       CompletableFuture<String> forwarded = follower.propose("forwarded");
-      forwards.awaitOne("the command to be forwarded", message -> true);
+      commands.awaitOne("the command to be forwarded", Forward.class::isInstance);
+      commands.awaitOne("the leader to propose", Message.Accept.class::isInstance);
       cluster.running().forEach(TestMember::close);
 
       assertThat(OperationResult.of(waiting)).isEqualTo(OperationResult.STOPPED);
@@ -116,9 +118,11 @@ class CloseTest {
   }
 
   /** Loses every vote, so that nothing is chosen any more. */
-  private static boolean isForward(Message message, Observations<Message> forwards) {
-    if (message instanceof Forward) {
-      forwards.add(message);
+  private static boolean isVote(Message message, Observations<Message> commands) {
+    if (message instanceof Forward
+        || (message instanceof Message.Accept accept
+            && accept.decree() instanceof Decree.CommandBatch)) {
+      commands.add(message);
     }
     return message instanceof Message.Accepted;
   }

@@ -63,7 +63,12 @@ class InlineApplyNodeTest {
     try (Cluster<Watched> cluster = cluster(false)) {
       propose(cluster.testMember(1), "quick", 100);
 
-      assertThat(cluster.testMember(1).machine().threads).hasSize(100).contains("protocol");
+      assertThat(cluster.testMember(1).machine().threads).hasSize(100);
+      Alarms.await( // a first entry that was held up suspends inline work for a while
+          () -> {
+            propose(cluster.testMember(1), "quick", 1);
+            return cluster.testMember(1).machine().threads.contains("protocol");
+          });
     }
   }
 

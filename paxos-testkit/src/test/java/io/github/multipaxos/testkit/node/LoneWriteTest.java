@@ -70,7 +70,7 @@ class LoneWriteTest {
         assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
-      assertThat(node.status().snapshotSlot()).isPositive();
+      Alarms.await(() -> node.status().snapshotSlot() > 0); // it may still be being written
     }
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
@@ -24,8 +25,16 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class QuorumSizesTest {
 
+  /** Two nodes cannot elect again, so a short pause must not depose their leader. */
+  private static final PaxosConfig PATIENT =
+      PaxosConfig.builder()
+          .electionTimeout(Duration.ofSeconds(1))
+          .operationTimeout(Duration.ofSeconds(30))
+          .closeTimeout(Duration.ZERO)
+          .build();
+
   private final MemoryCluster<Sum, Long, Long> cluster =
-      MemoryCluster.start(4, Sum::new, Codec.longs());
+      MemoryCluster.start(4, Sum::new, Codec.longs(), PATIENT);
 
   @AfterEach
   void close() {
@@ -51,7 +60,7 @@ class QuorumSizesTest {
 
     cluster.kill(leader);
     cluster.restart(leader);
-    assertThatThrownBy(() -> cluster.node(leader).propose(1L, Duration.ofMillis(900)).join())
+    assertThatThrownBy(() -> cluster.node(leader).propose(1L, Duration.ofSeconds(3)).join())
         .as("two nodes cannot elect a leader")
         .hasCauseInstanceOf(PaxosException.class);
     cluster.restart(followers.get(0));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexResponse;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.memory.MemoryNetwork.SentMessage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +43,9 @@ class StaleReadTest {
       CompletableFuture<Boolean> read = readWhatIsNotAppliedYet(cluster);
 
       Thread closer = new Thread(slow::close, "closer");
+      var node = slow.node();
       closer.start();
-      Threads.awaitEnd("paxos-" + cluster.name() + "-3-protocol");
+      Alarms.await(() -> node.status().role() == Role.STOPPED); // next, it awaits the apply thread
       Threads.awaitWaiting("paxos-" + cluster.name() + "-3-watch");
       second.open();
       closer.join();

@@ -124,8 +124,10 @@ class TransferTest {
       cluster.isolate(NodeId.of(3));
 
       CompletableFuture<Void> asked = leader.node().transferLeadership(NodeId.of(3));
-      leader.disk().failNextSync("bad sector 17");
-      cluster.testMember(1).propose("the straw");
+      leader.readLocally( // a leader that hands over proposes nothing, and may never sync again
+          journal -> {
+            throw new OutOfMemoryError("the straw");
+          });
 
       leader.awaitFailure();
       assertThat(OperationResult.of(asked)).isEqualTo(OperationResult.STOPPED);
