@@ -274,11 +274,7 @@ final class Branch {
         () -> {
           try {
             link.commit(id);
-            stage = Stage.DONE;
-            Receipt known = receipt;
-            if (known != null) {
-              resource.onCommitted(id, known);
-            }
+            onCommitted();
           } catch (XAException | RuntimeException e) {
             onFailedEnd(e, true);
             if (stage == Stage.PREPARED && XaErrors.mayBeGone(e)) {
@@ -288,6 +284,14 @@ final class Branch {
             release(failure == null && stage == Stage.DONE);
           }
         });
+  }
+
+  private void onCommitted() {
+    stage = Stage.DONE;
+    Receipt known = receipt;
+    if (known != null) {
+      resource.onCommitted(id, known);
+    }
   }
 
   /** Follows a commit that has failed. A branch that is still there is left to the resolvers. */
@@ -301,7 +305,7 @@ final class Branch {
       if (fate == Fate.UNRECORDED && wasMissing) {
         stage = Stage.MISSING;
       } else if (fate == Fate.COMMITTED) {
-        stage = Stage.DONE;
+        onCommitted();
       } else if (fate != Fate.OPEN) {
         damage(fate == Fate.UNRECORDED ? Verdict.State.HEURISTIC_HAZARD : fate.ofCommit());
       }

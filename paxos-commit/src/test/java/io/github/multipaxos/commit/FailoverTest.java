@@ -12,6 +12,8 @@ import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The second database is a PostgreSQL from which branches vanish. */
 @Tag("full")
@@ -85,11 +87,19 @@ class FailoverTest extends TwoDatabases {
     awaitNote("heuristic: second");
   }
 
-  @Test
-  void aLostCommitWhoseDecisionIsDeletedIsReported() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostCommitWhoseDecisionIsDeletedIsReported(boolean wasResolverFaster) throws Exception {
+    Pace quick = Application.QUICK; // but its resolver leaves the commit to the coordinator
+    Pace pace =
+        new Pace(quick.cleanUp(), quick.scan(), quick.standby(), LockCluster.LONG, quick.hang());
+    Faults faults = new Faults();
+    if (wasResolverFaster) {
+      faults.at("second.commit.after", Faults.error(XAException.XAER_NOTA));
+    }
     server().replicate();
     int row = newRow();
-    check(row, resolver().write(row).join());
+    check(row, start(2, PATIENT, pace, faults).write(row).join());
 
     server().failOver();
 
