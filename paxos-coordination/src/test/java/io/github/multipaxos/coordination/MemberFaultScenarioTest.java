@@ -137,9 +137,14 @@ class MemberFaultScenarioTest {
       for (int id = 1; id <= 3; id++) {
         int old = id;
         site.start(old + 3);
-        site.caughtUp(old == 3 ? 4 : 3)
-            .changeMembers(to -> to.replace(old, old + 3, Site.address(old + 3)))
-            .join();
+        var asked = site.caughtUp(old == 3 ? 4 : 3);
+        eventually() // a leader refuses if the answers take an election timeout
+            .ignoreExceptions()
+            .untilAsserted(
+                () ->
+                    asked
+                        .changeMembers(to -> to.replace(old, old + 3, Site.address(old + 3)))
+                        .join());
         pass(Duration.ofSeconds(1)); // the servers announce the members with their next ping
         site.kill(old);
         assertThat(client.config(Codec.strings()).ifHeld(permit).put("k", "v").join()).isPositive();

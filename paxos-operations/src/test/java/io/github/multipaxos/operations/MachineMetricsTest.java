@@ -58,7 +58,7 @@ class MachineMetricsTest {
             start(1, members, FileLog.in(data.resolve("1")), NettyTransport.create());
         PaxosNode<Long, Long> peer =
             start(2, members, FileLog.in(data.resolve("2")), NettyTransport.create())) {
-      peer.propose(1L).join();
+      peer.propose(1L, Duration.ofMinutes(1)).join(); // includes the founding
       NodeMetrics.bind(node, registry);
       double sent = value("paxos.peer.sent");
       double received = value("paxos.peer.received");

@@ -59,7 +59,7 @@ class NodeMetricsTest {
 
   @Test
   void countsTheWorkOfANode() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(3)) {
       PaxosNode<Long, Long> node = leaderOf(cluster);
       NodeMetrics.bind(node, registry);
       double chosen = value("paxos.slots.chosen");
@@ -84,7 +84,7 @@ class NodeMetricsTest {
 
   @Test
   void doesNotCountAMembershipChangeAsALeaderChange() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(1)) {
       PaxosNode<Long, Long> node = cluster.node(1);
       node.propose(1L).join();
       NodeMetrics.bind(node, registry);
@@ -139,7 +139,7 @@ class NodeMetricsTest {
 
   @Test
   void showsHowFarTheStateMachineAndAPeerAreBehind() throws Exception {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(3)) {
       PaxosNode<Long, Long> leader = leaderOf(cluster);
       int peer = leader.status().identity().node().value() % 3 + 1;
       NodeMetrics.bind(leader, registry);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,14 +86,22 @@ class OperationsServerTest {
   @Test
   void tellsASilentVoterFromAnUnreachableOne() throws Exception {
     cluster.node(1).propose(1L).join();
-    NodeId leader = cluster.node(1).status().leader().orElseThrow();
-    NodeId silent = NodeId.of(leader.value() % 3 + 1);
-    PaxosNode<Long, Long> node = cluster.node(leader.value());
+    NodeId silent = NodeId.of(3);
+    cluster.network().loseIf(it -> it.from().equals(silent));
+
+    await() // the leader may change at any time
+        .atMost(MAX_WAIT)
+        .ignoreException(NoSuchElementException.class)
+        .untilAsserted(() -> assertReportsSilence(leaderKnownTo(1), silent));
+  }
+
+  private PaxosNode<Long, Long> leaderKnownTo(int id) {
+    return cluster.node(cluster.node(id).status().leader().orElseThrow().value());
+  }
+
+  private void assertReportsSilence(PaxosNode<Long, Long> node, NodeId silent) throws Exception {
+    assertThat(node.details().isSilent(silent)).isTrue();
     try (OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0))) {
-      cluster.network().loseIf(it -> it.from().equals(silent));
-
-      await().atMost(MAX_WAIT).until(() -> node.details().isSilent(silent));
-
       assertThat(get(server, "status.txt").body())
           .contains("node " + silent + " is silent")
           .containsPattern("voter +silent")
@@ -119,7 +128,10 @@ class OperationsServerTest {
     try (OperationsServer server = serve(OperationsOptions.onPort(0).withData(data))) {
       cluster.node(1).propose(7L).join();
 
-      HttpResponse<String> status = get(server, "status");
+      HttpResponse<String> status =
+          await()
+              .atMost(MAX_WAIT)
+              .until(() -> get(server, "status"), it -> it.body().contains("\"ready\":true"));
 
       assertThat(status.headers().firstValue("Content-Type")).hasValue("application/json");
       assertThat(status.body())
@@ -141,14 +153,20 @@ class OperationsServerTest {
       await()
           .atMost(MAX_WAIT)
           .until(() -> get(server, "status").body().contains("\"upgradeWaitsFor\":[]"));
+    }
 
-      cluster.kill(killed);
+    cluster.kill(killed);
 
-      await()
-          .atMost(MAX_WAIT)
-          .until(
-              () -> get(server, "status").body().contains("\"upgradeWaitsFor\":[" + killed + "]"));
+    await() // either survivor may lead
+        .atMost(MAX_WAIT)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertUpgradeWaits(leaderKnownTo(leader), killed));
+  }
+
+  private void assertUpgradeWaits(PaxosNode<Long, Long> node, int killed) throws Exception {
+    try (OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0))) {
       assertThat(get(server, "status").body())
+          .contains("\"upgradeWaitsFor\":[" + killed + "]")
           .contains("\"versions\":{\"level\":1,\"commands\":1}")
           .contains("\"supports\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":1}");
       assertThat(get(server, "status.txt").body())

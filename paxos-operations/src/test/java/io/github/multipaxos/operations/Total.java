@@ -22,6 +22,17 @@ public final class Total implements StateMachine<Long, Long> {
     return MemoryCluster.start(nodes, Total::new, Codec.longs());
   }
 
+  /** Starts a cluster whose leader outlasts a short pause of this process. */
+  public static MemoryCluster<Total, Long, Long> steadyCluster(int nodes) {
+    PaxosConfig config =
+        PaxosConfig.builder()
+            .electionTimeout(Duration.ofSeconds(2))
+            .operationTimeout(Duration.ofSeconds(30))
+            .closeTimeout(Duration.ZERO)
+            .build();
+    return MemoryCluster.start(nodes, Total::new, Codec.longs(), config);
+  }
+
   /** Starts a cluster that stays at level 1 until it is asked to upgrade. */
   public static MemoryCluster<Total, Long, Long> clusterAtFirstLevel(int nodes) {
     PaxosConfig config =

@@ -268,7 +268,7 @@ class AutoConfigurationTest {
             wasLiveAtTheEnd.complete(node.get().status().health().isLive());
           }
         };
-    member()
+    member("paxos.upgrade-delay=0", "paxos.election-timeout=1m") // only the stop ends the term
         .withUserConfiguration(PlainMachine.class)
         .withBean(LeaderTask.class, () -> task)
         .run(

@@ -239,6 +239,7 @@ class LimitsTest {
     site.feedBytes = 10_000;
     var client = site.client(serve(it -> it));
     get(client.exec("events 1 1"));
+    get(client.query("get")); // the reply precedes the event, and progress would use up the demand
     Watcher watcher = Watcher.of(client, "bulk", 1);
     watcher.events();
 
@@ -252,7 +253,7 @@ class LimitsTest {
 
   @Test
   void watcherThatDoesNotReadGetsAGapAndKeepsItsSession() throws Exception {
-    site.feedBytes = 1 << 20;
+    site.feedBytes = 16 << 20; // more than a socket takes, so the gap comes only when that is full
     ClientServer server = serve(it -> it.idleTimeout(Duration.ofHours(1)));
     var writer = site.client(server);
     RawClient slow = site.raw(server).welcomed();

@@ -93,11 +93,14 @@ class SnapshotIT {
           .atMost(Duration.ofSeconds(60))
           .until(() -> snapshotSlot(lagging) > 0);
       CrashIT.awaitProgress(workload, 300);
+      // The leader keeps a snapshot that it has sent, and the log after it, for ten more seconds.
+      Awaitility.await("the leader's directory to be small")
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() -> assertThat(diskBytes(leader)).isLessThan(24L << 20));
       CrashIT.verify(cluster, workload);
       probe.verify();
 
       assertThat(lagging.logged("installs snapshot")).isBetween(1L, 2L);
-      assertThat(diskBytes(leader)).isLessThan(24L << 20);
       System.out.println("caught up by snapshot: " + workload);
     }
   }

@@ -50,7 +50,7 @@ class PaxosCommandTest {
 
   @Test
   void saysWhyAClusterWithTwoDeadMembersDoesNotAnswer() {
-    assertThat(terminal.ask(node, "status")).as(terminal.out()).isZero();
+    await().atMost(MAX_WAIT).until(() -> terminal.ask(node, "status") == 0);
     cluster.kill(2);
     cluster.kill(3);
 

@@ -325,8 +325,11 @@ class TransactionalIT {
 
   @Test
   void deliversAMessageAgainWhoseTransactionHasRolledBack() {
+    AtomicInteger commits = new AtomicInteger();
+    Resources.fault = point -> commits.addAndGet(point.equals("stock.commit.after") ? 1 : 0);
     context.getBean(JmsTemplate.class).convertAndSend("wishes", "plum");
 
+    eventually().until(() -> commits.get() > 0); // or it could take the fault of the next test
     eventually().untilAsserted(() -> assertThat(traces("plum")).isEqualTo(EVERYWHERE));
     eventually().untilAsserted(() -> assertThat(traces("wishes")).isEqualTo(NOWHERE));
     assertThat(shop.deliveries()).isEqualTo(2);
