@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts and controls a process that runs replicas. */
 public final class ReplicaProcess implements AutoCloseable {
 
+  /** The first start of hundreds of groups takes minutes on a slow machine. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(90);
   private static final long CLOSE_SECONDS = 5;
   private static final int LAST_LINES = 5;
@@ -78,13 +81,13 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   public void awaitReady() throws FailedRunException, InterruptedException {
-    expect("ready");
+    expect("ready", START_TIMEOUT);
   }
 
   /** Sends a request and waits for the reply, which must have the expected verb. */
   public Line call(Line request, String expected) throws FailedRunException, InterruptedException {
     send(request);
-    return expect(expected);
+    return expect(expected, REPLY_TIMEOUT);
   }
 
   private void send(Line request) {
@@ -92,11 +95,12 @@ public final class ReplicaProcess implements AutoCloseable {
     requests.flush();
   }
 
-  private Line expect(String verb) throws FailedRunException, InterruptedException {
-    Optional<String> answer = answers.poll(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  private Line expect(String verb, Duration timeout)
+      throws FailedRunException, InterruptedException {
+    Optional<String> answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
     if (answer == null) {
       throw new FailedRunException(
-          name + " did not reply within " + REPLY_TIMEOUT.toSeconds() + " s" + lastErrors());
+          name + " did not reply within " + timeout.toSeconds() + " s" + lastErrors());
     }
     if (answer.isEmpty()) {
       process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
