@@ -14,6 +14,7 @@ import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.node.observe.EventLogger;
@@ -58,11 +59,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaxosNode<C, R> implements AutoCloseable {
 
-  private final ThreadedNode<C, R> node;
+  private final RunningNode<C, R> node;
   private final Duration timeout;
   private final List<String> startWarnings;
 
-  private PaxosNode(ThreadedNode<C, R> node, Duration timeout, List<String> startWarnings) {
+  private PaxosNode(RunningNode<C, R> node, Duration timeout, List<String> startWarnings) {
     this.startWarnings = startWarnings;
     this.node = node;
     this.timeout = timeout;
@@ -361,6 +362,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private @Nullable DurableLog log;
     private @Nullable Transport transport;
     private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
+    private RunningNode.Launcher launcher = ThreadedNode::start;
 
     static {
       BuilderAccess.register(
@@ -369,6 +371,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             @SuppressWarnings("unchecked") // the guests of a builder's tenancy take a PaxosNode
             protected void place(Object builder, Tenancy<?> place) {
               ((Builder<?, ?>) builder).tenancy = (Tenancy<PaxosNode<?, ?>>) place;
+            }
+
+            @Override
+            protected void launchWith(Object builder, RunningNode.Launcher launcher) {
+              ((Builder<?, ?>) builder).launcher = launcher;
             }
           });
     }
@@ -617,7 +624,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       List<String> warnings = missedCalls();
       warnings.forEach(EventLogger::warn);
       return new PaxosNode<>(
-          ThreadedNode.start(settings, tenancy), config.operationTimeout(), warnings);
+          launcher.start(settings, tenancy), config.operationTimeout(), warnings);
     }
 
     /** Only warns: to make the calls would change what the commands in existing logs do. */

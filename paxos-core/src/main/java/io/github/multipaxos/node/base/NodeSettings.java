@@ -109,6 +109,38 @@ public record NodeSettings<C, R>(
         Attachments.none());
   }
 
+  /** Returns these settings on a test's clock. A wall clock that the application has set stays. */
+  public NodeSettings<C, R> on(TimeSource clock) {
+    TimeSource wall = time.equals(TimeSource.SYSTEM) ? clock : time;
+    TimeSource both =
+        new TimeSource() {
+          @Override
+          public long nanos() {
+            return clock.nanos();
+          }
+
+          @Override
+          public long wallMillis() {
+            return wall.wallMillis();
+          }
+        };
+    return new NodeSettings<>(
+        cluster,
+        self,
+        members,
+        isJoining,
+        machine,
+        codec,
+        log,
+        transport,
+        config,
+        listener,
+        both,
+        level,
+        isExisting,
+        attachments);
+  }
+
   /** Returns the newest feature level and command version that this node supports. */
   public Versions supported() {
     int commands = machine.newestCommandVersion();

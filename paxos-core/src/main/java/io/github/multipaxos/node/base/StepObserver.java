@@ -11,4 +11,12 @@ public interface StepObserver {
 
   /** Called after each step, once the step's effects have been dispatched. */
   void onStep(ProtocolCore core, List<Event> events, Effects effects);
+
+  /** Returns an observer that calls this one, and then the next. */
+  default StepObserver andThen(StepObserver next) {
+    return (core, events, effects) -> {
+      onStep(core, events, effects);
+      next.onStep(core, events, effects);
+    };
+  }
 }

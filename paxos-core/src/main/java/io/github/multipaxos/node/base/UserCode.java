@@ -1,7 +1,9 @@
 package io.github.multipaxos.node.base;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class UserCode {
   private static volatile boolean hasHosts;
 
   private final NodeSettings<?, ?> node;
+  private final Consumer<Future<?>> beforeWaiting;
   private final Activity stateMachine = new Activity();
   private final Activity queries = new Activity();
   private final Activity callbacks = new Activity();
@@ -31,7 +34,24 @@ public final class UserCode {
   private boolean hasReportedProposedInside; // used only by the watchdog thread
 
   public UserCode(NodeSettings<?, ?> node) {
+    this(node, future -> {});
+  }
+
+  /**
+   * Creates the instance of a node without threads.
+   *
+   * @param beforeWaiting does the node's work on a thread that is about to wait for it
+   */
+  public UserCode(NodeSettings<?, ?> node, Consumer<Future<?>> beforeWaiting) {
     this.node = node;
+    this.beforeWaiting = beforeWaiting;
+  }
+
+  /** Called before a thread that may wait for a future of the node asks for its result. */
+  public void beforeWaiting(Future<?> future) {
+    if (!future.isDone()) {
+      beforeWaiting.accept(future);
+    }
   }
 
   static void expectHosts() {

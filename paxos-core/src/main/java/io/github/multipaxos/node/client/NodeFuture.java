@@ -108,5 +108,6 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
               + " callback, a query or the state machine. Chain the next step with thenCompose(…),"
               + " or run the callback on an executor of your own with an …Async method");
     }
+    userCode.beforeWaiting(this);
   }
 }

@@ -1,10 +1,13 @@
 package io.github.multipaxos.node.host;
 
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.TimeSource;
+import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a {@link Tenancy} to the builder of a node. A public method of the builder would become
+ * Tells the builder of a node where and how to run it. A public method of the builder would become
  * part of the API, so the builder's class registers this access when it is initialized.
  */
 public abstract class BuilderAccess {
@@ -21,5 +24,25 @@ public abstract class BuilderAccess {
     return Objects.requireNonNull(registered, "no builder of a node has been created");
   }
 
+  /** Makes a {@code PaxosNode.Builder} start its node with this launcher. */
+  public static void setLauncher(Object builder, RunningNode.Launcher launcher) {
+    get().launchWith(builder, launcher);
+  }
+
+  /** Makes a builder start a node with threads on this clock; see {@link NodeSettings#on}. */
+  public static void setTime(Object builder, TimeSource time) {
+    setLauncher(
+        builder,
+        new RunningNode.Launcher() {
+          @Override
+          public <C, R> RunningNode<C, R> start(
+              NodeSettings<C, R> settings, @Nullable Tenancy<?> tenancy) throws IOException {
+            return ThreadedNode.start(settings.on(time), tenancy);
+          }
+        });
+  }
+
   protected abstract void place(Object builder, Tenancy<?> place);
+
+  protected abstract void launchWith(Object builder, RunningNode.Launcher launcher);
 }

@@ -1,24 +1,19 @@
 package io.github.multipaxos.node.host;
 
-import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.group.HostResources;
-import io.github.multipaxos.node.observe.EventLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/**
- * Starts the {@link Workers} of a replica, and shuts the replica down in an order that loses no log
- * record and completes every pending future.
- */
+/** Starts the {@link Workers} of a replica with their periodic checks, and waits for their end. */
 final class HostThreads {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
@@ -27,8 +22,8 @@ final class HostThreads {
   static final Duration THREAD_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The maximum time that a caller waits for the shutdown. It is long enough for {@link #shutDown}
-   * to finish even if the wait for each thread times out.
+   * The maximum time that a caller waits for the shutdown. It is long enough for the shutdown to
+   * finish even if the wait for each thread times out.
    */
   static final Duration SHUTDOWN_TIMEOUT = THREAD_TIMEOUT.multipliedBy(8);
 
@@ -41,19 +36,14 @@ final class HostThreads {
   private final Replica<?, ?> host;
   private final Group<?, ?> group;
   private final NodeSettings<?, ?> settings;
-  private final FailStop failStop;
   private final Workers workers;
-  private final EventPublisher publisher;
   private final @Nullable Tenancy<?> tenancy;
 
-  HostThreads(
-      Replica<?, ?> host, Workers workers, EventPublisher publisher, @Nullable Tenancy<?> tenancy) {
+  HostThreads(Replica<?, ?> host, Workers workers, @Nullable Tenancy<?> tenancy) {
     this.host = host;
     this.group = host.group();
     this.settings = host.settings();
-    this.failStop = host.resources().failStop();
     this.workers = workers;
-    this.publisher = publisher;
     this.tenancy = tenancy;
   }
 
@@ -89,19 +79,10 @@ final class HostThreads {
   /**
    * Starts the work.
    *
-   * @param atEnd runs after the shutdown
+   * @param shutDown runs once, when the replica has failed or is closed
    */
-  void start(Runnable atEnd) {
-    workers.start(
-        host,
-        checks(),
-        () -> {
-          try {
-            shutDown();
-          } finally {
-            atEnd.run();
-          }
-        });
+  void start(Runnable shutDown) {
+    workers.start(host, checks(), shutDown);
   }
 
   /**
@@ -132,31 +113,18 @@ final class HostThreads {
     }
   }
 
-  /**
-   * Shuts the node down, beginning with the components that create work. The transport is closed
-   * before the log, so that the node stops sending even if closing the log blocks.
-   */
-  private void shutDown() {
-    group.refuseOperations(failStop.reasonForCallers().orElse("the node is closed"));
-    end("protocol", workers::endProtocol);
-    group.afterLastStep();
-    end("apply", workers::endApplying);
-    host.closeTransport();
-    end("reader", limit -> workers.end(Scheduler.Lane.READER, limit));
-    end("snapshots", limit -> workers.end(Scheduler.Lane.SNAPSHOTS, limit));
-    host.closeLog();
-    group.failAll(failStop.reasonForCallers().orElse("the node closed"));
-    end("callbacks", workers::endCallbacks);
-    NodeEvent.Stopped last = new NodeEvent.Stopped(failStop.reason());
-    EventLogger.write(last);
-    if (tenancy == null) {
-      AsyncLogger.flush(LOG_FLUSH_TIMEOUT); // first, because a listener may end the process
-    } else {
-      AsyncLogger.flushQueued(failStop.hasFailed() ? LOG_FLUSH_TIMEOUT : Duration.ZERO);
-      tenancy.onStopped(failStop);
-    }
-    publisher.close(last);
-    end("events", workers::endEvents);
+  /** Ends the threads of a stage, or gives up on them. */
+  void end(RunningNode.Stage stage) {
+    end(
+        stage.name().toLowerCase(Locale.ROOT),
+        switch (stage) {
+          case PROTOCOL -> workers::endProtocol;
+          case APPLY -> workers::endApplying;
+          case READER -> limit -> workers.end(Scheduler.Lane.READER, limit);
+          case SNAPSHOTS -> limit -> workers.end(Scheduler.Lane.SNAPSHOTS, limit);
+          case CALLBACKS -> workers::endCallbacks;
+          case EVENTS -> workers::endEvents;
+        });
   }
 
   private interface Ending {

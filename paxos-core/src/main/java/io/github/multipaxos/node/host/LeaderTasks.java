@@ -5,7 +5,9 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.node.group.LeaderTerms;
 import io.github.multipaxos.task.TaskRun;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ final class LeaderTasks {
 
   private final LeaderTerms terms;
   private final BooleanSupplier isRunning;
-  private final String threadName;
+  private final Executor threads;
   private final List<Registered> tasks = new CopyOnWriteArrayList<>();
 
   /**
@@ -23,10 +25,10 @@ final class LeaderTasks {
    * @param isRunning returns false if the protocol has been paused for so long that another node
    *     may have been elected
    */
-  LeaderTasks(LeaderTerms terms, BooleanSupplier isRunning, String threadName) {
+  LeaderTasks(LeaderTerms terms, BooleanSupplier isRunning, Executor threads) {
     this.terms = terms;
     this.isRunning = isRunning;
-    this.threadName = threadName;
+    this.threads = threads;
     terms.addListener(() -> tasks.forEach(Registered::follow));
   }
 
@@ -40,6 +42,11 @@ final class LeaderTasks {
   /** Interrupts all tasks, and lets none begin. */
   void stop() {
     tasks.forEach(Registered::stop);
+  }
+
+  /** Stops all tasks, and returns whether they have returned. */
+  boolean tryClose() {
+    return tasks.stream().map(Registered::stop).filter(Objects::nonNull).toList().isEmpty();
   }
 
   /** Stops all tasks, and waits a moment for them. */
@@ -67,7 +74,7 @@ final class LeaderTasks {
       }
       if (run == null && token != LeaderTerms.NONE) {
         run = new TaskRun(token, () -> terms.token() == token && isRunning.getAsBoolean());
-        run.start(task, TaskRun.ownThread(threadName), this::follow);
+        run.start(task, threads, this::follow);
       }
     }
 

@@ -1,32 +1,26 @@
 package io.github.multipaxos.node.host;
 
-import io.github.multipaxos.Consistency;
-import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeStatus;
-import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.UserCode;
-import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.task.TaskRun;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node without threads, for simulators. It runs the same {@link Replica} as a {@link
  * ThreadedNode}, but each piece of work runs only when the simulator calls the corresponding
- * method. All methods are called by one thread.
+ * method. All methods that do work are called by one thread.
  *
  * <p>Unexpected exceptions (those caused by neither the disk nor the state machine) propagate to
  * the caller, so that the simulator detects the bug. A {@link ThreadedNode} would stop instead.
@@ -34,18 +28,43 @@ import java.util.function.Function;
  * @param <C> the command type
  * @param <R> the result type
  */
-public final class SteppedNode<C, R> {
+public final class SteppedNode<C, R> extends RunningNode<C, R> {
 
-  private final Replica<C, R> host;
-  private final Group<C, R> group;
+  /** Takes the place of the threads for a node that is used through {@code PaxosNode}. */
+  public interface Driver extends Scheduler {
 
-  private SteppedNode(Replica<C, R> host) {
-    this.host = host;
-    this.group = host.group();
+    /** Returns the executor that calls the listeners, later and in order. */
+    default Executor listeners() {
+      return task -> {};
+    }
+
+    /** Returns the executor of leader tasks, which block. */
+    default Executor taskThreads() {
+      return TaskRun.ownThread("paxos-stepped-task");
+    }
+
+    /** Runs the tasks that wait in the background lanes and for the listeners. */
+    default void drain() {}
+
+    /** Lets the nodes work until a condition holds, for at most so much of their time. */
+    default void runUntil(BooleanSupplier isOver, Duration limit) {}
+
+    /** Lets the nodes work until a condition holds for which the caller would wait for ever. */
+    default void await(BooleanSupplier isOver) {}
+  }
+
+  private final Driver driver;
+  private volatile boolean isClosed;
+  private volatile boolean hasEnded;
+
+  private SteppedNode(
+      Replica<C, R> host, Driver driver, EventPublisher publisher, @Nullable Tenancy<?> tenancy) {
+    super(host, publisher, driver.taskThreads(), tenancy);
+    this.driver = driver;
   }
 
   /** Wakes nobody: the simulator asks {@link #hasEvents} and {@link #isUpToDate}. */
-  private record SteppedScheduler(Executor executor, BooleanSupplier inline) implements Scheduler {
+  private record SteppedScheduler(Executor executor, BooleanSupplier inline) implements Driver {
     @Override
     public void stepReady() {}
 
@@ -72,7 +91,7 @@ public final class SteppedNode<C, R> {
   }
 
   /**
-   * Opens the log and starts listening.
+   * Starts a node that logs no events, and calls its listener at once.
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
    * @param observer is called after each step of the protocol core
@@ -88,53 +107,55 @@ public final class SteppedNode<C, R> {
       StepObserver observer,
       BooleanSupplier appliesInline)
       throws IOException {
-    Scheduler scheduler = new SteppedScheduler(reader, appliesInline);
-    return new SteppedNode<>(
+    Driver driver = new SteppedScheduler(reader, appliesInline);
+    FailStop failStop = new FailStop();
+    NodeListener listener = settings.listener();
+    Replica<C, R> host =
         Replica.open(
-            settings,
-            new FailStop(),
-            new UserCode(settings),
-            scheduler,
-            settings.listener()::onEvent,
-            observer,
-            false));
+            settings, failStop, new UserCode(settings), driver, listener::onEvent, observer, false);
+    return new SteppedNode<>(host, driver, new EventPublisher(listener, failStop), null);
   }
 
-  /** Proposes a command, as {@code PaxosNode} does. */
-  public CompletableFuture<R> propose(C command, Duration timeout) {
-    return group.propose(command, timeout);
+  /**
+   * Starts a node for a {@code PaxosNode}. Unlike a {@link ThreadedNode}, it does not wait while it
+   * listens for an existing cluster.
+   *
+   * @throws IOException if the log cannot be opened or the node cannot listen on its address
+   */
+  public static <C, R> SteppedNode<C, R> start(
+      NodeSettings<C, R> settings,
+      @Nullable Tenancy<?> tenancy,
+      Driver driver,
+      StepObserver observer)
+      throws IOException {
+    FailStop failStop = tenancy == null ? new FailStop() : tenancy.newFailStop();
+    UserCode userCode = new UserCode(settings, future -> driver.await(future::isDone));
+    EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
+    publisher.deliverOn(driver.listeners());
+    Replica<C, R> host =
+        open(settings, tenancy, failStop, userCode, driver, publisher, observer::andThen);
+    return new SteppedNode<>(host, driver, publisher, tenancy);
   }
 
-  /** Runs a query, as {@code PaxosNode} does. */
-  public <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return group.read(consistency, query, timeout);
-  }
-
-  /** Transfers leadership, as {@code PaxosNode} does. */
-  public CompletableFuture<Void> transferLeadership(NodeId target) {
-    return group.transferLeadership(target);
+  /**
+   * Does work as one of the node's threads: a callback cannot wait for the node meanwhile, and an
+   * exception fails the node before it propagates.
+   */
+  public void run(Runnable work) {
+    try {
+      host.resources().userCode().iterations().run(work);
+    } catch (SafetyViolation e) {
+      failStop.fail(String.valueOf(e.getMessage()), e);
+      throw e;
+    } catch (RuntimeException | Error e) {
+      failStop.onError("protocol", e);
+      throw e;
+    }
   }
 
   /** Transfers leadership, if this node leads, to a member that this node selects. */
   public void handOverLeadership() {
     group.handOverLeadership();
-  }
-
-  /** Changes the members, as {@code PaxosNode} does. */
-  public CompletableFuture<ClusterConfiguration> changeMembers(
-      Function<ClusterConfiguration, WantedMembers> change) {
-    return group.changeMembers(change);
-  }
-
-  /** Takes a snapshot, as {@code PaxosNode} does. */
-  public CompletableFuture<Long> snapshot() {
-    return group.snapshot();
-  }
-
-  /** Takes a backup, as {@code PaxosNode} does. The caller must close the stream. */
-  public CompletableFuture<InputStream> backup() {
-    return group.backup(in -> in);
   }
 
   /** Returns whether events are waiting for the next call of {@link #runOnce}. */
@@ -172,6 +193,16 @@ public final class SteppedNode<C, R> {
     group.failOverdue();
   }
 
+  /** Completes the futures of {@link #whenReady} if the node is ready, as the watchdog does. */
+  public void answerIfReady() {
+    group.answerIfReady();
+  }
+
+  /** Verifies a little more of the files in snapshots, as the watchdog does. */
+  public void verifyFiles() {
+    group.verifyFiles();
+  }
+
   /** Returns the time until the next tick, in nanoseconds of the node's own clock. */
   public long nanosUntilNextTick() {
     return host.resources().ticks().nanosUntilNext();
@@ -190,11 +221,6 @@ public final class SteppedNode<C, R> {
   /** Returns the identity of the node, including its boot count. */
   public Identity identity() {
     return host.resources().identity();
-  }
-
-  /** Returns the current status of the node. */
-  public NodeStatus status() {
-    return group.status();
   }
 
   /**
@@ -227,6 +253,62 @@ public final class SteppedNode<C, R> {
    * the transport.
    */
   public void crash(String why) {
+    hasEnded = true;
     group.failAll(why);
+  }
+
+  /** Closes the node as a {@link ThreadedNode} does, while the driver lets the time pass. */
+  @Override
+  public void close() {
+    boolean mayWait = !hasEnded && !host.resources().userCode().isOnNodeThread();
+    if (mayWait) {
+      driver.runUntil(tasks::tryClose, HostThreads.THREAD_TIMEOUT);
+      handOver();
+      driver.runUntil(this::isDone, host.settings().config().closeTimeout());
+    }
+    refuseOperations();
+    isClosed = true;
+    driver.stepReady();
+    if (mayWait) {
+      driver.runUntil(this::hasEnded, HostThreads.SHUTDOWN_TIMEOUT);
+    }
+  }
+
+  /** Returns whether the node has failed or was closed, so that {@link #shutDown} is due. */
+  public boolean mustShutDown() {
+    return isClosed || failStop.hasFailed();
+  }
+
+  /** Finishes the node's work, and closes its log and its transport. */
+  public void shutDown() {
+    hasEnded = true;
+    shutDown(this::finish);
+  }
+
+  private void finish(Stage stage) {
+    if (stage == Stage.PROTOCOL && !failStop.hasFailed()) {
+      try {
+        run(host::lastStep);
+      } catch (RuntimeException e) {
+        // The node has failed, and says so in its last event.
+      }
+    } else if (stage == Stage.APPLY) {
+      while (driver.appliesInline() && apply()) {
+        // Decrees that are queued are still applied.
+      }
+    } else {
+      driver.drain();
+    }
+  }
+
+  @Override
+  public Optional<String> awaitStop() {
+    driver.await(this::hasEnded);
+    return failure();
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return hasEnded;
   }
 }

@@ -6,11 +6,14 @@ import io.github.multipaxos.node.base.HostedWork;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.UserCode;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of one node among {@link SharedThreads}, which the node's builder is given.
+ * The place of one node among {@link SharedThreads} or on a simulated host, which the node's
+ * builder is given.
  *
  * @param <N> the type of the node, which this layer does not know
  */
@@ -21,7 +24,8 @@ public final class Tenancy<N> {
     T run() throws IOException;
   }
 
-  private final SharedThreads host;
+  private final @Nullable SharedThreads host;
+  private final Consumer<String> stopHost;
   private final String group;
   private final boolean isShared;
   private final Guest<N> guest;
@@ -29,7 +33,26 @@ public final class Tenancy<N> {
   private @Nullable FailStop stopped; // guarded by this
 
   Tenancy(SharedThreads host, String group, boolean isShared, Guest<N> guest) {
+    this(host, host.nodes()::failAll, group, isShared, guest);
+  }
+
+  /**
+   * Returns a place for a {@link SteppedNode}.
+   *
+   * @param stopHost stops all groups of the host for a reason (rule N13)
+   */
+  public static <N> Tenancy<N> simulated(String group, Guest<N> guest, Consumer<String> stopHost) {
+    return new Tenancy<>(null, stopHost, group, false, guest);
+  }
+
+  private Tenancy(
+      @Nullable SharedThreads host,
+      Consumer<String> stopHost,
+      String group,
+      boolean isShared,
+      Guest<N> guest) {
     this.host = host;
+    this.stopHost = stopHost;
     this.group = group;
     this.isShared = isShared;
     this.guest = guest;
@@ -56,7 +79,7 @@ public final class Tenancy<N> {
 
   private <T> T admitted(Start<T> start) throws IOException {
     try {
-      return host.admit(group, start);
+      return host == null ? start.run() : host.admit(group, start);
     } catch (IOException | RuntimeException | Error e) {
       guest.startFailed(e);
       throw e;
@@ -88,12 +111,16 @@ public final class Tenancy<N> {
   Workers workers(
       NodeSettings<?, ?> settings, FailStop failStop, UserCode userCode, EventPublisher publisher) {
     return isShared
-        ? new PoolScheduler(host, group, settings, failStop, userCode, publisher)
+        ? new PoolScheduler(host(), group, settings, failStop, userCode, publisher)
         : new ThreadScheduler(settings, failStop, publisher, new HostedWork(group, userCode, null));
   }
 
+  FailStop newFailStop() {
+    return new FailStop(group, stopHost);
+  }
+
   SharedThreads host() {
-    return host;
+    return Objects.requireNonNull(host, "a simulated host has no threads");
   }
 
   boolean mayBeNew() {

@@ -1,59 +1,26 @@
 package io.github.multipaxos.node.host;
 
-import io.github.multipaxos.Consistency;
-import io.github.multipaxos.LeaderTask;
-import io.github.multipaxos.Moment;
-import io.github.multipaxos.NodeDetails;
-import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.NodeListener;
-import io.github.multipaxos.NodeStatus;
-import io.github.multipaxos.NodeTimings;
-import io.github.multipaxos.Registration;
-import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.logging.LogContext;
-import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.identity.FoundingGuard;
-import io.github.multipaxos.node.observe.EventLogger;
-import io.github.multipaxos.node.observe.FlightJournal;
-import io.github.multipaxos.node.observe.FlightRecording;
-import io.github.multipaxos.node.storage.BackupTask;
-import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.task.TaskRun;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
- * A running node: a {@link Replica} with one {@link Group}, and the threads that execute it.
+ * A running node with the threads that execute it.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
-public final class ThreadedNode<C, R> implements AutoCloseable {
+public final class ThreadedNode<C, R> extends RunningNode<C, R> {
 
-  private final Replica<C, R> host;
-  private final Group<C, R> group;
-  private final FailStop failStop;
   private final Workers workers;
   private final HostThreads threads;
-  private final EventPublisher publisher;
-  private final LeaderTasks tasks;
-  private final @Nullable Tenancy<?> tenancy;
   private volatile boolean hasStopped;
 
   /**
@@ -66,44 +33,16 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   public static <C, R> ThreadedNode<C, R> start(
       NodeSettings<C, R> settings, @Nullable Tenancy<?> tenancy) throws IOException {
-    FailStop failStop =
-        tenancy == null
-            ? new FailStop()
-            : new FailStop(tenancy.group(), tenancy.host().nodes()::failAll);
+    FailStop failStop = tenancy == null ? new FailStop() : tenancy.newFailStop();
     UserCode userCode = new UserCode(settings);
     EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
     Workers workers =
         tenancy == null
             ? new ThreadScheduler(settings, failStop, publisher, null)
             : tenancy.workers(settings, failStop, userCode, publisher);
-    FlightJournal journal = new FlightJournal(new FlightRecording(settings));
-    Consumer<NodeEvent> events =
-        event -> { // on the protocol thread or a thread of the transport
-          if (tenancy == null) {
-            EventLogger.write(event);
-          } else { // the port of a host logs the connections of the groups that share it
-            Level level = workers.isShared() ? Level.DEBUG : Level.INFO;
-            LogContext.run(tenancy.group(), () -> EventLogger.write(event, level));
-          }
-          publisher.publish(event);
-          journal.observe(event);
-        };
-    Consumer<Notice> notices =
-        notice -> {
-          EventLogger.write(notice);
-          journal.observe(notice);
-        };
-    StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
-    Replica<C, R> host;
-    try {
-      boolean mayBeNew = tenancy != null && tenancy.mayBeNew();
-      host = Replica.open(settings, failStop, userCode, workers, events, observer, mayBeNew);
-    } catch (IOException | RuntimeException e) {
-      AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
-      throw e;
-    }
+    Replica<C, R> host = open(settings, tenancy, failStop, userCode, workers, publisher, it -> it);
     ThreadedNode<C, R> node = new ThreadedNode<>(host, workers, publisher, tenancy);
-    node.threads.start(node::leave);
+    node.threads.start(node::shutDownAndLeave);
     if (tenancy == null) {
       node.awaitListening();
     } else {
@@ -112,25 +51,22 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return node;
   }
 
-  private void leave() {
-    hasStopped = true;
-    if (tenancy != null) {
-      tenancy.host().nodes().remove(this);
+  private void shutDownAndLeave() {
+    try {
+      shutDown(threads::end);
+    } finally {
+      hasStopped = true;
+      if (tenancy != null) {
+        tenancy.host().nodes().remove(this);
+      }
     }
   }
 
   private ThreadedNode(
       Replica<C, R> host, Workers workers, EventPublisher publisher, @Nullable Tenancy<?> tenancy) {
+    super(host, publisher, TaskRun.ownThread(host.settings().threadName("task")), tenancy);
     this.workers = workers;
-    this.tenancy = tenancy;
-    this.host = host;
-    this.group = host.group();
-    this.failStop = host.resources().failStop();
-    this.threads = new HostThreads(host, workers, publisher, tenancy);
-    this.publisher = publisher;
-    this.tasks =
-        new LeaderTasks(
-            group.terms(), group.stepper()::isRunning, host.settings().threadName("task"));
+    this.threads = new HostThreads(host, workers, tenancy);
   }
 
   /** Waits as long as {@link FoundingGuard#delaysStart} says. Throws if a lone member stops. */
@@ -147,87 +83,6 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
       close();
       throw new IOException(failure.get());
     }
-  }
-
-  /** Proposes a command; see {@code PaxosNode}. */
-  public CompletableFuture<R> propose(C command, Duration timeout) {
-    return group.propose(command, timeout);
-  }
-
-  /** Runs a query; see {@code PaxosNode}. */
-  public <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return group.read(consistency, query, timeout);
-  }
-
-  /** Transfers leadership; see {@code PaxosNode}. */
-  public CompletableFuture<Void> transferLeadership(NodeId target) {
-    return group.transferLeadership(target);
-  }
-
-  /** Returns the latest committed cluster configuration on this node. */
-  public ClusterConfiguration members() {
-    return group.epochs().configuration();
-  }
-
-  /** Changes the members; see {@code PaxosNode}. */
-  public CompletableFuture<ClusterConfiguration> changeMembers(
-      Function<ClusterConfiguration, WantedMembers> change) {
-    return group.changeMembers(change);
-  }
-
-  /** Takes a snapshot; see {@code PaxosNode}. */
-  public CompletableFuture<Long> snapshot() {
-    return group.snapshot();
-  }
-
-  /** Writes a backup to a file; see {@code PaxosNode}. */
-  public CompletableFuture<Long> backup(Path file) {
-    return group.backup(BackupTask.savingTo(file));
-  }
-
-  /** Takes a backup of the replicated state. The caller must close the stream. */
-  public CompletableFuture<InputStream> backup() {
-    return group.backup(in -> in);
-  }
-
-  /** Returns a future that completes once the node is ready; see {@code PaxosNode}. */
-  public CompletableFuture<Void> whenReady() {
-    return group.whenReady();
-  }
-
-  /** Runs a task while this node leads; see {@code PaxosNode}. */
-  public Registration whileLeading(LeaderTask task) {
-    return tasks.add(task);
-  }
-
-  /** Adds a listener; see {@code PaxosNode}. */
-  public void addListener(NodeListener listener) {
-    publisher.add(listener);
-  }
-
-  /** Registers a callback for latency measurements; see {@code PaxosNode}. */
-  public void addTimings(NodeTimings timings) {
-    host.resources().stopwatch().add(timings);
-  }
-
-  /** Returns what an operator should change in the options of the node; see {@code PaxosNode}. */
-  public List<String> warnings() {
-    return host.warnings();
-  }
-
-  /** Returns the name of the group; see {@code PaxosNode}. */
-  public Optional<String> groupName() {
-    return Optional.ofNullable(tenancy).map(Tenancy::group);
-  }
-
-  /** Returns the current status of the node. */
-  public NodeStatus status() {
-    return group.status();
-  }
-
-  public NodeDetails details() {
-    return group.details();
   }
 
   /**
@@ -252,34 +107,34 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     threads.join();
   }
 
-  /** Waits until the node has stopped; see {@code PaxosNode}. */
+  @Override
   public Optional<String> awaitStop() throws InterruptedException {
     threads.awaitEnd();
     return failStop.reason();
   }
 
-  // The phases of closing, which a host takes all its nodes through together
+  // What a test's clock calls, to move only as fast as the node follows
 
-  void stopTasks() {
-    tasks.stop();
+  /** Has the node take a step if its clock has entered a new tick. */
+  public void onClockMoved() {
+    if (host.isTickDue()) {
+      workers.stepReady();
+    }
   }
 
-  void awaitTasks() {
-    tasks.close();
+  /** Returns whether a step is due or under way. */
+  public boolean isStepping() {
+    return !hasStopped
+        && !failStop.hasFailed()
+        && (host.isTickDue() || host.hasEvents() || steppingThread() != null);
   }
 
-  void handOver() {
-    refuseOperations();
-    group.handOverLeadership();
+  /** Returns the thread that is in a step, or null. */
+  public @Nullable Thread steppingThread() {
+    return host.resources().userCode().iterations().worker();
   }
 
-  private void refuseOperations() {
-    group.refuseOperations("node " + host.settings().self() + " is closing");
-  }
-
-  boolean isDone() {
-    return failStop.hasFailed() || hasEnded() || group.isReadyToStop();
-  }
+  // What a host calls
 
   void beginShutdown() {
     refuseOperations();
@@ -291,11 +146,10 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return hasStopped;
   }
 
-  boolean hasEnded() {
+  @Override
+  public boolean hasEnded() {
     return workers.hasEnded();
   }
-
-  // What else a host calls
 
   boolean isCurrent() {
     return workers.isCurrent();
@@ -303,10 +157,6 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
 
   void onRound() {
     workers.onRound();
-  }
-
-  void failWithHost(String why) {
-    failStop.failWithHost(why);
   }
 
   Group<C, R> group() {

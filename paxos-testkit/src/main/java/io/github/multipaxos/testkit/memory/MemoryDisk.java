@@ -124,7 +124,9 @@ public final class MemoryDisk {
     records.damage(isDamaged, description);
   }
 
-  /** Blocks every sync of the open log, until {@link #resumeSyncs}. */
+  /**
+   * Blocks every sync of the open log, until {@link #resumeSyncs}. A stepped log leaves it pending.
+   */
   public synchronized void stallSyncs() {
     faults.stallSyncs(true);
   }
@@ -266,6 +268,10 @@ public final class MemoryDisk {
   synchronized boolean isDurable(MemoryLog log, int throughRecord) throws IOException {
     checkOwner(log);
     return throughRecord <= records.durableThrough();
+  }
+
+  synchronized boolean wouldBlock(int throughRecord) {
+    return faults.isStalled() && throughRecord > records.durableThrough();
   }
 
   synchronized int writtenThrough() {

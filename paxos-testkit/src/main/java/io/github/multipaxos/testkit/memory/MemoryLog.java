@@ -201,18 +201,26 @@ public final class MemoryLog implements DurableLog {
    * Makes only the records of the oldest pending append durable, and runs its callback. Only for
    * stepped logs.
    *
-   * @return false if no append is pending
+   * @return false if no append is pending, or if it waits for a disk whose syncs are stalled
    */
   public boolean syncNext() {
     if (!stepped) {
       throw new IllegalStateException(
           "a threaded log syncs by itself; create the log with MemoryLog.stepped");
     }
-    if (isIdle()) {
+    if (isIdle() || isStalledAtNext()) {
       return false;
     }
     advance();
     return true;
+  }
+
+  private boolean isStalledAtNext() {
+    PendingAppend next;
+    synchronized (lock) {
+      next = writeFailure == null ? pending.peek() : null;
+    }
+    return next != null && disk.wouldBlock(next.throughRecord());
   }
 
   /** Returns how many callbacks have not run yet. */

@@ -98,6 +98,11 @@ final class QueuedDelivery implements Delivery {
     notifyAll();
   }
 
+  @Override
+  public synchronized boolean isBusy() {
+    return (!inbox.isEmpty() && !endpoint.isPaused()) || delivering.isLocked();
+  }
+
   private void deliverUntilClosed() {
     while (awaitArrival()) {
       deliverNext();

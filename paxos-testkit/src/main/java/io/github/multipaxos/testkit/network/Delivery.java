@@ -11,6 +11,11 @@ public interface Delivery {
     event.run();
   }
 
+  /** Returns whether something is on its way to the node that needs only a thread's turn. */
+  default boolean isBusy() {
+    return false;
+  }
+
   /** Called when the endpoint has joined the network. */
   default void onStart() {}
 

@@ -85,6 +85,11 @@ public final class NodeEndpoint implements Transport {
     return pausedAtResumes == resumes.get();
   }
 
+  /** Returns whether a packet or an event is about to be passed to the node. */
+  public boolean isBusy() {
+    return delivery.isBusy();
+  }
+
   /** Passes a packet to the node. Must not be called while the endpoint is paused. */
   public void receive(Packet packet) {
     long before = resumes.get(); // the node may resume before it returns false

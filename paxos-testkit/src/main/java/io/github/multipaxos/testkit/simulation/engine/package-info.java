@@ -1,4 +1,7 @@
-/** Virtual time, and the interfaces between the parts of the simulator. Not API. */
+/**
+ * Virtual time, the driver that runs nodes in it, a held clock for nodes on threads, and the
+ * interfaces between the parts of the simulator. Not API.
+ */
 @NullMarked
 package io.github.multipaxos.testkit.simulation.engine;
 

@@ -1,0 +1,404 @@
+package io.github.multipaxos.testkit.simulation.engine;
+
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.SteppedNode;
+import io.github.multipaxos.node.host.Tenancy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One process of a node on a {@link Driver}, from its start to its end. Does what the node's
+ * threads would, and injects the faults of a process.
+ */
+public final class DrivenNode {
+
+  private final Driver driver;
+  private final TaskQueue background = new TaskQueue(this::work);
+  private final TaskQueue listeners = new TaskQueue(Runnable::run); // they may wait for the node
+  private final AtomicBoolean isAwake = new AtomicBoolean();
+  private final List<Runnable> postponed = new ArrayList<>();
+  private @Nullable SteppedNode<?, ?> node;
+  private @Nullable NodeSettings<?, ?> settings;
+  private StepObserver observer = (core, events, effects) -> {};
+  private Consumer<String> onFailure = why -> {};
+  private LongSupplier stepNanos = () -> 0;
+  private BooleanSupplier isHalted = () -> false;
+  private Runnable onHalt = () -> {};
+  private long wallShiftMillis;
+  private boolean throwsErrors = true;
+  private boolean holdsStateMachine;
+  private boolean isPaused;
+  private boolean isWorking;
+
+  DrivenNode(Driver driver) {
+    this.driver = driver;
+  }
+
+  <C, R> SteppedNode<C, R> launch(NodeSettings<C, R> given, @Nullable Tenancy<?> tenancy)
+      throws IOException {
+    Threads threads = new Threads();
+    SteppedNode<C, R> started =
+        SteppedNode.start(
+            given.on(threads),
+            tenancy,
+            threads,
+            (core, events, effects) -> observer.onStep(core, events, effects));
+    settings = given;
+    node = started;
+    driver.onStarted(this);
+    catchUp();
+    wake();
+    planTick();
+    return started;
+  }
+
+  // What there is to see
+
+  /** Returns the node, for what {@code PaxosNode} does not show. */
+  public SteppedNode<?, ?> stepped() {
+    return Objects.requireNonNull(node, "the node has not started");
+  }
+
+  /** Returns whether the node has started, and has neither shut down nor crashed. */
+  public boolean isRunning() {
+    return node != null && !node.hasEnded();
+  }
+
+  /** Returns the token that a leader task would have now; 0 if none would run. */
+  public long leaderToken() {
+    return isRunning() && !isPaused ? stepped().leaderToken() : 0;
+  }
+
+  NodeId id() {
+    return stepped().identity().node();
+  }
+
+  boolean follows(DrivenNode other) {
+    return stepped().identity().cluster().equals(other.stepped().identity().cluster())
+        && stepped().groupName().equals(other.stepped().groupName())
+        && stepped().status().leader().equals(Optional.of(other.id()));
+  }
+
+  /** Adds an observer of the steps of the protocol. */
+  public void observe(StepObserver next) {
+    observer = observer.andThen(next);
+  }
+
+  /** Sets who learns why the node has failed, before it shuts down. It may {@link #crash} it. */
+  public void onFailure(Consumer<String> listener) {
+    onFailure = listener;
+  }
+
+  /** Lets an unexpected exception only stop the node, as in production, and not fail the test. */
+  public void stopOnErrors() {
+    throwsErrors = false;
+  }
+
+  /** Sets how long it takes until the node reacts, and how long each background task takes. */
+  public void costs(LongSupplier stepNanos, LongSupplier backgroundNanos) {
+    this.stepNanos = stepNanos;
+    background.nanos = backgroundNanos;
+  }
+
+  // Faults
+
+  /** Ends the process abruptly. Its futures fail, and neither log nor transport is closed. */
+  public void crash() {
+    if (isRunning()) {
+      stepped().beginClose(); // so that later operations fail too
+      stepped().crash("the process is gone");
+    }
+  }
+
+  /** Crashes the process and closes its transport, as the operating system would. */
+  public void kill() {
+    crash();
+    if (settings != null) {
+      settings.transport().close();
+    }
+  }
+
+  /** Does no more work once a condition holds, and then calls {@code onHalt} instead. */
+  public void haltIf(BooleanSupplier isHalted, Runnable onHalt) {
+    this.isHalted = isHalted;
+    this.onHalt = onHalt;
+  }
+
+  /** Fails the node because another group of its host has (rule N13). */
+  public void failWithHost(String why) {
+    if (isRunning()) {
+      stepped().failWithHost(why);
+      wake();
+    }
+  }
+
+  /** Stops all work of the node until {@link #resume}. Its clocks go on, and messages queue up. */
+  public void pause() {
+    isPaused = true;
+  }
+
+  public void resume() {
+    isPaused = false;
+    catchUp();
+  }
+
+  /** Stops or resumes the state machine, which neither applies nor restores meanwhile. */
+  public void holdStateMachine(boolean isHeld) {
+    holdsStateMachine = isHeld;
+    wake();
+  }
+
+  /** Stops or resumes the writing of snapshots and backups, and the reading for peers. */
+  public void holdBackground(boolean isHeld) {
+    background.isHeld = isHeld;
+    background.plan();
+  }
+
+  /** Sets the wall clock of this process forward or back. */
+  public void shiftWallClock(Duration by) {
+    wallShiftMillis += by.toMillis();
+  }
+
+  // Its work
+
+  private void after(long nanos, Runnable task) {
+    driver.after(nanos, () -> take(task));
+  }
+
+  private void take(Runnable task) {
+    if (node == null || isPaused || isWorking) {
+      postponed.add(task);
+      return;
+    }
+    if (mayWork()) {
+      task.run();
+    }
+    if (mayWork() && stepped().mustShutDown()) {
+      stepped().failure().ifPresent(onFailure);
+      if (isRunning()) {
+        guarded(stepped()::shutDown);
+      }
+    }
+    if (isRunning() && isHalted.getAsBoolean()) {
+      onHalt.run();
+    }
+  }
+
+  private boolean mayWork() {
+    return isRunning() && !isHalted.getAsBoolean();
+  }
+
+  private void catchUp() {
+    postponed.forEach(task -> after(0, task));
+    postponed.clear();
+  }
+
+  private void work(Runnable task) {
+    isWorking = true;
+    try {
+      guarded(() -> stepped().run(task));
+    } finally {
+      isWorking = false;
+      catchUp();
+    }
+  }
+
+  private void guarded(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      if (throwsErrors) {
+        wake(); // to shut down
+        throw e;
+      }
+    }
+  }
+
+  private void planTick() {
+    after(
+        stepped().nanosUntilNextTick(),
+        () -> {
+          planTick();
+          work(
+              () -> {
+                iterate(true);
+                stepped().failOverdue();
+                stepped().verifyFiles();
+              });
+        });
+  }
+
+  private void wake() {
+    if (isAwake.compareAndSet(false, true)) {
+      after(
+          stepNanos.getAsLong(),
+          () -> {
+            isAwake.set(false);
+            work(() -> iterate(false));
+          });
+    }
+  }
+
+  void wakeIfBehind() {
+    if (isRunning() && (stepped().mustShutDown() || !stepped().isUpToDate())) {
+      wake();
+    }
+  }
+
+  private void iterate(boolean isTick) {
+    SteppedNode<?, ?> running = stepped();
+    if (!running.mustShutDown() && (isTick || running.hasEvents())) {
+      running.runOnce();
+    }
+    while (!holdsStateMachine && mayWork() && running.apply()) {
+      // Each call applies a part.
+    }
+    if (running.mustShutDown() || !mayWork()) {
+      return;
+    }
+    running.answerIfReady();
+    if (running.hasEvents()) {
+      wake();
+    } else if (running.isAnnouncementHeld()) {
+      running.announce();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return node == null ? "not started" : node.status().toString();
+  }
+
+  /** Runs tasks in the order of submission. */
+  private final class TaskQueue implements Executor {
+    private final Executor runner;
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isPlanned = new AtomicBoolean();
+    private LongSupplier nanos = () -> 0;
+    private boolean isHeld;
+
+    TaskQueue(Executor runner) {
+      this.runner = runner;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      tasks.add(task);
+      plan();
+    }
+
+    void plan() {
+      if (!isHeld && !tasks.isEmpty() && isPlanned.compareAndSet(false, true)) {
+        after(
+            nanos.getAsLong(),
+            () -> {
+              isPlanned.set(false);
+              runNext();
+            });
+      }
+    }
+
+    boolean runNext() {
+      Runnable next = isHeld ? null : tasks.poll();
+      if (next != null) {
+        plan();
+        runner.execute(next);
+      }
+      return next != null;
+    }
+  }
+
+  /** What the node has instead of its threads and clocks. */
+  private final class Threads implements SteppedNode.Driver, TimeSource {
+
+    @Override
+    public long nanos() {
+      return driver.nanos();
+    }
+
+    @Override
+    public long wallMillis() {
+      return driver.wallMillis() + wallShiftMillis;
+    }
+
+    @Override
+    public void stepReady() {
+      wake();
+    }
+
+    @Override
+    public void applyReady() {
+      wake();
+    }
+
+    @Override
+    public Executor background(Lane lane) {
+      return background;
+    }
+
+    @Override
+    public boolean appliesInline() {
+      return !holdsStateMachine;
+    }
+
+    @Override
+    public void onUnexpected(Throwable thrown) {
+      if (throwsErrors) {
+        throw new IllegalStateException("node " + id() + " has failed unexpectedly", thrown);
+      }
+    }
+
+    @Override
+    public Executor listeners() {
+      return listeners;
+    }
+
+    @Override
+    public Executor taskThreads() {
+      return driver.taskThreads();
+    }
+
+    @Override
+    public void drain() {
+      while (background.runNext() || listeners.runNext()) {
+        // A task may queue another.
+      }
+    }
+
+    @Override
+    public void runUntil(BooleanSupplier isOver, Duration limit) {
+      if (driver.isOnItsThread()) {
+        driver.runUntil(isOver, limit);
+        return;
+      }
+      long began = System.nanoTime();
+      while (!isOver.getAsBoolean() && System.nanoTime() - began < limit.toNanos()) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+
+    @Override
+    public void await(BooleanSupplier isOver) {
+      if (driver.isOnItsThread()) {
+        driver.await("node " + id(), isOver);
+        driver.settle();
+      }
+    }
+  }
+}
