@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -50,6 +49,7 @@ final class Founding {
   private final HostOptions options;
   private final HostDirectory directory;
   private final Replicas replicas;
+  private final HostClock clock;
 
   /** The members in the directories that were read. Those do not change until their group runs. */
   private final Map<String, Optional<ClusterConfiguration>> stored = new HashMap<>();
@@ -59,10 +59,11 @@ final class Founding {
   /** The groups whose directories were there at the start of the host, with a note or without. */
   private final SortedSet<String> found = new TreeSet<>();
 
-  Founding(HostOptions options, HostDirectory directory, Replicas replicas) throws IOException {
+  Founding(HostOptions options, HostDirectory directory, Replicas replicas, HostClock clock) throws IOException {
     this.options = options;
     this.directory = directory;
     this.replicas = replicas;
+    this.clock = clock;
     found.addAll(HostDirectory.namesIn(options.data().resolve(SharedLogs.GROUPS)));
     found.removeIf(name -> name.startsWith("."));
   }
@@ -91,7 +92,7 @@ final class Founding {
       start = create(group);
     }
     stored.remove(group);
-    startedNanos.put(group, System.nanoTime());
+    startedNanos.put(group, clock.nanos());
     replicas.opening(group);
     return start;
   }
@@ -240,7 +241,7 @@ final class Founding {
 
   /** A new member keeps up for three heartbeats before it votes (rule M8). */
   private boolean mayHaveJoined(String group) {
-    long age = System.nanoTime() - startedNanos.getOrDefault(group, 0L);
+    long age = clock.nanos() - startedNanos.getOrDefault(group, 0L);
     return age > 3 * options.configOf(group).heartbeat().toNanos();
   }
 
@@ -378,13 +379,13 @@ final class Founding {
   }
 
   /** Waits for a moment, because a replica may learn last of a change that has just ended. */
-  private static NodeStatus await(PaxosNode<?, ?> node, Predicate<NodeStatus> isBehind) {
-    long begun = System.nanoTime();
+  private NodeStatus await(PaxosNode<?, ?> node, Predicate<NodeStatus> isBehind) {
+    long begun = clock.nanos();
     NodeStatus status = node.status();
     while (isBehind.test(status)
         && status.failure().isEmpty()
-        && System.nanoTime() - begun < MAX_WAIT_NANOS) {
-      LockSupport.parkNanos(1_000_000);
+        && clock.nanos() - begun < MAX_WAIT_NANOS) {
+      clock.pause(1_000_000);
       status = node.status();
     }
     return status;

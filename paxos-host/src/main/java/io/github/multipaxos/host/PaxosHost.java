@@ -56,10 +56,10 @@ public final class PaxosHost implements AutoCloseable {
   private final Replicas replicas;
   private final RunningHost running;
 
-  private PaxosHost(HostOptions options) throws IOException {
+  private PaxosHost(HostOptions options, HostClock clock, Platform.Factory platforms) throws IOException {
     this.options = options;
     this.replicas = new Replicas();
-    this.running = RunningHost.start(options, replicas);
+    this.running = RunningHost.start(options, replicas, clock, platforms);
   }
 
   /** Returns a builder for a host. */
@@ -371,6 +371,10 @@ public final class PaxosHost implements AutoCloseable {
      * @throws IllegalArgumentException if a setting is missing or invalid
      */
     public PaxosHost start() throws IOException {
+      return start(HostClock.SYSTEM, ThreadedPlatform::new);
+    }
+
+    PaxosHost start(HostClock clock, Platform.Factory platforms) throws IOException {
       NodeId id =
           settings
               .get("id", it -> NodeId.of(ReplicaIds.requireHost(Values.integer(it))))
@@ -407,7 +411,7 @@ public final class PaxosHost implements AutoCloseable {
               spreadsLeaders,
               settings);
       options.check();
-      return new PaxosHost(options);
+      return new PaxosHost(options, clock, platforms);
     }
   }
 }

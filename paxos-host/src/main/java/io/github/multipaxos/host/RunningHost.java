@@ -5,29 +5,21 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.host.Guest;
-import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.node.identity.FoundingGuard;
-import io.github.multipaxos.transport.netty.shared.SharedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Owns what the replicas of a host share, gives it to each of them, and releases it. */
+/** Starts the replicas of a host on its platform, follows them, and closes them together. */
 final class RunningHost {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
@@ -36,62 +28,44 @@ final class RunningHost {
   private final Replicas replicas;
   private final HostDirectory directory;
   private final Founding founding;
-  private final SharedPort port;
-  private final SharedThreads threads;
-  private final SharedLogs logs;
-  private final Executor changes;
   private final Upkeep upkeep;
-  private final Future<?> rounds;
+  private final Platform platform;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile boolean isClosing;
   private @Nullable MemberChange change; // guarded by this
 
-  static RunningHost start(HostOptions options, Replicas replicas) throws IOException {
+  static RunningHost start(HostOptions options, Replicas replicas, HostClock clock, Platform.Factory platforms) throws IOException {
     HostDirectory directory = HostDirectory.open(options);
     try {
-      return new RunningHost(options, replicas, directory);
+      return new RunningHost(options, replicas, directory, clock, platforms);
     } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;
     }
   }
 
-  private RunningHost(HostOptions options, Replicas replicas, HostDirectory directory)
+  private RunningHost(HostOptions options, Replicas replicas, HostDirectory directory, HostClock clock, Platform.Factory platforms)
       throws IOException {
     this.options = options;
     this.replicas = replicas;
     this.directory = directory;
-    this.founding = new Founding(options, directory, replicas);
-    this.upkeep = new Upkeep(options, directory, replicas, founding);
-    this.port =
-        SharedPort.open(options.cluster(), options.self(), options.transportOf(PaxosHost.MAIN));
-    this.threads =
-        new SharedThreads(name(), options.config().with(options.settings()), why -> closeApart());
-    this.logs = new SharedLogs(threads::pool, threads.timer());
-    this.changes = threads.pool("members", 1).lane("");
-    long period = upkeep.period().toNanos();
-    this.rounds =
-        threads.timer().scheduleWithFixedDelay(upkeep, period, period, TimeUnit.NANOSECONDS);
+    this.founding = new Founding(options, directory, replicas, clock);
+    this.upkeep = new Upkeep(options, directory, replicas, founding, clock);
+    this.platform = platforms.open(options, this::closeApart);
+    platform.repeat(upkeep.period(), this::tend);
   }
 
-  private String name() {
-    return options.cluster() + "-" + options.id();
+  private void tend() {
+    if (!isClosing) {
+      upkeep.run();
+    }
   }
 
   void prepare(String group, PaxosNode.Builder<?, ?> node) {
     replicas.requireFree(group);
-    Path path = options.directoryOf(group);
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
-    Replica replica = new Replica(group, node);
-    if (HostOptions.isMain(group)) {
-      node.log(FileLog.in(path, options.logOf(group))).transport(port.main());
-      threads.tenancyApart(group, replica).assignTo(node);
-    } else {
-      node.log(logs.in(group, path, options.logOf(group)))
-          .transport(port.group(group, options.transportOf(group)));
-      threads.tenancy(group, replica).assignTo(node);
-    }
+    platform.place(group, node, new Replica(group, node));
   }
 
   /** Follows one replica from its start to its end. */
@@ -209,13 +183,13 @@ final class RunningHost {
       earlier = change;
       change = next;
       if (earlier != null) {
-        changes.execute(
+        platform.changes().execute(
             () ->
                 earlier.abandon(
                     UnknownOutcomeReason.MEMBERS_CHANGED,
                     "another change was requested on this host"));
       }
-      result = next.start(changes);
+      result = next.start(platform.changes());
     }
     var unused = result.whenComplete((done, failed) -> forget(next));
     return result;
@@ -237,11 +211,11 @@ final class RunningHost {
   }
 
   Optional<String> failure() {
-    return threads.fatal();
+    return platform.fatal();
   }
 
   Optional<String> awaitStop() throws InterruptedException {
-    if (threads.isCurrent()) {
+    if (platform.isCurrent()) {
       throw new IllegalStateException(
           "awaitStop() was called on a thread of the host; call it on one of your own");
     }
@@ -258,7 +232,7 @@ final class RunningHost {
   }
 
   void close() {
-    if (threads.isCurrent()) {
+    if (platform.isCurrent()) {
       closeApart();
     } else if (beginClosing()) {
       release();
@@ -269,9 +243,7 @@ final class RunningHost {
 
   private void closeApart() {
     if (beginClosing()) {
-      Thread closer = new Thread(this::release, "paxos-" + name() + "-close");
-      closer.setDaemon(true);
-      closer.start();
+      platform.closeApart(this::release);
     }
   }
 
@@ -284,18 +256,16 @@ final class RunningHost {
 
   private void release() {
     try (directory;
-        threads;
-        port) {
-      rounds.cancel(false);
+        platform) {
       MemberChange pending;
       synchronized (this) {
         pending = change;
       }
       if (pending != null) {
-        changes.execute(
+        platform.changes().execute(
             () -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
       }
-      threads.closeNodes();
+      platform.closeNodes();
       String reason = failure().orElse(null);
       if (reason != null && FoundingGuard.isRefusal(reason)) {
         directory.noteRefusal(reason);

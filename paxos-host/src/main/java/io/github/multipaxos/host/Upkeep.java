@@ -47,6 +47,7 @@ final class Upkeep implements Runnable {
   private final HostDirectory directory;
   private final Replicas replicas;
   private final Founding founding;
+  private final HostClock clock;
   private final Duration period;
   private final LeaderSpread spread;
   private final Map<String, Boolean> spreads = new HashMap<>();
@@ -56,11 +57,12 @@ final class Upkeep implements Runnable {
   /** The groups with settings that no started group has matched. */
   private final Set<String> unmatched = ConcurrentHashMap.newKeySet();
 
-  Upkeep(HostOptions options, HostDirectory directory, Replicas replicas, Founding founding) {
+  Upkeep(HostOptions options, HostDirectory directory, Replicas replicas, Founding founding, HostClock clock) {
     this.options = options;
     this.directory = directory;
     this.replicas = replicas;
     this.founding = founding;
+    this.clock = clock;
     this.period = options.sharedConfig().electionTimeout();
     this.spread =
         new LeaderSpread(options.id(), period.toNanos() * SPREAD_TIMEOUTS - period.toNanos() / 2);
@@ -84,7 +86,7 @@ final class Upkeep implements Runnable {
       spreads.keySet().retainAll(nodes.keySet());
       Optional<Hosts> model =
           modelOf(groups).map(it -> founding.hostsOf(it.getKey(), it.getValue().members()));
-      Map<String, Integer> moves = spread.due(leadersOf(groups), System.nanoTime());
+      Map<String, Integer> moves = spread.due(leadersOf(groups), clock.nanos());
       if (!moves.isEmpty()) {
         LOG.info(
             "hands over groups to spread their leaders count={} hosts={}",

@@ -1,0 +1,44 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.node.host.Guest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs the work of one host, and connects its replicas to disk and network. With the {@link
+ * HostClock}, it is all that a simulation replaces.
+ */
+interface Platform extends AutoCloseable {
+
+  interface Factory {
+    /** Starts listening. {@code onFatal} is called once, some time after {@link #fatal} is set. */
+    Platform open(HostOptions options, Runnable onFatal) throws IOException;
+  }
+
+  /** Gives a builder the log and the transport of a group, and makes it start its node here. */
+  void place(String group, PaxosNode.Builder<?, ?> node, Guest<PaxosNode<?, ?>> guest);
+
+  /** Returns the executor for changes of the members. It runs one task at a time, in order. */
+  Executor changes();
+
+  /** Runs a task that never blocks after each period, until {@link #close}. */
+  void repeat(Duration period, Runnable task);
+
+  /** Returns why all nodes were failed together. */
+  Optional<String> fatal();
+
+  /** Returns whether the caller is doing work that closing would have to wait for. */
+  boolean isCurrent();
+
+  /** Runs the closing of the host where {@link #isCurrent} is false. */
+  void closeApart(Runnable closing);
+
+  /** Closes all nodes at once, and refuses further ones. */
+  void closeNodes();
+
+  @Override
+  void close();
+}
