@@ -59,7 +59,8 @@ final class Founding {
   /** The groups whose directories were there at the start of the host, with a note or without. */
   private final SortedSet<String> found = new TreeSet<>();
 
-  Founding(HostOptions options, HostDirectory directory, Replicas replicas, HostClock clock) throws IOException {
+  Founding(HostOptions options, HostDirectory directory, Replicas replicas, HostClock clock)
+      throws IOException {
     this.options = options;
     this.directory = directory;
     this.replicas = replicas;

@@ -56,7 +56,8 @@ public final class PaxosHost implements AutoCloseable {
   private final Replicas replicas;
   private final RunningHost running;
 
-  private PaxosHost(HostOptions options, HostClock clock, Platform.Factory platforms) throws IOException {
+  private PaxosHost(HostOptions options, HostClock clock, Platform.Factory platforms)
+      throws IOException {
     this.options = options;
     this.replicas = new Replicas();
     this.running = RunningHost.start(options, replicas, clock, platforms);

@@ -34,7 +34,9 @@ final class RunningHost {
   private volatile boolean isClosing;
   private @Nullable MemberChange change; // guarded by this
 
-  static RunningHost start(HostOptions options, Replicas replicas, HostClock clock, Platform.Factory platforms) throws IOException {
+  static RunningHost start(
+      HostOptions options, Replicas replicas, HostClock clock, Platform.Factory platforms)
+      throws IOException {
     HostDirectory directory = HostDirectory.open(options);
     try {
       return new RunningHost(options, replicas, directory, clock, platforms);
@@ -44,7 +46,12 @@ final class RunningHost {
     }
   }
 
-  private RunningHost(HostOptions options, Replicas replicas, HostDirectory directory, HostClock clock, Platform.Factory platforms)
+  private RunningHost(
+      HostOptions options,
+      Replicas replicas,
+      HostDirectory directory,
+      HostClock clock,
+      Platform.Factory platforms)
       throws IOException {
     this.options = options;
     this.replicas = replicas;
@@ -183,11 +190,13 @@ final class RunningHost {
       earlier = change;
       change = next;
       if (earlier != null) {
-        platform.changes().execute(
-            () ->
-                earlier.abandon(
-                    UnknownOutcomeReason.MEMBERS_CHANGED,
-                    "another change was requested on this host"));
+        platform
+            .changes()
+            .execute(
+                () ->
+                    earlier.abandon(
+                        UnknownOutcomeReason.MEMBERS_CHANGED,
+                        "another change was requested on this host"));
       }
       result = next.start(platform.changes());
     }
@@ -262,8 +271,9 @@ final class RunningHost {
         pending = change;
       }
       if (pending != null) {
-        platform.changes().execute(
-            () -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
+        platform
+            .changes()
+            .execute(() -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
       }
       platform.closeNodes();
       String reason = failure().orElse(null);

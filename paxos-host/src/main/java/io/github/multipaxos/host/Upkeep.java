@@ -57,7 +57,12 @@ final class Upkeep implements Runnable {
   /** The groups with settings that no started group has matched. */
   private final Set<String> unmatched = ConcurrentHashMap.newKeySet();
 
-  Upkeep(HostOptions options, HostDirectory directory, Replicas replicas, Founding founding, HostClock clock) {
+  Upkeep(
+      HostOptions options,
+      HostDirectory directory,
+      Replicas replicas,
+      Founding founding,
+      HostClock clock) {
     this.options = options;
     this.directory = directory;
     this.replicas = replicas;

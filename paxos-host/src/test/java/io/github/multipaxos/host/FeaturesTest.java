@@ -83,20 +83,19 @@ class FeaturesTest {
 
   @Test
   void oneChangeUpgradesAllGroups() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2).found("main a", "upgrade-delay=0")) {
+    try (TestHosts hosts = new VirtualHosts(root, 2).found("main a", "upgrade-delay=0")) {
       assertThat(hosts.node(1, "a").status().members().versions().level())
           .isLessThan(Versions.NEWEST_LEVEL);
       for (String group : List.of("main", "a")) {
-        await()
-            .until(
-                () ->
-                    List.of(1, 2).stream()
-                        .map(it -> hosts.node(it, group).status().supported().values())
-                        .anyMatch(
-                            all ->
-                                all.size() == 2
-                                    && all.stream()
-                                        .allMatch(it -> it.level() == Versions.NEWEST_LEVEL)));
+        hosts.until(
+            () ->
+                List.of(1, 2).stream()
+                    .map(it -> hosts.node(it, group).status().supported().values())
+                    .anyMatch(
+                        all ->
+                            all.size() == 2
+                                && all.stream()
+                                    .allMatch(it -> it.level() == Versions.NEWEST_LEVEL)));
       }
 
       hosts.change(1, to -> to.upgrade());

@@ -1,6 +1,5 @@
 package io.github.multipaxos.host;
 
-import static io.github.multipaxos.host.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,19 +20,17 @@ class FoundingTest {
 
   @TempDir private Path root;
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"main", "old"})
   void addsAGroupHostByHostAfterTheMembersHaveChanged(String old) throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 3).found(old)) {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found(old)) {
       hosts.stop(3);
       hosts.start(4, old);
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
-      await()
-          .until(
-              () ->
-                  List.of(2, 4).stream()
-                      .allMatch(it -> hosts.voters(it, old).equals(List.of(1, 2, 4))));
+      hosts.until(
+          () ->
+              List.of(2, 4).stream()
+                  .allMatch(it -> hosts.voters(it, old).equals(List.of(1, 2, 4))));
 
       hosts.start(1, "new " + old, "existing=true"); // reads the members from the disk
       hosts.start(1, old + " new", "existing=true"); // with a log that is still empty
@@ -49,10 +45,9 @@ class FoundingTest {
     }
   }
 
-  @Tag("full")
   @Test
   void givesANewGroupTheWitnessAndTheSettingsOfTheOthers() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1, 2).found("main")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1, 2).found("main")) {
       hosts.start(2, "main");
       hosts.start(3, "main");
       hosts.change(1, to -> to.addWitness(2, hosts.address(2)).add(3, hosts.address(3)));
@@ -60,11 +55,11 @@ class FoundingTest {
 
       for (int id = 1; id <= 3; id++) {
         int host = id;
-        await().until(() -> hosts.node(host, "main").status().members().quorums().votes() == 4);
+        hosts.until(() -> hosts.node(host, "main").status().members().quorums().votes() == 4);
         hosts.add(id, "new");
       }
 
-      await().until(() -> hosts.voters(2, "new").equals(List.of(1, 3, 10_002)));
+      hosts.until(() -> hosts.voters(2, "new").equals(List.of(1, 3, 10_002)));
       ClusterConfiguration members = hosts.node(2, "new").status().members();
       assertThat(members.membership().settings(NodeId.of(10_002)).isWitness()).isTrue();
       assertThat(members.membership().settings(NodeId.of(3)).weight()).isEqualTo(2);
@@ -74,9 +69,9 @@ class FoundingTest {
 
   @Test
   void finishesAddingGroupsAfterACrashBeforeTheirNotes() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2).found("old")) {
+    try (TestHosts hosts = new VirtualHosts(root, 2).found("old")) {
       hosts.change(1, to -> to.priority(1, 5));
-      await().until(() -> hosts.node(1, "old").status().members().epoch() > 0);
+      hosts.until(() -> hosts.node(1, "old").status().members().epoch() > 0);
       hosts.add(1, "a");
       hosts.add(1, "b");
       hosts.stop(1);
@@ -105,8 +100,7 @@ class FoundingTest {
   @Test
   void refusesAGroupWhoseDirectoryIsLostEvenOnEveryHost() throws IOException {
     String disk = "groups.far.data=" + root.resolve("disk");
-    // Only the group that starts first is sure to be founded before another one has a leader.
-    try (TestHosts hosts = new TestHosts(root, 1).found("near main far", disk)) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("main near far", disk)) {
       assertThat(Files.readString(hosts.data(1).resolve("host/near.group")))
           .isEqualTo("format=1\nreplica=1\nmembers=1=" + hosts.address(1) + "\norigin=FIRST\n");
       hosts.lose(1, "groups");
@@ -133,7 +127,7 @@ class FoundingTest {
 
   @Test
   void refusesAnEmptyVolumeAndWhatAFirstStartLeftOnItIfToldToUseAnExistingOne() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2)) {
+    try (TestHosts hosts = new VirtualHosts(root, 2)) {
       assertThatIOException()
           .isThrownBy(() -> hosts.start(1, "", "existing=true"))
           .withMessageContaining("volume is mounted");
@@ -149,10 +143,9 @@ class FoundingTest {
     }
   }
 
-  @Tag("full")
   @Test
   void foundsNothingOnAMajorityOfLostVolumes() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 3).found("main a")) {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found("main a")) {
       hosts.lose(1, "");
       hosts.lose(2, "");
 
@@ -160,7 +153,7 @@ class FoundingTest {
       hosts.start(2, "main a");
 
       for (String group : List.of("main", "a")) {
-        await().until(() -> hosts.node(1, group).status().failure().isPresent());
+        hosts.until(() -> hosts.node(1, group).status().failure().isPresent());
         assertThat(hosts.node(1, group).status().awaited()).contains(NodeId.of(3));
         assertThat(hosts.node(1, group).status().chosenSlot()).isZero();
       }
@@ -170,14 +163,15 @@ class FoundingTest {
   /** Rule G1. The peer has only one of the groups, as if its other calls were late. */
   @Test
   void stopsAllGroupsWhenAPeerShowsThatOneHasLostItsDirectory() throws Exception {
-    try (TestHosts hosts = new TestHosts(root, 1).found("a b")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("a b")) {
       hosts.start(2, "a b");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
       hosts.lose(1, "");
       hosts.node(2, "a").close();
 
-      PaxosHost lost = hosts.start(1, "a b", "max-reconnect=1m");
-      lost.groups().get("a").awaitStop(); // which may be before the host's next round
+      PaxosHost lost = hosts.start(1, "a b");
+      lost.groups().get("a").awaitStop();
+      lost.close(); // before the next round of its watchdog
 
       assertThat(lost.awaitStop()).get().asString().contains("knows another data directory");
       assertThat(lost.groups().get("a").status().failure()).isPresent();
@@ -189,7 +183,7 @@ class FoundingTest {
 
   @Test
   void refusesTheDirectoryOfARunningHostAndOfAnotherOne() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2)) {
+    try (TestHosts hosts = new VirtualHosts(root, 2)) {
       hosts.start(1, "a");
       String taken = "data=" + hosts.data(1);
 

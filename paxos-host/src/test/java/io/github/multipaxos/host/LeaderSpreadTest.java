@@ -1,6 +1,5 @@
 package io.github.multipaxos.host;
 
-import static io.github.multipaxos.host.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.host.LeaderSpread.Led;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,16 +93,15 @@ class LeaderSpreadTest {
     assertThat(spread.due(takenOver, 100 + WAIT)).isEqualTo(Map.of("a", 2));
   }
 
-  @Tag("full")
   @Test
   void givesARestartedHostItsShareAndRespectsPriorities(@TempDir Path root) throws IOException {
     try (TestHosts hosts =
-        new TestHosts(root, 3).found("main a b", "spread-leaders=true", "close-timeout=3s")) {
+        new VirtualHosts(root, 3).found("main a b", "spread-leaders=true", "close-timeout=3s")) {
       hosts.start(3, "main a b", "spread-leaders=true");
-      await().until(() -> IntStream.of(1, 2, 3).allMatch(id -> led(hosts, id) == 1));
+      hosts.until(() -> IntStream.of(1, 2, 3).allMatch(id -> led(hosts, id) == 1));
 
       hosts.change(1, to -> to.priority(2, 1));
-      await().until(() -> led(hosts, 2) == 3);
+      hosts.until(() -> led(hosts, 2) == 3);
 
       assertThat(Upkeep.candidatesOf(hosts.node(2, "a").status())).containsExactly(2);
     }

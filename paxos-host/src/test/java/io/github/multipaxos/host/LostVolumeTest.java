@@ -1,12 +1,10 @@
 package io.github.multipaxos.host;
 
-import static io.github.multipaxos.host.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +16,7 @@ class LostVolumeTest {
   @Test
   void takesNoLogOnAnotherDiskForItsVolume() throws IOException {
     String disk = "groups.main.data=" + root.resolve("disk");
-    try (TestHosts hosts = new TestHosts(root, 1)) {
+    try (TestHosts hosts = new VirtualHosts(root, 1)) {
       hosts.start(1, "main a", disk);
 
       for (String lost : List.of("host", "")) { // first as if only "groups" were mounted
@@ -30,13 +28,12 @@ class LostVolumeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void stopsASecondClusterWhenAFounderOfAnAddedGroupCalls() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1).found("old")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("old")) {
       hosts.start(2, "old");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
-      await().until(() -> hosts.voters(2, "old").equals(List.of(1, 2)));
+      hosts.until(() -> hosts.voters(2, "old").equals(List.of(1, 2)));
       hosts.add(1, "new");
       hosts.add(2, "new");
       hosts.plus(2, "new", 7);
@@ -47,18 +44,17 @@ class LostVolumeTest {
 
       hosts.start(2, "new");
 
-      await().until(() -> lost.failure().orElse("").contains("must not found a second cluster"));
+      hosts.until(() -> lost.failure().orElse("").contains("must not found a second cluster"));
     }
   }
 
-  @Tag("full")
   @Test
   void addsNoGroupWithTheFirstMembersIfOnlyAStoppedOneKnowsBetter() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1).found("main")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("main")) {
       hosts.start(2, "main");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
       var unused = hosts.node(1, "main").propose(Total.THROW);
-      await().until(() -> hosts.node(1, "main").status().failure().isPresent());
+      hosts.until(() -> hosts.node(1, "main").status().failure().isPresent());
 
       assertThatIOException()
           .isThrownBy(() -> hosts.add(1, "new"))

@@ -2,7 +2,6 @@ package io.github.multipaxos.host;
 
 import static io.github.multipaxos.host.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Tag("full")
+@Isolated("counts the file descriptors of the process, and collects garbage")
 class ManyGroupsTest {
 
   /** The syncs of new directories overlap. */
@@ -38,19 +39,6 @@ class ManyGroupsTest {
     starters.shutdown();
   }
 
-  @Test
-  void refusesAGroupBeyondTheLimit() {
-    Replicas replicas = new Replicas();
-    IntStream.range(0, PaxosHost.MAX_GROUPS).forEach(it -> replicas.reserve("g" + it));
-
-    assertThatIllegalStateException()
-        .isThrownBy(() -> replicas.requireFree("more"))
-        .withMessageContaining("at most 1024 groups");
-    replicas.remove("g0");
-    replicas.reserve("more");
-  }
-
-  @Tag("full")
   @Test
   @EnabledOnOs(OS.LINUX)
   void leavesNoThreadDescriptorOrReplicaOfAThousandGroupsBehind() throws IOException {

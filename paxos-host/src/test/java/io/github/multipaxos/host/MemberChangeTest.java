@@ -1,6 +1,5 @@
 package io.github.multipaxos.host;
 
-import static io.github.multipaxos.host.TestHosts.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,27 +24,22 @@ class MemberChangeTest {
 
   @TempDir private Path root;
 
-  @Tag("full")
   @Test
   void changesTheOtherGroupsIfOneHasStoppedAndCompletesWhenRepeated() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 3).found(SIX)) {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found(SIX)) {
       hosts.plus(1, "b", 7);
       hosts.stop(3);
       hosts.start(4, SIX);
       Consumer<MembershipEdit> edit = to -> to.replace(3, 4, hosts.address(4));
       hosts.node(2, "b").close();
-      await().until(() -> hosts.node(1, "b").status().leader().isEmpty());
+      hosts.until(() -> hosts.node(1, "b").status().leader().isEmpty());
 
-      assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
+      assertThatThrownBy(() -> hosts.change(1, edit))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
-          .hasMessageContaining("of 6 groups");
-      await()
-          .untilAsserted(
-              () -> {
-                assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
-                    .hasMessageContainingAll("1 of 6 groups", "[b]");
-                assertThat(hosts.host(1).previewMembers(edit)).containsOnlyKeys("b");
-              });
+          .hasMessageContainingAll("1 of 6 groups", "[b]");
+      assertThatThrownBy(() -> hosts.change(1, edit))
+          .hasMessageContainingAll("1 of 6 groups", "[b]");
+      assertThat(hosts.host(1).previewMembers(edit)).containsOnlyKeys("b");
       assertThat(hosts.voters(1, "main")).containsExactly(1, 2, 4);
       assertThat(hosts.host(1).warnings()).singleElement().asString().contains("[b]");
       hosts.add(2, "b");
@@ -63,30 +56,28 @@ class MemberChangeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void skipsNoGroupWhoseMembersAMajorityDoesNotConfirm() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2).found("a", "operation-timeout=1s")) {
+    try (TestHosts hosts = new VirtualHosts(root, 2).found("a")) {
       Consumer<MembershipEdit> edit = to -> to.priority(1, 5);
       hosts.change(1, edit);
-      await().until(() -> hosts.node(1, "a").status().leader().equals(Optional.of(NodeId.of(1))));
+      hosts.until(() -> hosts.node(1, "a").status().leader().equals(Optional.of(NodeId.of(1))));
       hosts.stop(2); // host 1 takes itself for the leader for another election timeout
 
       assertThatThrownBy(hosts.host(1).changeMembers(edit)::join).hasMessageContaining("[a]");
     }
   }
 
-  @Tag("full")
   @Test
   void aWitnessAsksTheLeaderInsteadOfSkippingAGroup() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 2, 3).found("a")) {
+    try (TestHosts hosts = new VirtualHosts(root, 2, 3).found("a")) {
       hosts.start(3, "a");
       Consumer<MembershipEdit> edit = to -> to.addWitness(3, hosts.address(3));
       hosts.change(1, edit);
       long epoch = hosts.node(1, "a").status().members().epoch();
-      await().until(() -> hosts.node(3, "a").status().ballot().epoch() >= epoch);
-      await().until(() -> hosts.node(3, "a").status().members().epoch() >= epoch);
-      await().until(() -> hosts.node(3, "a").status().leader().isPresent());
+      hosts.until(() -> hosts.node(3, "a").status().ballot().epoch() == epoch);
+      hosts.until(() -> hosts.node(3, "a").status().members().epoch() == epoch);
+      hosts.until(() -> hosts.node(3, "a").status().leader().isPresent());
 
       hosts.change(3, edit);
 
@@ -94,52 +85,44 @@ class MemberChangeTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void leavesNoGroupBehindThatTheNewHostWouldFoundAgain(boolean startsLate) throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1).found(startsLate ? "main a" : "main a x")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found(startsLate ? "main a" : "main a x")) {
       Consumer<MembershipEdit> edit = to -> to.replace(1, 2, hosts.address(2));
       if (!startsLate) {
         hosts.node(1, "x").close();
       }
-      CompletableFuture<Void> change =
-          hosts.begin(1, edit, () -> hosts.node(1, "a").status().members().isChanging());
+      CompletableFuture<Void> change = hosts.host(1).changeMembers(edit);
+      hosts.until(() -> hosts.node(1, "a").status().members().isChanging());
       hosts.add(1, "x");
       hosts.plus(1, "x", 7);
       hosts.start(2, "main a");
 
       assertThatThrownBy(change::join).hasMessageContainingAll("[x]", "[main]");
       hosts.add(2, "x");
-      await()
-          .untilAsserted(
-              () -> {
-                // This host cannot tell what has become of a group that it has left.
-                assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
-                    .hasMessageContaining("not a member of the cluster any more");
-                assertThat(hosts.voters(2, "main")).containsExactly(2);
-              });
+      // This host cannot tell what has become of a group that it has left.
+      assertThatThrownBy(() -> hosts.change(1, edit))
+          .hasMessageContaining("not a member of the cluster any more");
+      assertThat(hosts.voters(2, "main")).containsExactly(2);
       hosts.change(2, edit);
 
       assertThat(hosts.plus(2, "x", 1)).isEqualTo(8);
     }
   }
 
-  @Tag("full")
   @Test
   void correctsAChangeThatOnlySomeGroupsHaveBegun() throws IOException {
-    String patient = "election-timeout=2s"; // a group that refuses needs another edit afterwards
-    try (TestHosts hosts = new TestHosts(root, 2).found(SIX, patient)) {
+    try (TestHosts hosts = new VirtualHosts(root, 2).found(SIX)) {
       CompletableFuture<Void> mistaken =
-          hosts.begin(
-              1,
-              to -> to.replace(2, 3, hosts.address(3)),
-              () ->
-                  hosts.host(1).groups().values().stream()
-                          .filter(it -> it.status().members().isChanging())
-                          .count()
-                      >= 4);
-      hosts.start(4, SIX, patient);
+          hosts.host(1).changeMembers(to -> to.replace(2, 3, hosts.address(3)));
+      hosts.until(
+          () ->
+              hosts.host(1).groups().values().stream()
+                      .filter(it -> it.status().members().isChanging())
+                      .count()
+                  == 4);
+      hosts.start(4, SIX);
 
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 
@@ -150,17 +133,13 @@ class MemberChangeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void letsANewHostJoinAGroupThatItStartsLate() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1).found("main a late")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("main a late")) {
       hosts.plus(1, "late", 3);
       hosts.start(2, "main a");
-      var unused =
-          hosts.begin(
-              1,
-              to -> to.add(2, hosts.address(2)),
-              () -> hosts.voters(2, "a").equals(List.of(1, 2)));
+      var unused = hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
+      hosts.until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
 
       hosts.start(2, "late main a");
       hosts.change(1, to -> to.add(2, hosts.address(2)));
@@ -171,11 +150,10 @@ class MemberChangeTest {
 
   @Test
   void letsANewHostJoinWhileAGroupThatItHasStartedHasYetToAddIt() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1).found("a b c")) {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("a b c")) {
       hosts.start(2, "a b");
-      TestHosts.repeat(
-          () -> hosts.node(1, "a").changeMembers(to -> to.byHost().add(2, hosts.address(2))));
-      await().until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
+      hosts.node(1, "a").changeMembers(to -> to.byHost().add(2, hosts.address(2))).join();
+      hosts.until(() -> hosts.voters(2, "a").equals(List.of(1, 2)));
 
       hosts.add(2, "c");
 
@@ -183,26 +161,21 @@ class MemberChangeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void translatesTheIdsOfAGroupInWhichAReplicaWasReplaced() throws IOException {
     String generation = "groups.a.generation=1";
-    try (TestHosts hosts = new TestHosts(root, 3).found("main a")) {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found("main a")) {
       hosts.plus(1, "a", 7);
       hosts.lose(3, "groups/a");
       hosts.start(3, "main a", generation);
-      TestHosts.repeat(
-          () ->
-              hosts
-                  .node(1, "a")
-                  .changeMembers(to -> to.byHost().replace(3, 10_003, hosts.address(3))));
+      hosts
+          .node(1, "a")
+          .changeMembers(to -> to.byHost().replace(3, 10_003, hosts.address(3)))
+          .join();
       assertThat(hosts.plus(3, "a", 1)).isEqualTo(8);
 
-      var unused =
-          hosts.begin(
-              1,
-              to -> to.replace(3, 4, hosts.address(4)),
-              () -> hosts.host(1).warnings().toString().contains("groups.NAME.generation=1"));
+      var unused = hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
+      hosts.until(() -> hosts.host(1).warnings().toString().contains("groups.NAME.generation=1"));
       hosts.start(4, "main a", generation);
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 

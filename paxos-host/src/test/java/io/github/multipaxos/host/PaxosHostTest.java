@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +94,7 @@ class PaxosHostTest {
 
   @Test
   void refusesNamesThatCannotBeDirectoriesOrAreTaken() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1)) {
+    try (TestHosts hosts = new VirtualHosts(root, 1)) {
       PaxosHost host = hosts.start(1, "Orders " + "x".repeat(59));
 
       for (String name :
@@ -132,8 +133,20 @@ class PaxosHostTest {
   }
 
   @Test
+  void refusesAGroupBeyondTheLimit() {
+    Replicas replicas = new Replicas();
+    IntStream.range(0, PaxosHost.MAX_GROUPS).forEach(it -> replicas.reserve("g" + it));
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> replicas.requireFree("more"))
+        .withMessageContaining("at most 1024 groups");
+    replicas.remove("g0");
+    replicas.reserve("more");
+  }
+
+  @Test
   void reportsTheSettingsOfAGroupThatIsNeverStarted() throws IOException {
-    try (TestHosts hosts = new TestHosts(root, 1)) {
+    try (TestHosts hosts = new VirtualHosts(root, 1)) {
       PaxosHost host =
           hosts.start(1, "My_Orders", "groups.my-orders.tick=20ms", "groups.ordres.tick=20ms");
 

@@ -35,7 +35,7 @@ class RestoredHostTest {
   }
 
   private void found() throws IOException {
-    hosts = new TestHosts(root, 2);
+    hosts = new VirtualHosts(root, 2);
     hosts.found(GROUPS);
     hosts.plus(1, "main", 5);
     hosts.plus(1, "orders", 7);
@@ -113,7 +113,7 @@ class RestoredHostTest {
   }
 
   private void restoreAndAddAGroup() throws IOException {
-    hosts = new TestHosts(root, 1).found("main");
+    hosts = new VirtualHosts(root, 1).found("main");
     backUp();
     hosts.lose(1, "");
     paxos("restore /backups --all --host 1 --to /host-1 --cluster shop-2");
@@ -125,11 +125,8 @@ class RestoredHostTest {
     restoreAndAddAGroup();
     hosts.start(2, "main late", "cluster=shop-2", "generation=1");
 
-    var unused =
-        hosts.begin(
-            1,
-            to -> to.add(2, hosts.address(2)),
-            () -> hosts.host(1).warnings().toString().contains("[late] wait for host 2"));
+    var unused = hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
+    hosts.until(() -> hosts.host(1).warnings().toString().contains("[late] wait for host 2"));
     assertThat(hosts.host(1).warnings().toString())
         .contains("groups.NAME.generation=0 and groups.NAME.join=true", "host/NAME.group");
     hosts.lose(2, "groups/late");
@@ -156,9 +153,9 @@ class RestoredHostTest {
         .hasMessageContainingAll("volume is mounted", "groups.late.generation=1");
   }
 
-  /** Rule N13, although the peer calls a replica of another generation. */
+  /** Rule N13 on the real port and threads, although the peer calls another generation. */
   @Test
-  void foundsNoSecondClusterAfterLosingTheRestoredVolume() throws IOException {
+  void foundsNoSecondClusterAfterLosingTheRestoredVolume() throws Exception {
     hosts = new TestHosts(root, 1).found(GROUPS);
     backUp();
     hosts.lose(1, "");
@@ -170,13 +167,14 @@ class RestoredHostTest {
 
     PaxosHost lost = hosts.start(1, "main", "cluster=shop-2", "max-reconnect=1m");
 
-    TestHosts.await().until(() -> lost.failure().isPresent());
+    hosts.until(() -> lost.failure().isPresent());
+    assertThat(lost.awaitStop()).isEqualTo(lost.failure());
     assertThat(lost.failure()).get().asString().contains("must not found a second cluster");
   }
 
   @Test
   void doesNotStartUntilAllGroupsAreWritten() throws IOException {
-    hosts = new TestHosts(root, 1);
+    hosts = new VirtualHosts(root, 1);
     Files.createFile(
         Files.createDirectories(hosts.data(1).resolve("groups")).resolve(".unfinished"));
 

@@ -15,27 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.awaitility.core.ConditionTimeoutException;
 
-/** Hosts in this process, with short timers and unsynced logs. Each group is a {@link Total}. */
-final class TestHosts implements AutoCloseable {
+/**
+ * Hosts on threads and sockets, with the default timers and unsynced logs. Each group is a {@link
+ * Total}. Unless threads or sockets are the subject, use {@link VirtualHosts}.
+ */
+class TestHosts implements AutoCloseable {
 
-  private static final Map<String, String> QUICK =
+  private static final Map<String, String> COMMON =
       Map.of(
           "cluster", "shop",
-          "tick", "10ms",
-          "heartbeat", "30ms",
-          "election-timeout", "200ms",
-          "retransmit", "50ms",
           "operation-timeout", "60s",
           "min-reconnect", "10ms",
           "max-reconnect", "20ms",
@@ -64,6 +60,10 @@ final class TestHosts implements AutoCloseable {
         .atMost(Duration.ofSeconds(60));
   }
 
+  void until(BooleanSupplier condition) {
+    await().until(condition::getAsBoolean);
+  }
+
   String address(int id) {
     return addresses.computeIfAbsent(id, it -> "127.0.0.1:" + Loopback.freePort());
   }
@@ -74,7 +74,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Returns the settings of a host's first start, with further ones as {@code key=value}. */
   Settings settings(int id, String... more) {
-    Map<String, Object> values = new HashMap<>(QUICK);
+    Map<String, Object> values = new HashMap<>(COMMON);
     values.putAll(
         Map.of("id", id, "data", data(id), "spread-leaders", false, "close-timeout", "0"));
     if (id > firstHosts || List.of(more).contains("join=true")) {
@@ -95,12 +95,16 @@ final class TestHosts implements AutoCloseable {
   /** Starts or restarts a host, and then its groups, whose names are separated by spaces. */
   PaxosHost start(int id, String groups, String... more) throws IOException {
     stop(id);
-    PaxosHost host = PaxosHost.builder().settings(settings(id, more)).start();
+    PaxosHost host = open(PaxosHost.builder().settings(settings(id, more)));
     running.put(id, host);
     for (String group : groups.isEmpty() ? new String[0] : groups.split(" ", -1)) {
       add(id, group);
     }
     return host;
+  }
+
+  PaxosHost open(PaxosHost.Builder host) throws IOException {
+    return host.start();
   }
 
   /** Starts the first hosts, and waits until they are ready. */
@@ -136,30 +140,8 @@ final class TestHosts implements AutoCloseable {
     return node(id, group).propose(amount).join();
   }
 
-  /** Changes all groups, repeating it if a leader was too slow for these short timers. */
   void change(int id, Consumer<MembershipEdit> edit) {
-    repeat(() -> host(id).changeMembers(edit));
-  }
-
-  static void repeat(Supplier<CompletableFuture<?>> request) {
-    await()
-        .ignoreExceptionsInstanceOf(CompletionException.class)
-        .untilAsserted(() -> request.get().join());
-  }
-
-  /** Requests a change that cannot complete, until it has come as far as it can. */
-  CompletableFuture<Void> begin(int id, Consumer<MembershipEdit> edit, Callable<Boolean> hasBegun) {
-    for (int attempt = 1; ; attempt++) {
-      CompletableFuture<Void> change = host(id).changeMembers(edit);
-      try {
-        await().atMost(Duration.ofSeconds(5)).until(hasBegun);
-        return change;
-      } catch (ConditionTimeoutException e) {
-        if (attempt == 12) {
-          throw e;
-        }
-      }
-    }
+    host(id).changeMembers(edit).join();
   }
 
   /** Returns the voters of a group, as a host knows them. */

@@ -1,0 +1,128 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
+import io.github.multipaxos.testkit.simulation.engine.Links;
+import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
+import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Hosts in virtual time, on the thread of the test. Time passes only while the test waits, in
+ * {@link #until} or in the {@code join} of a future. A run depends on nothing but its seed.
+ */
+final class VirtualHosts extends TestHosts implements HostClock, Links {
+
+  private static final long DELAY_NANOS = 200_000;
+
+  final Driver driver = new Driver();
+  final RandomSource random;
+
+  /** The hosts that are cut off from all others. */
+  final Set<Integer> isolated = new HashSet<>();
+
+  private final Map<String, HostNetwork> networks = new HashMap<>();
+  private final Map<Integer, VirtualPlatform> platforms = new HashMap<>();
+
+  VirtualHosts(Path root, int firstHosts, Integer... witnesses) {
+    this(new RandomSource(1), root, firstHosts, witnesses);
+  }
+
+  VirtualHosts(RandomSource random, Path root, int firstHosts, Integer... witnesses) {
+    super(root, firstHosts, witnesses);
+    this.random = random;
+  }
+
+  @Override
+  String address(int id) {
+    return "host-" + id + ":7001";
+  }
+
+  @Override
+  PaxosHost open(PaxosHost.Builder host) throws IOException {
+    return host.start(
+        this,
+        (options, onFatal) -> {
+          platforms.put(options.id(), new VirtualPlatform(this, options, onFatal));
+          return platforms.get(options.id());
+        });
+  }
+
+  @Override
+  PaxosNode<Long, Long> add(int id, String group) throws IOException {
+    PaxosNode<Long, Long> node = super.add(id, group);
+    // A host reads from this file which of its groups it has started last.
+    Files.setLastModifiedTime(
+        host(id).directoryOf(group).resolve("identity"), FileTime.fromMillis(driver.wallMillis()));
+    driver.advance(Duration.ofMillis(1));
+    return node;
+  }
+
+  @Override
+  void until(BooleanSupplier condition) {
+    driver.await(condition);
+  }
+
+  /** Kills the process of a host. Its logs lose what they have not written yet. */
+  void crash(int id) throws IOException {
+    platforms.get(id).crash();
+    stop(id);
+  }
+
+  /** The port of a host gives each call to the group that it names. */
+  HostNetwork networkOf(String group) {
+    return networks.computeIfAbsent(
+        group, it -> new HostNetwork(new StreamNetwork(driver.timeline(), random.fork(), this)));
+  }
+
+  @Override
+  public long nanos() {
+    return driver.nanos();
+  }
+
+  @Override
+  public void pause(long nanos) {
+    driver.advance(Duration.ofNanos(nanos));
+  }
+
+  @Override
+  public boolean isCut(NodeId from, NodeId to) {
+    return isolated.contains(PaxosHost.hostOf(from)) || isolated.contains(PaxosHost.hostOf(to));
+  }
+
+  @Override
+  public long delayNanos(NodeId from, NodeId to) {
+    return random.tailed(DELAY_NANOS, DELAY_NANOS);
+  }
+
+  @Override
+  public long transmitNanos(NodeId from, NodeId to, long bytes) {
+    return 0;
+  }
+
+  @Override
+  public boolean isLost(NodeId from, NodeId to) {
+    return false;
+  }
+
+  @Override
+  public boolean isRepeated(NodeId from, NodeId to) {
+    return false;
+  }
+
+  @Override
+  public boolean isCorrupted(NodeId from, NodeId to) {
+    return false;
+  }
+}

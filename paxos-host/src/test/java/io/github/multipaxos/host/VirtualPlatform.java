@@ -1,0 +1,149 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.log.memory.SimulatedLog;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.node.host.Guest;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
+import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
+import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** One process of a host, all of whose work the driver does. */
+final class VirtualPlatform implements Platform {
+
+  private static final Duration WATCHDOG_ROUND = Duration.ofMillis(100);
+  private static final long SYNC_NANOS = 200_000;
+
+  private final VirtualHosts site;
+  private final HostOptions options;
+  private final Runnable onFatal;
+  private final List<DrivenNode> nodes = new ArrayList<>();
+  private final List<Closeable> endedByCrash = new ArrayList<>();
+  private Optional<String> fatal = Optional.empty();
+  private boolean isOver;
+
+  VirtualPlatform(VirtualHosts site, HostOptions options, Runnable onFatal) {
+    this.site = site;
+    this.options = options;
+    this.onFatal = onFatal;
+  }
+
+  @Override
+  public void place(String group, PaxosNode.Builder<?, ?> node, Guest<PaxosNode<?, ?>> guest) {
+    ProcessFiles files = new ProcessFiles(options.directoryOf(group));
+    TimelineThreads writer =
+        new TimelineThreads(
+            site.driver.timeline(), () -> site.random.tailed(SYNC_NANOS, SYNC_NANOS));
+    HostNetwork network = site.networkOf(group);
+    node.log(SimulatedLog.in(files.proxy(), options.logOf(group), writer, site.random::nextLong))
+        .transport(transportOf(network));
+    DrivenNode process = site.driver.place(node, group, guest, this::failAll);
+    nodes.add(process);
+    endedByCrash.add(
+        () -> {
+          process.crash();
+          writer.stop();
+          network.kill(options.self().address());
+          files.release();
+        });
+  }
+
+  /** The network needs the id of the replica, which the host chooses only during the start. */
+  private Transport transportOf(HostNetwork network) {
+    AtomicReference<Transport> transport = new AtomicReference<>(network.transport(options.self()));
+    InvocationHandler forward =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("start") && arguments[0] instanceof Identity replica) {
+            transport.set(
+                network.transport(Member.parse(replica.node(), options.self().address())));
+          }
+          return method.invoke(transport.get(), arguments);
+        };
+    Class<?>[] type = {Transport.class};
+    return (Transport) Proxy.newProxyInstance(type[0].getClassLoader(), type, forward);
+  }
+
+  private void failAll(String why) {
+    if (fatal.isEmpty()) {
+      fatal = Optional.of(why);
+      nodes.forEach(it -> it.failWithHost(why));
+      after(WATCHDOG_ROUND, onFatal);
+    }
+  }
+
+  /** Ends the process at once. Closing its host then only releases the host's lock. */
+  void crash() throws IOException {
+    isOver = true;
+    fatal = Optional.empty();
+    for (Closeable replica : endedByCrash) {
+      replica.close();
+    }
+  }
+
+  private void after(Duration delay, Runnable task) {
+    site.driver.after(
+        delay,
+        () -> {
+          if (!isOver) {
+            task.run();
+          }
+        });
+  }
+
+  /** Also after the end, as a pool finishes its tasks: they only complete futures then. */
+  @Override
+  public Executor changes() {
+    return site.driver;
+  }
+
+  @Override
+  public void repeat(Duration period, Runnable task) {
+    after(
+        period,
+        () -> {
+          task.run();
+          repeat(period, task);
+        });
+  }
+
+  @Override
+  public Optional<String> fatal() {
+    return fatal;
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return false;
+  }
+
+  @Override
+  public void closeApart(Runnable closing) {
+    closing.run();
+  }
+
+  @Override
+  public void closeNodes() {
+    for (DrivenNode process : nodes) {
+      if (process.isRunning()) {
+        process.stepped().close();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    isOver = true;
+  }
+}
