@@ -115,45 +115,49 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <surefire.version>3.6.1</surefire.version>
 
-    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-
-    <!-- True in the profiles that only build or run something. The script scope-of-checks then
-         turns off the linter too. -->
+    <!-- True in the profiles that only build or run something. -->
     <checks.skip>false</checks.skip>
     <maven.test.skip>${checks.skip}</maven.test.skip>
     <enforcer.skip>${checks.skip}</enforcer.skip>
-    <spotless.check.skip>${checks.skip}</spotless.check.skip>
-    <checkstyle.skip>${checks.skip}</checkstyle.skip>
     <japicmp.skip>${checks.skip}</japicmp.skip>
     <maven.source.skip>${checks.skip}</maven.source.skip>
-    <!-- The compiler checks the Javadoc. Only -Pfull and -Prelease also make pages of it. -->
+    <!-- Only -Pfull and -Prelease make pages of the Javadoc. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>022ffe1c</api.baseline>
+    <api.baseline>0b0a6a96</api.baseline>
 
-    <!-- NullAway checks main code only. -->
-    <lint.tests>${linter} -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
-    <lint.main>${lint.tests} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
+    <!-- When the linters run; only -Dlint runs them. -->
+    <lint.phase>none</lint.phase>
 
     <!-- Another name, such as target/jdk25, keeps the output of a second JDK apart. -->
     <build.directory.name>target</build.directory.name>
 
-    <!-- Small heap and one collector thread: several JVMs share two cores in the process tests. -->
-    <!-- Tests measure the heap, where three of four full collections would leave dead space. -->
-    <argLine>-Xmx768m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+    <!-- One collector thread, because several JVMs share two cores. Tests measure the heap, where
+         three of four full collections would leave dead space. -->
+    <argLine>-Xmx1536m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
     <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- What -Pfull uses instead. Modules whose long tests compute set the optimizing compiler. -->
     <tests.full.compiler>-XX:TieredStopAtLevel=1</tests.full.compiler>
-    <!-- Test classes run in JVMs side by side, each with ports of its own. Three keep two cores
-         busy, because many short tests wait for a timer or a disk. Two modules are built at once
-         (.mvn/maven.config), so the ranges of ports allow four at most. -->
-    <forkCount>3</forkCount>
+    <!-- So many classes of unit tests run at once, in one JVM, which loads and compiles the code
+         once. Three keep two cores busy, because some tests wait for a socket or a disk. -->
+    <tests.threads>3</tests.threads>
+    <!-- Tests of processes run in JVMs side by side, each with ports of its own. Two modules are
+         built at once (.mvn/maven.config), so the ranges of ports allow four at most. -->
+    <integrationTests.forks>3</integrationTests.forks>
     <tests.forkSeconds>5400</tests.forkSeconds>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
+    <!-- Fuzzers, sweeps and searches run one case in so many. A prime is out of step with sectors. -->
+    <tests.oneIn>7</tests.oneIn>
+    <!-- True gives the searches of the simulator their nightly size. -->
     <tests.full>false</tests.full>
+    <!-- A module that repeats tests with another Netty or protobuf-java names them, and sets the
+         phase to ${repeats.phase}, which -Pfull turns on. -->
+    <repeats.phase>none</repeats.phase>
+    <oldest-netty.phase>none</oldest-netty.phase>
+    <newest-protobuf.phase>none</newest-protobuf.phase>
     <!-- skipTests skips all; Failsafe by itself would heed skipITs only. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -422,51 +426,11 @@
             <!-- No annotation processor is in use; one that slips in with a dependency stays off. -->
             <proc>none</proc>
             <compilerArgs>
-              <!-- An automatic module is a fact about a dependency, not a fault of ours. "exports"
-                   asks for a transitive dependency on the nullness annotations, without which
-                   modular applications would not compile. -->
-              <arg>-Xlint:all,-exports,-requires-automatic,-requires-transitive-automatic</arg>
-              <!-- Javadoc must be well formed. That it exists is Checkstyle's part: doclint's own
-                   group "missing" also asks for a tag per parameter, which says nothing new. -->
-              <arg>-Xdoclint:all/protected,-missing</arg>
               <!-- Otherwise a JVM generates classes when it first reaches a concatenation, which
                    delays a node's start and its first failover. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- Error Prone needs these two, and the exports in .mvn/jvm.config. -->
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${lint.main}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${lint.tests}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -482,13 +446,14 @@
             <!-- Tests are not modules: they reach package-private code on the class path. -->
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- The longest classes, those of the simulator, come first: no JVM waits for another. -->
+            <!-- The longest classes, those of the simulator, come first: no thread waits for another. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- The console keeps one line per class; what tests print is in *-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <!-- Without the sign, Maven replaces the placeholder by nothing. -->
               <multipaxos.loopback.fork>+${surefire.forkNumber}</multipaxos.loopback.fork>
+              <tests.oneIn>${tests.oneIn}</tests.oneIn>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${tests.forkSeconds}</forkedProcessTimeoutInSeconds>
@@ -501,9 +466,75 @@
               <configurationParameters>
                 <!-- A hang is a failure with a name, not a build that never ends. -->
                 junit.jupiter.execution.timeout.default = ${tests.timeout}
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.threads}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.threads}
               </configurationParameters>
             </properties>
           </configuration>
+          <executions>
+            <execution>
+              <id>oldest-netty</id>
+              <phase>${oldest-netty.phase}</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <includes>${oldest-netty.tests}</includes>
+                <reportNameSuffix>oldest-netty</reportNameSuffix>
+                <systemPropertyVariables>
+                  <netty.expected>${netty.oldest}</netty.expected>
+                </systemPropertyVariables>
+                <classpathDependencyExcludes>
+                  <exclude>io.netty:netty-buffer</exclude>
+                  <exclude>io.netty:netty-codec*</exclude>
+                  <exclude>io.netty:netty-common</exclude>
+                  <exclude>io.netty:netty-handler</exclude>
+                  <exclude>io.netty:netty-resolver</exclude>
+                  <exclude>io.netty:netty-transport*</exclude>
+                </classpathDependencyExcludes>
+                <additionalClasspathDependencies>
+                  <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-codec-http</artifactId>
+                    <version>${netty.oldest}</version>
+                  </dependency>
+                  <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-transport-native-epoll</artifactId>
+                    <version>${netty.oldest}</version>
+                    <classifier>linux-x86_64</classifier>
+                  </dependency>
+                </additionalClasspathDependencies>
+              </configuration>
+            </execution>
+            <execution>
+              <id>newest-protobuf</id>
+              <phase>${newest-protobuf.phase}</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <includes>${newest-protobuf.tests}</includes>
+                <reportNameSuffix>newest-protobuf</reportNameSuffix>
+                <systemPropertyVariables>
+                  <protobuf.expected>${protobuf.version}</protobuf.expected>
+                </systemPropertyVariables>
+                <classpathDependencyExcludes>
+                  <exclude>com.google.protobuf:protobuf-java</exclude>
+                </classpathDependencyExcludes>
+                <additionalClasspathDependencies>
+                  <dependency>
+                    <groupId>com.google.protobuf</groupId>
+                    <artifactId>protobuf-java</artifactId>
+                    <version>${protobuf.version}</version>
+                  </dependency>
+                </additionalClasspathDependencies>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
@@ -512,10 +543,12 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <runOrder>alphabetical</runOrder>
+            <forkCount>${integrationTests.forks}</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <!-- 41 to 48 have other ports than the 1 to 8 of another module's unit tests. -->
               <multipaxos.loopback.fork>4${surefire.forkNumber}</multipaxos.loopback.fork>
+              <tests.oneIn>${tests.oneIn}</tests.oneIn>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
@@ -707,42 +740,7 @@
             </newVersion>
             <parameter>
               <accessModifier>protected</accessModifier>
-              <!-- The packages that the module descriptors export to everybody. -->
-              <includes>
-                <include>io.github.multipaxos</include>
-                <include>io.github.multipaxos.client</include>
-                <include>io.github.multipaxos.client.member</include>
-                <include>io.github.multipaxos.client.remote</include>
-                <include>io.github.multipaxos.codec</include>
-                <include>io.github.multipaxos.commit</include>
-                <include>io.github.multipaxos.commit.participant</include>
-                <include>io.github.multipaxos.coordination</include>
-                <include>io.github.multipaxos.coordination.machine</include>
-                <include>io.github.multipaxos.coordination.proto</include>
-                <include>io.github.multipaxos.host</include>
-                <include>io.github.multipaxos.log</include>
-                <include>io.github.multipaxos.message</include>
-                <include>io.github.multipaxos.model</include>
-                <include>io.github.multipaxos.operations</include>
-                <include>io.github.multipaxos.record</include>
-                <include>io.github.multipaxos.register</include>
-                <include>io.github.multipaxos.session</include>
-                <include>io.github.multipaxos.session.client</include>
-                <include>io.github.multipaxos.spi</include>
-                <include>io.github.multipaxos.spring</include>
-                <include>io.github.multipaxos.spring.integration</include>
-                <include>io.github.multipaxos.spring.shedlock</include>
-                <include>io.github.multipaxos.testkit.check</include>
-                <include>io.github.multipaxos.testkit.check.history</include>
-                <include>io.github.multipaxos.testkit.conformance</include>
-                <include>io.github.multipaxos.testkit.disk</include>
-                <include>io.github.multipaxos.testkit.memory</include>
-                <include>io.github.multipaxos.testkit.simulation</include>
-                <include>io.github.multipaxos.text</include>
-                <include>io.github.multipaxos.transport.netty</include>
-                <include>io.github.multipaxos.transport.netty.tls</include>
-                <include>io.github.multipaxos.watch</include>
-              </includes>
+              <includes>${exported.packages}</includes>
               <!-- Only protoc implements these. Its message classes, which are compared, have their methods. -->
               <excludes>
                 <exclude>io.github.multipaxos.coordination.proto.*OrBuilder</exclude>
@@ -797,29 +795,6 @@
               </rules>
             </configuration>
           </execution>
-          <execution>
-            <id>dependencies</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <banDuplicatePomDependencyVersions />
-                <banDynamicVersions />
-                <dependencyConvergence />
-                <banDuplicateClasses>
-                  <findAllDuplicates>true</findAllDuplicates>
-                </banDuplicateClasses>
-                <!-- What users run must not ask for a newer Java than we promise. -->
-                <enforceBytecodeVersion>
-                  <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
-                  <ignoredScopes>
-                    <scope>test</scope>
-                  </ignoredScopes>
-                </enforceBytecodeVersion>
-              </rules>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -827,8 +802,8 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Sets the option "linter", the regular expression unchecked.sources, and the file
-                 patterns exported.sources. -->
+            <!-- Sets what the module exports, as exported.packages and exported.sources. For -Dlint
+                 also the option "linter" and the regular expression unchecked.sources. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
             <goals>
@@ -843,21 +818,28 @@
                 }
 
                 Properties properties = project.getProperties();
-                int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
-                boolean isUnchecked = "true".equals(
-                    System.getProperty("checks.skip", properties.getProperty("checks.skip")));
+                File module = project.getBasedir();
+                List packages = new ArrayList();
+                List sources = new ArrayList();
+                String descriptor = read(new File(module, "src/main/java/module-info.java"));
+                for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
+                  packages.add(it.group(1));
+                  sources.add(it.group(1).replace(".", "/") + "/*.java");
+                }
+                properties.setProperty("exported.packages", String.join(",", packages));
+                properties.setProperty("exported.sources", String.join(",", sources));
+                if (!properties.containsKey("lint.main")) {
+                  return;
+                }
+
                 // Error Prone uses the compiler's internals, and its last line for Java 17 ends at
                 // JDK 25. The compiler ignores an unknown option that starts with -XD.
-                properties.setProperty("linter",
-                    isUnchecked || jdk > 25 ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
-                if (isUnchecked) { // a newer JDK may have new warnings
-                  properties.setProperty("maven.compiler.failOnWarning", "false");
-                }
+                int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
+                properties.setProperty("linter", jdk > 25 ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
                 if (jdk > 24) { // no google-java-format runs on both 17 and 25
                   properties.setProperty("spotless.check.skip", "true");
                 }
 
-                File module = project.getBasedir();
                 File root = module;
                 while (!new File(root, ".mvn").isDirectory()) {
                   root = root.getParentFile();
@@ -877,28 +859,8 @@
                 }
                 properties.setProperty("unchecked.sources",
                     ".*/(" + String.join("|", unchecked) + ")");
-
-                List exported = new ArrayList();
-                String descriptor = read(new File(module, "src/main/java/module-info.java"));
-                for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
-                  exported.add(it.group(1).replace(".", "/") + "/*.java");
-                }
-                properties.setProperty("exported.sources", String.join(",", exported));
               ]]></source>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>package</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>
@@ -949,7 +911,7 @@
             <executions>
               <execution>
                 <id>javadoc-present</id>
-                <phase>package</phase>
+                <phase>${lint.phase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -996,6 +958,148 @@
     </profile>
 
     <profile>
+      <!-- mvn -Dlint -DskipTests: compile everything anew, with the linters. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>lint</name>
+        </property>
+      </activation>
+      <modules>
+        <module>paxos-server</module>
+        <module>paxos-benchmarks</module>
+        <module>paxos-examples</module>
+        <module>paxos-examples/playground</module>
+        <module>paxos-examples/rocksdb</module>
+        <module>paxos-examples/seats</module>
+        <module>paxos-examples/commit-demo</module>
+      </modules>
+      <properties>
+        <lint.phase>package</lint.phase>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <!-- NullAway checks main code only. -->
+        <lint.tests>${linter} -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
+        <lint.main>${lint.tests} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The linters are part of the compiler, which passes over classes that are up to date. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-anew</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>classes/**,test-classes/**</includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependencies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <banDuplicatePomDependencyVersions />
+                    <banDynamicVersions />
+                    <dependencyConvergence />
+                    <banDuplicateClasses>
+                      <findAllDuplicates>true</findAllDuplicates>
+                    </banDuplicateClasses>
+                    <!-- What users run must not ask for a newer Java than we promise. -->
+                    <enforceBytecodeVersion>
+                      <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
+                      <ignoredScopes>
+                        <scope>test</scope>
+                      </ignoredScopes>
+                    </enforceBytecodeVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- An automatic module is a fact about a dependency, not a fault of ours. "exports"
+                     asks for a transitive dependency on the nullness annotations, without which
+                     modular applications would not compile. -->
+                <arg>-Xlint:all,-exports,-requires-automatic,-requires-transitive-automatic</arg>
+                <!-- Javadoc must be well formed. That it exists is Checkstyle's part: doclint's own
+                     group "missing" also asks for a tag per parameter, which says nothing new. -->
+                <arg>-Xdoclint:all/protected,-missing</arg>
+                <!-- Generated classes are documented in their .proto files. -->
+                <arg>-Xdoclint/package:-io.github.multipaxos.transport.netty.proto,-io.github.multipaxos.client.proto,-io.github.multipaxos.coordination.proto</arg>
+                <!-- Error Prone needs these two, and the exports in .mvn/jvm.config. -->
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${lint.main}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${lint.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
       <!-- mvn -Prelease deploy: signs what is published, and writes it to target/central. Uploads and
            installs nothing: see .ci/release and docs/contribute/contributing.md. -->
       <id>release</id>
@@ -1022,7 +1126,7 @@
     </profile>
 
     <profile>
-      <!-- mvn verify -Pfull: also the tests with the tag "full", and the searches at their full size. -->
+      <!-- mvn verify -Pfull: also the tests with the tag "full", and every case of the searches. -->
       <id>full</id>
       <modules>
         <module>paxos-server</module>
@@ -1035,10 +1139,11 @@
         <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
-        <excludedGroups>spec</excludedGroups>
+        <excludedGroups>nightly,spec</excludedGroups>
         <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
         <playground.phase>process-classes</playground.phase>
-        <tests.full>true</tests.full>
+        <repeats.phase>test</repeats.phase>
+        <tests.oneIn>1</tests.oneIn>
         <!-- Several clusters of processes share the cores. -->
         <tests.timeout>5 m</tests.timeout>
         <tests.compiler>${tests.full.compiler}</tests.compiler>

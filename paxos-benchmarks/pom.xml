@@ -19,7 +19,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The tests put clusters under load, beside those of the examples. -->
-    <forkCount>2</forkCount>
+    <tests.threads>2</tests.threads>
+    <integrationTests.forks>2</integrationTests.forks>
     <program.main>io.github.multipaxos.benchmarks.Benchmarks</program.main>
   </properties>
 

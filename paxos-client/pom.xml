@@ -14,6 +14,13 @@
   <name>Multi-Paxos client</name>
   <description>Propose, read and watch through one interface, embedded or remote.</description>
 
+  <properties>
+    <oldest-netty.phase>${repeats.phase}</oldest-netty.phase>
+    <oldest-netty.tests>RemoteClientTest</oldest-netty.tests>
+    <newest-protobuf.phase>${repeats.phase}</newest-protobuf.phase>
+    <newest-protobuf.tests>RemoteClientTest</newest-protobuf.tests>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -68,85 +75,12 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- The generated classes are documented in the .proto file. -->
-            <arg>-Xdoclint/package:-io.github.multipaxos.client.proto</arg>
-          </compilerArgs>
-        </configuration>
         <executions>
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <!-- The tests use libraries that the module does not require. -->
               <useModulePath>false</useModulePath>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>oldest-netty</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>RemoteClientTest</include>
-              </includes>
-              <reportNameSuffix>oldest-netty</reportNameSuffix>
-              <systemPropertyVariables>
-                <netty.expected>${netty.oldest}</netty.expected>
-              </systemPropertyVariables>
-              <classpathDependencyExcludes>
-                <exclude>io.netty:netty-buffer</exclude>
-                <exclude>io.netty:netty-codec-base</exclude>
-                <exclude>io.netty:netty-common</exclude>
-                <exclude>io.netty:netty-handler</exclude>
-                <exclude>io.netty:netty-resolver</exclude>
-                <exclude>io.netty:netty-transport*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-handler</artifactId>
-                  <version>${netty.oldest}</version>
-                </dependency>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-native-epoll</artifactId>
-                  <version>${netty.oldest}</version>
-                  <classifier>linux-x86_64</classifier>
-                </dependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>newest-protobuf</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>RemoteClientTest</include>
-              </includes>
-              <forkCount>1</forkCount>
-              <reportNameSuffix>newest-protobuf</reportNameSuffix>
-              <systemPropertyVariables>
-                <protobuf.expected>${protobuf.version}</protobuf.expected>
-              </systemPropertyVariables>
-              <classpathDependencyExcludes>
-                <exclude>com.google.protobuf:protobuf-java</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>${protobuf.version}</version>
-                </dependency>
-              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

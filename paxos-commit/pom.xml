@@ -16,7 +16,7 @@
 
   <properties>
     <!-- The tests mostly wait for a session to end or a database to start. -->
-    <forkCount>4</forkCount>
+    <tests.threads>4</tests.threads>
   </properties>
 
   <dependencies>

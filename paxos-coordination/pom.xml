@@ -61,12 +61,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- The generated classes are documented in the .proto file. -->
-            <arg>-Xdoclint/package:-io.github.multipaxos.coordination.proto</arg>
-          </compilerArgs>
-        </configuration>
         <executions>
           <execution>
             <id>default-testCompile</id>

@@ -14,11 +14,6 @@
   <name>Multi-Paxos host</name>
   <description>Several state machines in one process, on shared threads and one port.</description>
 
-  <properties>
-    <!-- The commit api.baseline has no such module to compare with. -->
-    <japicmp.skip>true</japicmp.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -14,6 +14,11 @@
   <name>Multi-Paxos operations</name>
   <description>A status page, probes and metrics for a running node.</description>
 
+  <properties>
+    <oldest-netty.phase>${repeats.phase}</oldest-netty.phase>
+    <oldest-netty.tests>HttpListenerTest,ModulePathTest</oldest-netty.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
@@ -101,48 +106,6 @@
             <configuration>
               <!-- The tests use an HTTP client, and the module does not require java.net.http. -->
               <useModulePath>false</useModulePath>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>oldest-netty</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>HttpListenerTest</include>
-                <include>ModulePathTest</include>
-              </includes>
-              <forkCount>1</forkCount>
-              <reportNameSuffix>oldest-netty</reportNameSuffix>
-              <systemPropertyVariables>
-                <netty.expected>${netty.oldest}</netty.expected>
-              </systemPropertyVariables>
-              <classpathDependencyExcludes>
-                <exclude>io.netty:netty-buffer</exclude>
-                <exclude>io.netty:netty-codec*</exclude>
-                <exclude>io.netty:netty-common</exclude>
-                <exclude>io.netty:netty-handler</exclude>
-                <exclude>io.netty:netty-resolver</exclude>
-                <exclude>io.netty:netty-transport*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-codec-http</artifactId>
-                  <version>${netty.oldest}</version>
-                </dependency>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-classes-epoll</artifactId>
-                  <version>${netty.oldest}</version>
-                </dependency>
-              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -15,8 +15,10 @@
   <description>A Transport over Netty.</description>
 
   <properties>
-    <!-- The tests that run once more with the oldest Netty. -->
-    <netty.oldest.tests>OlderNettyTest</netty.oldest.tests>
+    <oldest-netty.phase>${repeats.phase}</oldest-netty.phase>
+    <oldest-netty.tests>OlderNettyTest,HostPortTest</oldest-netty.tests>
+    <newest-protobuf.phase>${repeats.phase}</newest-protobuf.phase>
+    <newest-protobuf.tests>ProtobufRuntimeTest,FrameDecoderTest,PartLimitTest</newest-protobuf.tests>
   </properties>
 
   <dependencies>
@@ -86,88 +88,12 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- The generated classes are documented in the .proto file. -->
-            <arg>-Xdoclint/package:-io.github.multipaxos.transport.netty.proto</arg>
-          </compilerArgs>
-        </configuration>
         <executions>
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <!-- A test counts allocated bytes, and the module does not require jdk.management. -->
               <useModulePath>false</useModulePath>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>oldest-netty</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>${netty.oldest.tests}</include>
-                <include>HostPortTest</include>
-              </includes>
-              <reportNameSuffix>oldest-netty</reportNameSuffix>
-              <systemPropertyVariables>
-                <netty.oldest>${netty.oldest}</netty.oldest>
-              </systemPropertyVariables>
-              <classpathDependencyExcludes>
-                <exclude>io.netty:netty-buffer</exclude>
-                <exclude>io.netty:netty-codec-base</exclude>
-                <exclude>io.netty:netty-common</exclude>
-                <exclude>io.netty:netty-handler</exclude>
-                <exclude>io.netty:netty-resolver</exclude>
-                <exclude>io.netty:netty-transport*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-handler</artifactId>
-                  <version>${netty.oldest}</version>
-                </dependency>
-                <dependency>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-native-epoll</artifactId>
-                  <version>${netty.oldest}</version>
-                  <classifier>linux-x86_64</classifier>
-                </dependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>newest-protobuf</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>ProtobufRuntimeTest</include>
-                <include>FrameDecoderTest</include>
-                <include>PartLimitTest</include>
-              </includes>
-              <forkCount>1</forkCount>
-              <reportNameSuffix>newest-protobuf</reportNameSuffix>
-              <systemPropertyVariables>
-                <protobuf.expected>${protobuf.version}</protobuf.expected>
-              </systemPropertyVariables>
-              <classpathDependencyExcludes>
-                <exclude>com.google.protobuf:protobuf-java</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>${protobuf.version}</version>
-                </dependency>
-              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DamagedBytesTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+
   /** Enough for an exception with its stack trace, and for classes that are loaded with it. */
   private static final long BASE_BYTES = 1 << 20;
 
@@ -82,7 +84,7 @@ class DamagedBytesTest {
     for (byte[] encoded : encodedCommands()) {
       for (int i = 0; i < encoded.length; i++) {
         byte[] damaged = encoded.clone();
-        for (int change = 1; change < 256; change++) {
+        for (int change = 1; change < 256; change += ONE_IN) {
           damaged[i] = (byte) (encoded[i] ^ change);
           accepted += tryToDecode(commands, damaged) ? 1 : 0;
         }
@@ -96,7 +98,7 @@ class DamagedBytesTest {
   void survivesPiecesOfCommandsInRandomOrder() {
     Random random = new Random(1);
     List<byte[]> encoded = encodedCommands();
-    for (int run = 0; run < 50_000; run++) {
+    for (int run = 0; run < 50_000 / ONE_IN; run++) {
       byte[] mixed = encoded.get(random.nextInt(encoded.size())).clone();
       byte[] other = encoded.get(random.nextInt(encoded.size()));
       int size = random.nextInt(Math.min(mixed.length, other.length));

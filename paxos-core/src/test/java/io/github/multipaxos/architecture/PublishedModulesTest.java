@@ -2,10 +2,13 @@ package io.github.multipaxos.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +22,7 @@ class PublishedModulesTest {
   private static final Pattern MANAGED =
       Pattern.compile("<artifactId>(.+)</artifactId>\\s*<version>\\$\\{project\\.version}");
   private static final Pattern EXPORTED = Pattern.compile("(?m)^ *exports ([\\w.]+);");
-  private static final Pattern COMPARED = Pattern.compile("<include>(io\\.[\\w.]+)</include>");
+  private static final Pattern BASELINE = Pattern.compile("<api.baseline>(.+)</api.baseline>");
   private static final String BOM = "paxos-bom";
 
   private static List<String> find(Pattern pattern, Path pom) {
@@ -42,18 +45,24 @@ class PublishedModulesTest {
         .containsExactlyInAnyOrderElementsOf(library);
   }
 
+  /** japicmp compares what a module exports now, so it would miss an export that is withdrawn. */
   @Test
-  void theApiThatIsComparedWithTheLastReleaseIsWhatTheModulesExport() {
-    List<String> exported =
-        find(MODULE, ROOT.resolve("pom.xml")).stream()
-            .filter(PublishedModulesTest::isLibrary)
-            .map(module -> ROOT.resolve(module).resolve("src/main/java/module-info.java"))
-            .flatMap(descriptor -> find(EXPORTED, descriptor).stream())
-            .toList();
+  void everyPackageOfTheLastReleaseIsStillExported() throws IOException {
+    String stored = "src/test/api/" + find(BASELINE, ROOT.resolve("pom.xml")).get(0) + ".jar";
+    List<String> released = new ArrayList<>();
+    List<String> exported = new ArrayList<>();
+    for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
+      Path api = ROOT.resolve(module).resolve(stored);
+      if (Files.exists(api)) {
+        try (ZipFile jar = new ZipFile(api.toFile())) {
+          jar.stream().forEach(it -> released.add(it.getName().replaceFirst("/[^/]*$", "")));
+        }
+        find(EXPORTED, ROOT.resolve(module).resolve("src/main/java/module-info.java"))
+            .forEach(it -> exported.add(it.replace('.', '/')));
+      }
+    }
 
-    assertThat(exported).contains("io.github.multipaxos");
-    assertThat(find(COMPARED, ROOT.resolve("pom.xml")))
-        .containsExactlyInAnyOrderElementsOf(exported);
+    assertThat(released).contains("io/github/multipaxos/host").isSubsetOf(exported);
   }
 
   @Test

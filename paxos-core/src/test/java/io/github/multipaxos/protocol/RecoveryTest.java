@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RecoveryTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final Ballot FOURTH = ballot(4, 1);
   private static final int SLOTS = 3;
   private static final List<Decree> NAMED =
@@ -65,7 +66,7 @@ class RecoveryTest {
   void keepsWhatThreeAcceptorsMayHaveChosen() {
     List<State> states = VoteHistories.of(3);
     List<State> above = sample(states);
-    for (int i = 0; i < states.size(); i++) {
+    for (int i = 0; i < states.size(); i += ONE_IN) {
       for (State second : states) {
         check(3, List.of(states.get(i), second, above.get(i % above.size())));
       }
@@ -76,7 +77,7 @@ class RecoveryTest {
   void keepsWhatFiveAcceptorsMayHaveChosen() {
     List<State> states = VoteHistories.of(5);
     int size = states.size();
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < size; i += ONE_IN) {
       check(5, List.of(states.get(i), states.get((i * 7 + 1) % size), states.get(size - 1 - i)));
     }
   }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 /** Cuts the power before every file operation of a log. */
 class CrashTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+
   /** The records of one run of a node before its crash. */
   private static final class RunUntilCrash {
     private final SimulatedDirectory directory;
@@ -127,7 +129,7 @@ class CrashTest {
   @Test
   void losesNothingAcknowledgedWhenThePowerFailsAgainDuringRecovery() {
     boolean ended = false;
-    for (int operation = 0; !ended; operation += 3) {
+    for (int operation = 0; !ended; operation += 3 * ONE_IN) {
       RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (int again = 0; again < 20; again++) {
@@ -154,7 +156,7 @@ class CrashTest {
   @Test
   void losesNothingFoundAfterAKillWhenThePowerFailsNext() {
     boolean ended = false;
-    for (int operation = 0; !ended; operation++) {
+    for (int operation = 0; !ended; operation += ONE_IN) {
       for (int again = 16; again < 40; again += 4) {
         RunUntilCrash killed = new RunUntilCrash(new SimulatedDirectory()).until(operation);
         ended = killed.ended;

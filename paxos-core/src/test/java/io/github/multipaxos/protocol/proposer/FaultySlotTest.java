@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class FaultySlotTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final Ballot BALLOT = ballot(4, 1);
   private static final LogRecord LOST = new Lost("segment at offset 512");
 
@@ -227,7 +228,7 @@ class FaultySlotTest {
   @ValueSource(ints = {3, 5})
   void chosenDecreesAreKeptWhicheverVotesAreLost(int acceptors) {
     List<State> states = VoteHistories.of(acceptors);
-    int step = acceptors == 3 ? 1 : 23;
+    int step = (acceptors == 3 ? 1 : 23) * ONE_IN;
     for (int i = 0; i < states.size(); i += step) {
       for (int losers = 1; losers < 1 << acceptors; losers++) {
         for (int promisers : VoteHistories.majorities(acceptors)) {

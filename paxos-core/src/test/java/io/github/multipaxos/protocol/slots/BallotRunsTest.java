@@ -7,8 +7,10 @@ import io.github.multipaxos.model.NodeId;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a node holds in memory of the votes that only its log has. */
+@Isolated
 class BallotRunsTest {
 
   private static final int BATCHES = 5;

@@ -19,7 +19,7 @@ final class ClassArchive {
 
   /** Returns the options for a JVM that runs a jar. Only the many starts of -Pfull repay a dump. */
   static synchronized List<String> optionsFor(Path jar) {
-    if (!jar.equals(KvProcess.JAR) || !Boolean.getBoolean("tests.full")) {
+    if (!jar.equals(KvProcess.JAR) || Integer.getInteger("tests.oneIn", 1) > 1) {
       return List.of();
     }
     if (file == null) {

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 /** Crashes before every file operation while a log is compacted repeatedly. */
 class CompactionCrashTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+
   /** A node that appends and compacts, also at the same time, until it crashes. */
   private static final class RunUntilCrash {
     private final SimulatedDirectory directory;
@@ -142,7 +144,7 @@ class CompactionCrashTest {
   void losesNothingThatCountsWhereverThePowerFails() throws IOException {
     int compacted = 0;
     boolean ended = false;
-    for (int operation = 0; !ended; operation++) {
+    for (int operation = 0; !ended; operation += ONE_IN) {
       RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : CrashOutcomes.of(operation)) {
@@ -156,13 +158,13 @@ class CompactionCrashTest {
         compacted += next.node.replayed().contains(promised(1)) ? 0 : 1;
       }
     }
-    assertThat(compacted).as("crashes after something was dropped").isGreaterThan(200);
+    assertThat(compacted).as("crashes after something was dropped").isGreaterThan(200 / ONE_IN);
   }
 
   @Test
   void losesNothingThatCountsWhenThePowerFailsAgainWhileTheLogIsOpened() throws IOException {
     boolean ended = false;
-    for (int operation = 60; !ended; operation += 2) {
+    for (int operation = 60; !ended; operation += 2 * ONE_IN) {
       RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       List<Survival> survivals = CrashOutcomes.of(operation);

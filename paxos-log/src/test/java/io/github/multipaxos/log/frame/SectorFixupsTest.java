@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SectorFixupsTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int START = 512;
   private static final int BEHIND = 0x5a;
   private static final SectorStamps SEAL =
@@ -46,7 +47,9 @@ class SectorFixupsTest {
       byte[] payload = payload(bytes);
       assertThat(restored(encoded(payload), bytes)).isEqualTo(payload);
     }
-    for (int bytes = 30_000; bytes < 100_000; bytes += 61) { // fixups in more than one sector
+    for (int bytes = 30_000;
+        bytes < 100_000;
+        bytes += 61 * ONE_IN) { // fixups in more than one sector
       byte[] payload = payload(bytes);
       assertThat(restored(encoded(payload), bytes)).isEqualTo(payload);
     }
@@ -54,7 +57,7 @@ class SectorFixupsTest {
 
   @Test
   void everySectorButTheFirstBeginsWithItsStampAndNothingIsTouchedBehindTheFrame() {
-    for (int bytes = 0; bytes < 40_000; bytes = bytes < 2000 ? bytes + 1 : bytes + 61) {
+    for (int bytes = 0; bytes < 40_000; bytes += (bytes < 2000 ? 1 : 61) * ONE_IN) {
       ByteBuffer buffer = encoded(payload(bytes));
 
       int frameBytes = SectorFixups.frameBytes(bytes);

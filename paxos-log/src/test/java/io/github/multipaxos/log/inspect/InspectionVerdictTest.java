@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that an inspection and the recovery come to the same result. */
 class InspectionVerdictTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final FileLogOptions MEDIUM =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
 
@@ -100,7 +101,7 @@ class InspectionVerdictTest {
     node.threads().idle();
     byte[] good = directory.bytes(THIRD);
 
-    for (int at = 512; at < 3 * 512; at++) {
+    for (int at = 512; at < 3 * 512; at += ONE_IN) {
       byte[] bad = good.clone();
       bad[at] ^= 1;
 

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class RecordCodecTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+
   static Stream<LogRecord> records() {
     Ballot highest = new Ballot(Long.MAX_VALUE, NodeId.of(Integer.MAX_VALUE));
     Decree.CommandBatch batch =
@@ -184,7 +186,7 @@ class RecordCodecTest {
     List<LogRecord> seeds = records().toList();
     int read = 0;
     int refused = 0;
-    for (int round = 0; round < 300_000; round++) {
+    for (int round = 0; round < 300_000 / ONE_IN; round++) {
       byte[] bytes = encoded(seeds.get(round % seeds.size())).array();
       if (round % 3 == 0) {
         random.nextBytes(bytes);

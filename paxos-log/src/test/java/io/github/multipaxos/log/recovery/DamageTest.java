@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Damages durable data bit by bit, sector by sector, and file by file. */
 class DamageTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final String FIRST = "segment-000000000001.log";
   private static final String SECOND = "segment-000000000002.log";
 
@@ -90,7 +91,7 @@ class DamageTest {
 
     for (String name : List.of(FIRST, SECOND)) {
       byte[] good = node.directory().bytes(name);
-      for (int bytes = 0; bytes < good.length; bytes++) {
+      for (int bytes = 0; bytes < good.length; bytes += ONE_IN) {
         Outcome outcome = assertHonest(node, name, Arrays.copyOf(good, bytes));
 
         assertThat(outcome).isEqualTo(name.equals(FIRST) ? Outcome.TOLD : Outcome.REFUSED);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Tests segments whose reused files still contain the data of earlier segments. */
 class RecycledSegmentTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final FileLogOptions MEDIUM =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
 
@@ -166,7 +167,7 @@ class RecycledSegmentTest {
     byte[] good = node.directory().bytes(name);
     int told = 0;
     int refused = 0;
-    for (int at = 0; at < good.length; at += 3) {
+    for (int at = 0; at < good.length; at += 3 * ONE_IN) {
       byte[] bad = good.clone();
       bad[at] ^= (byte) (1 << at % 8);
       SimulatedDirectory directory = TwoSegmentLog.with(node.directory(), name, bad);
@@ -178,8 +179,8 @@ class RecycledSegmentTest {
         refused++;
       }
     }
-    assertThat(told).isGreaterThan(300);
-    assertThat(refused).isGreaterThan(300); // the whole last frame, which has no fence after it
+    assertThat(told).isGreaterThan(300 / ONE_IN);
+    assertThat(refused).isGreaterThan(300 / ONE_IN); // the last frame, which has no fence after it
   }
 
   @Test

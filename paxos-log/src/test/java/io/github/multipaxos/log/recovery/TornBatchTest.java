@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Cuts the power between a write and its sync, with different sectors surviving. */
 class TornBatchTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final String FIRST = "segment-000000000001.log";
   private static final FileLogOptions MEDIUM =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
@@ -109,7 +110,7 @@ class TornBatchTest {
     Random random = new Random(7);
     Set<Integer> lengths = new HashSet<>();
 
-    for (int round = 0; round < 400; round++) {
+    for (int round = 0; round < 400 / ONE_IN; round++) {
       int first = random.nextInt(sectors.size());
       int through = first + random.nextInt(round % 4 == 0 ? sectors.size() : 3);
       Set<Integer> lost = Set.copyOf(sectors.subList(first, Math.min(through, sectors.size())));

@@ -18,7 +18,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 
 /** Runs with the oldest Netty that is supported; the pom replaces the jars. */
-@EnabledIfSystemProperty(named = "netty.oldest", matches = ".+")
+@EnabledIfSystemProperty(named = "netty.expected", matches = ".+")
 class OlderNettyTest {
 
   private static final int CLASS = 7;
@@ -30,7 +30,8 @@ class OlderNettyTest {
   void runsAnEventLoop() throws Exception {
     EventLoops loops = EventLoops.open("older", Duration.ofMillis(1), error -> {});
     try {
-      assertThat(placeOf(EventLoop.class).toString()).contains(System.getProperty("netty.oldest"));
+      assertThat(placeOf(EventLoop.class).toString())
+          .contains(System.getProperty("netty.expected"));
       assertThat(loops.loop().submit(() -> Thread.currentThread().getName()).get())
           .isEqualTo("older");
     } finally {

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What the checks of files say of many histories whose verdict is known otherwise. */
 class RandomCallsTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+
   private static HistoryModel check(Kind kind) {
     return switch (kind) {
       case REGISTER -> HistoryModel.REGISTER;
@@ -66,7 +68,7 @@ class RandomCallsTest {
   void agreesWithBruteForceOnHistoriesOfUpToSevenOperations(Kind kind) throws IOException {
     int legal = 0;
     int illegal = 0;
-    for (long seed = 0; seed < 10_000; seed++) {
+    for (long seed = 0; seed < 10_000 / ONE_IN; seed++) {
       RandomCalls maker = new RandomCalls(kind, seed, 1, 1 + (int) (seed % 2));
       RecordedHistory history = spoil(maker.make(1 + maker.random().nextInt(7)), maker.random());
       if (history.operations().stream().noneMatch(Operation::isKnown)) {
@@ -81,8 +83,8 @@ class RandomCallsTest {
       legal += expected ? 1 : 0;
       illegal += expected ? 0 : 1;
     }
-    assertThat(legal).as("legal histories").isGreaterThan(1_000);
-    assertThat(illegal).as("illegal histories").isGreaterThan(1_000);
+    assertThat(legal).as("legal histories").isGreaterThan(1_000 / ONE_IN);
+    assertThat(illegal).as("illegal histories").isGreaterThan(1_000 / ONE_IN);
   }
 
   /** Gives operations the answers of others of their kind, turned around or cut at times. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FrameDecoderTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final Wire.Ballot BALLOT =
       Wire.Ballot.newBuilder().setCounter(1).setNode(1).build();
   private static final Wire.Decree NOOP =
@@ -43,7 +44,7 @@ class FrameDecoderTest {
   @Test
   void survivesRandomBytes() {
     SplittableRandom random = new SplittableRandom(42);
-    for (int i = 0; i < 200_000; i++) {
+    for (int i = 0; i < 200_000 / ONE_IN; i++) {
       byte[] bytes = new byte[random.nextInt(60)];
       random.nextBytes(bytes);
       isTaken(bytes);
@@ -54,7 +55,7 @@ class FrameDecoderTest {
   void survivesMutatedFrames() {
     int taken = 0;
     int refused = 0;
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < 300 / ONE_IN; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       for (Message message : new RandomMessages(seed, 20).oneOfEach()) {
         if (isTaken(mutated(body(message), random))) {

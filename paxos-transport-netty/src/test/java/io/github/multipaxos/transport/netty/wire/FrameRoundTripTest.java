@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FrameRoundTripTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int MAX_BYTES = 16 << 20;
   private static final Ballot BALLOT = new Ballot(7, NodeId.of(3));
 
@@ -46,7 +47,7 @@ class FrameRoundTripTest {
 
   @Test
   void keepsMessagesOfEveryKind() throws Exception {
-    for (long seed = 0; seed < 500; seed++) {
+    for (long seed = 0; seed < 500 / ONE_IN; seed++) {
       for (Message message : new RandomMessages(seed, 300).oneOfEach()) {
         survives(message);
       }

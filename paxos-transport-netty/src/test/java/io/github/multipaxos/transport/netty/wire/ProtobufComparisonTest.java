@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the mapping with the schema, and reads the forms that other writers may produce. */
 class ProtobufComparisonTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int MAX_PARTS = 4096;
   private static final Ballot BALLOT = new Ballot(7, NodeId.of(3));
 
@@ -112,7 +113,7 @@ class ProtobufComparisonTest {
   void readsMutatedFramesAsProtobufDoes() {
     int valid = 0;
     int malformed = 0;
-    for (int seed = 0; seed < 500; seed++) {
+    for (int seed = 0; seed < 500 / ONE_IN; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       for (Message message : new RandomMessages(seed, 20).oneOfEach()) {
         if (isReadCorrectly(mutated(body(message), random))) {
@@ -122,8 +123,8 @@ class ProtobufComparisonTest {
         }
       }
     }
-    assertThat(valid).isGreaterThan(1000);
-    assertThat(malformed).isGreaterThan(1000);
+    assertThat(valid).isGreaterThan(1000 / ONE_IN);
+    assertThat(malformed).isGreaterThan(1000 / ONE_IN);
   }
 
   /** Small changes, most of them of bytes that are lengths, tags and numbers. */
