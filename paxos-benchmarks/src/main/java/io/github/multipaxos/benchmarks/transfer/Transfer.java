@@ -8,6 +8,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -49,27 +50,23 @@ record Transfer(boolean isSnapshot, long bytesPerSecond, Duration roundTrip, lon
     Duration delay = roundTrip.dividedBy(2);
     TransferMeter meter = new TransferMeter(listenOn(learnerPort));
     try (TemporaryDirectory scratch = TemporaryDirectory.in(parent);
-        SlowRelay toSource = new SlowRelay(sourcePort, bytesPerSecond, delay);
-        SlowRelay toLearner = new SlowRelay(learnerPort, bytesPerSecond, delay);
+        TcpProxy toSource = TcpProxy.slow(sourcePort, bytesPerSecond, delay);
+        TcpProxy toLearner = TcpProxy.slow(learnerPort, bytesPerSecond, delay);
         PaxosNode<byte[], Long> source =
             node(scratch.path().resolve("1"), listenOn(sourcePort))
                 .self(1)
-                .members("1=" + address(toSource))
+                .members("1=" + toSource.address())
                 .start()) {
       long bytes = fill(source);
       try (PaxosNode<byte[], Long> learner =
-          node(scratch.path().resolve("2"), meter).joinsAs(2, address(toLearner)).start()) {
+          node(scratch.path().resolve("2"), meter).joinsAs(2, toLearner.address()).start()) {
         long wanted = source.status().chosenSlot();
         CompletableFuture<?> added =
-            source.changeMembers(to -> to.addLearner(2, address(toLearner)));
+            source.changeMembers(to -> to.addLearner(2, toLearner.address()));
         await(learner, wanted, added);
         return meter.result(bytes, toLearner.carriedBytes());
       }
     }
-  }
-
-  private static String address(SlowRelay relay) {
-    return "127.0.0.1:" + relay.port();
   }
 
   private static Transport listenOn(int port) {

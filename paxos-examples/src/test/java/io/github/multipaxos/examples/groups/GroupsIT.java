@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.examples.groups.HostProcess.Reply;
 import io.github.multipaxos.testkit.process.ProcessSuspension;
+import io.github.multipaxos.testkit.proxy.TcpProxy;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +42,11 @@ class GroupsIT {
   private static final int HOSTS = 4;
   private static final int GROUPS = ListHost.GROUPS.size();
 
-  private final Network network = new Network(HOSTS);
+  private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(HOSTS).toList();
+
+  /** By the ids of the calling and the called host. */
+  private final Map<List<Integer>, TcpProxy> links = new HashMap<>();
+
   private final ListWorkload workload = new ListWorkload();
   private final List<HostProcess> started = new ArrayList<>();
 
@@ -56,15 +66,34 @@ class GroupsIT {
       Files.writeString(files.resolve("tls.crt"), issued.getCertificatePEM());
       Files.writeString(files.resolve("tls.key"), issued.getPrivateKeyPEM());
       Files.writeString(files.resolve("ca.crt"), authority.getCertificatePEM());
-      Files.writeString(files.resolve("hosts"), network.hostsFile(id));
+      Files.writeString(files.resolve("hosts"), link(id));
     }
+  }
+
+  /**
+   * Returns the file with which a host resolves all names to a loopback address of its own, which
+   * tells who calls, and starts the proxies on that address.
+   */
+  private String link(int from) throws IOException {
+    String gateway = "127.0.1." + from;
+    StringBuilder names = new StringBuilder();
+    for (int to = 1; to <= HOSTS; to++) {
+      links.put(
+          List.of(from, to), TcpProxy.on(InetAddress.getAllByName(gateway)[0], ports.get(to - 1)));
+      names.append(gateway + " host-" + to + "\n");
+    }
+    return names.toString();
+  }
+
+  private String address(int id) {
+    return "host-" + id + ":" + ports.get(id - 1);
   }
 
   @AfterEach
   void stop() {
     workload.close();
     started.forEach(HostProcess::close);
-    network.close();
+    links.values().forEach(TcpProxy::close);
   }
 
   @Test
@@ -120,13 +149,16 @@ class GroupsIT {
 
   private void cutOff(HostProcess alone, HostProcess one, HostProcess other) {
     awaitLeading(alone);
-    network.cutOff(alone.id());
+    links.keySet().stream()
+        .filter(ends -> ends.contains(alone.id()))
+        .map(links::get)
+        .forEach(TcpProxy::hold);
     long mark = workload.mark();
     workload.awaitProgress("cutting a host off", one, other);
     workload.readAll(alone);
     alone.ask("leads").join(); // it has begun the reads
     assertThat(workload.groupsServed(alone, mark)).as("groups served without a majority").isZero();
-    network.heal();
+    links.values().forEach(TcpProxy::heal);
     workload.awaitProgress("healing the network", alone, one, other);
   }
 
@@ -155,14 +187,14 @@ class GroupsIT {
   }
 
   private CompletableFuture<Reply> replaceThree(HostProcess at) {
-    return at.ask("replace 3 4 " + network.address(4));
+    return at.ask("replace 3 4 " + address(4));
   }
 
   private HostProcess start(int id, String mode) throws IOException {
     String members =
         mode.equals("join")
-            ? network.address(id)
-            : "1=" + network.address(1) + ",2=" + network.address(2) + ",3=" + network.address(3);
+            ? address(id)
+            : "1=" + address(1) + ",2=" + address(2) + ",3=" + address(3);
     HostProcess host = new HostProcess(id, directory.resolve("host-" + id), mode, members);
     started.add(host);
     workload.add(host);

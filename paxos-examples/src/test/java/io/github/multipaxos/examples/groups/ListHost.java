@@ -83,7 +83,7 @@ final class ListHost {
         Tls.fromPem(files.resolve("tls.crt"), files.resolve("tls.key"), files.resolve("ca.crt"));
     NettyOptions network =
         NettyOptions.builder()
-            .listen(new InetSocketAddress(InetAddress.getAllByName(Network.LISTEN)[0], 0))
+            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .keepAlive(Duration.ofSeconds(3))
             .handshakeTimeout(Duration.ofMinutes(1)) // hundreds of them, on cores that may be busy
             .build();

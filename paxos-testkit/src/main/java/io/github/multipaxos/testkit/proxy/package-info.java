@@ -1,4 +1,4 @@
-/** Wraps any interface, to observe calls or to inject faults. Not API. */
+/** Stands between two parties, to observe them or to inject faults. Not API. */
 @NullMarked
 package io.github.multipaxos.testkit.proxy;
 
