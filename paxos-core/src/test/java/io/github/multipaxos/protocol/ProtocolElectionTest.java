@@ -145,6 +145,22 @@ class ProtocolElectionTest {
         .containsExactly(new MachineNotice.Paused(ELECTION_TICKS));
   }
 
+  /** No election succeeds without the promise of an accept quorum's only member. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void keepsItsTermAfterALongPauseIfItIsAnAcceptQuorum(int size) {
+    QuietCluster cluster = new QuietCluster(Samples.members(size, size, 1));
+    cluster.elect(1);
+    Solo leader = cluster.node(1);
+    Ballot ballot = leader.core.leader();
+
+    leader.jump(100L * ELECTION_TICKS);
+    leader.read(7);
+
+    assertThat(leader.core.leader()).isEqualTo(ballot);
+    assertThat(leader.reads).containsExactly(7L);
+  }
+
   @Test
   void doesNotCampaignRightAfterALongPause() {
     node.receive(2, new Heartbeat(LEADER, 1, 0, 0));

@@ -15,6 +15,7 @@ import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -159,9 +160,13 @@ public final class Stepper {
     return tick;
   }
 
-  /** Returns whether a step was taken within the election timeout. Called by any thread. */
+  /**
+   * Returns false if the protocol has been paused for so long that another node may have been
+   * elected, which cannot happen to an accept quorum of one. Called by any thread.
+   */
   public boolean isRunning() {
-    return ticks.now() - steppedTick < electionTicks;
+    return ticks.now() - steppedTick < electionTicks
+        || epochs.configuration().membership().isAcceptQuorum(Set.of(self));
   }
 
   /** Returns the configuration of the protocol core. */

@@ -17,7 +17,9 @@ import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 
 /**
  * Decides when this node campaigns, when it steps down, and which leader it follows. Connects the
@@ -287,10 +289,15 @@ public final class Elections {
 
   /**
    * Becomes a follower with no known leader after a long pause of this process: another leader may
-   * have been elected during the pause.
+   * have been elected during the pause. A leader that is an accept quorum by itself, such as a sole
+   * voter, keeps its term, because no election succeeds without its promise.
    */
   private void onPause(long ticks) {
     outbox.notice(new MachineNotice.Paused(ticks));
+    if (proposer.leadership().isPresent()
+        && config.membership().isAcceptQuorum(new TreeSet<>(List.of(config.self())))) {
+      return;
+    }
     if (!(proposer.state() instanceof Follower)) {
       stepDown("paused");
     }
