@@ -24,6 +24,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
 import io.github.multipaxos.protocol.election.Elections;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.epoch.Founding;
 import io.github.multipaxos.protocol.epoch.VotingRight;
 import io.github.multipaxos.protocol.proposer.Proposer;
 import io.github.multipaxos.protocol.requests.ClientRequests;
@@ -49,6 +50,7 @@ final class MessageRouter {
   private final Learner learner;
   private final RetainedLog retainedLog;
   private final ClientRequests clients;
+  private final Founding founding;
   private final Supplier<EpochRoles> roles; // of the current epoch
 
   MessageRouter(
@@ -60,6 +62,7 @@ final class MessageRouter {
       Learner learner,
       RetainedLog retainedLog,
       ClientRequests clients,
+      Founding founding,
       Supplier<EpochRoles> roles) {
     this.outbox = outbox;
     this.clock = clock;
@@ -69,6 +72,7 @@ final class MessageRouter {
     this.learner = learner;
     this.retainedLog = retainedLog;
     this.clients = clients;
+    this.founding = founding;
     this.roles = roles;
   }
 
@@ -147,7 +151,7 @@ final class MessageRouter {
     } else if (message instanceof MembershipRefused refused) {
       outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
     } else if (message instanceof SupportedVersions reported) {
-      proposer().leadership().ifPresent(it -> it.onSupported(from, reported, clock.tick()));
+      onSupported(from, reported);
 
       // Links between nodes
     } else if (message instanceof Reachability) { // passed on only if the sender is not a member
@@ -210,6 +214,13 @@ final class MessageRouter {
     roles.get().states().onAgreed(heartbeat.agreed());
     elections.acknowledge(from, heartbeat, learner.chosenThrough(), roles.get().states().newest());
     roles.get().reports().onHeartbeat(from, heartbeat, clock.tick());
+  }
+
+  private void onSupported(NodeId from, SupportedVersions reported) {
+    proposer().leadership().ifPresent(it -> it.onSupported(from, reported, clock.tick()));
+    if (founding.isUnderWay() && reported.ballot().equals(elections().leader())) {
+      founding.onReport(from, reported.versions(), clock.tick());
+    }
   }
 
   private Elections elections() {

@@ -8,7 +8,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
-import io.github.multipaxos.protocol.epoch.NewClusterUpgrade;
+import io.github.multipaxos.protocol.epoch.Founding;
 import io.github.multipaxos.protocol.epoch.VotingRight;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.requests.ClientRequests;
@@ -47,7 +47,7 @@ public final class ProtocolCore {
   private final RetainedLog retainedLog;
   private final ClientRequests clients;
   private final Invariants invariants;
-  private final NewClusterUpgrade newCluster;
+  private final Founding founding;
   private final MessageRouter router;
   private final StepEnd stepEnd;
   private EpochRoles roles;
@@ -59,7 +59,7 @@ public final class ProtocolCore {
     this.epoch = new CurrentEpoch(config, recovered.configuration());
     this.votingRight =
         new VotingRight(epoch, recovered.isAdmitted(), config.upgrades().supported());
-    this.newCluster = new NewClusterUpgrade(config, recovered);
+    this.founding = new Founding(config, outbox, epoch, recovered);
     this.acceptor =
         new Acceptor(outbox, clock, recovered, config.limits().pageBytes(), config.timing());
     this.learner = new Learner(config, outbox, recovered);
@@ -86,6 +86,7 @@ public final class ProtocolCore {
             learner,
             retainedLog,
             clients,
+            founding,
             () -> roles);
     this.stepEnd =
         new StepEnd(
@@ -96,7 +97,7 @@ public final class ProtocolCore {
             learner,
             retainedLog,
             clients,
-            newCluster,
+            founding,
             () -> roles,
             this::deliverLocal);
   }
@@ -148,6 +149,10 @@ public final class ProtocolCore {
       clients.onApplied(applied.sequences());
     } else if (event instanceof Event.PeerIdentified peer) {
       epoch.onIdentified(peer.peer(), peer.incarnation());
+    } else if (event instanceof Event.PeerGreeted greeted) {
+      founding.onGreeted(greeted.peer(), greeted.supported());
+    } else if (event instanceof Event.PeerDisconnected lost) {
+      founding.onDisconnected(lost.peer());
     } else if (event instanceof Event.MembershipRequested requested) {
       outbox.send(requested.request().leader().node(), requested.request());
     } else if (event instanceof Event.Closing) {
@@ -228,9 +233,14 @@ public final class ProtocolCore {
     return epoch.hasChosen(learner.chosenThrough());
   }
 
-  /** Returns whether the cluster is new, and is about to get its id (rule M12). */
-  public boolean awaitsClusterId() {
-    return configuration().epoch() == 0 && newCluster.isExpected(clock.tick());
+  /** Returns whether the cluster is new, and serves no caller before its upgrade (rule M12). */
+  public boolean isFounding() {
+    return founding.isUnderWay();
+  }
+
+  /** Returns the leader as callers may know it: none during the founding (rule M12). */
+  public Ballot servingLeader() {
+    return isFounding() ? Ballot.NONE : leader();
   }
 
   /** Returns the time that the wall clocks of a quorum have reached, if this node leads. */

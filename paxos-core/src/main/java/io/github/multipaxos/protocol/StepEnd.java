@@ -2,11 +2,10 @@ package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Role;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
 import io.github.multipaxos.protocol.election.Elections;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
-import io.github.multipaxos.protocol.epoch.NewClusterUpgrade;
+import io.github.multipaxos.protocol.epoch.Founding;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.proposer.Proposer;
 import io.github.multipaxos.protocol.requests.ClientRequests;
@@ -32,7 +31,7 @@ final class StepEnd {
   private final Learner learner;
   private final RetainedLog retainedLog;
   private final ClientRequests clients;
-  private final NewClusterUpgrade newCluster;
+  private final Founding founding;
   private final Supplier<EpochRoles> roles; // of the current epoch
   private final Runnable deliverLocal; // handles the messages that this node has sent to itself
 
@@ -44,7 +43,7 @@ final class StepEnd {
       Learner learner,
       RetainedLog retainedLog,
       ClientRequests clients,
-      NewClusterUpgrade newCluster,
+      Founding founding,
       Supplier<EpochRoles> roles,
       Runnable deliverLocal) {
     this.self = self;
@@ -54,7 +53,7 @@ final class StepEnd {
     this.learner = learner;
     this.retainedLog = retainedLog;
     this.clients = clients;
-    this.newCluster = newCluster;
+    this.founding = founding;
     this.roles = roles;
     this.deliverLocal = deliverLocal;
   }
@@ -64,12 +63,16 @@ final class StepEnd {
     startPhase1();
     finishPhase1();
     List<Effects.ChosenDecree> chosen = deliverChosen();
-    trackNewCluster(chosen);
+    if (founding.isUnderWay()) {
+      continueFounding(chosen);
+    }
     evictChosenVotes();
     Ballot leader = elections().leader();
-    releaseLeasedReads();
-    requestReadIndex(leader);
-    submitCommands(leader);
+    if (!founding.isUnderWay()) { // until then the requests of this node's callers wait (rule M12)
+      releaseLeasedReads();
+      requestReadIndex(leader);
+      submitCommands(leader);
+    }
     confirmReads();
     resumeWaitingRequests(leader);
     requestMissingDecrees();
@@ -110,11 +113,22 @@ final class StepEnd {
     return chosen;
   }
 
-  /** Needs the decrees of {@link #deliverChosen} and the role after phase 1 (rule M12). */
-  private void trackNewCluster(List<Effects.ChosenDecree> chosen) {
-    boolean isLeader = proposer().role() == Role.LEADER;
-    newCluster.afterStep(chosen, learner.chosenThrough(), hasLeader(), isLeader, clock.tick());
-    epoch.setNew(newCluster.skipsDelay(epoch.configuration().epoch(), clock.tick()));
+  /**
+   * Follows {@link #deliverChosen}, so that the first leader proposes the upgrade in the step in
+   * which its barrier is chosen (rule M12).
+   */
+  private void continueFounding(List<Effects.ChosenDecree> chosen) {
+    long through = learner.chosenThrough();
+    founding.onChosen(chosen, through);
+    Optional<Leadership> leadership = proposer().leadership();
+    boolean hasOpenVote = elections().leader().equals(acceptor.votes().ballot(through + 1));
+    boolean isIdle =
+        leadership.map(it -> it.isIdle(through)).orElse(hasLeader() && through > 0 && !hasOpenVote);
+    if (isIdle && founding.isUnderWay()) {
+      founding
+          .onIdle(leadership.isPresent(), clock.tick())
+          .ifPresent(next -> leadership.orElseThrow().found(next, through, clock.tick()));
+    }
   }
 
   /**

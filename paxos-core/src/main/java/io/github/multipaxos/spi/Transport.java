@@ -115,7 +115,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Returns whether this transport exchanges the ids of clusters when it connects, as every
    * transport does that uses the {@link Handshake}. With such a transport, a new cluster is
-   * upgraded at once, so that it has an id. May be called before {@link #start}.
+   * upgraded before it is ready, so that it has an id. May be called before {@link #start}.
    *
    * @since 0.1.0
    */
@@ -174,6 +174,16 @@ public interface Transport extends AutoCloseable {
      * @since 0.1.0
      */
     default void namedBy(NodeId peer) {}
+
+    /**
+     * Called by the {@link #handshake} when it accepts a peer, with the newest feature level and
+     * command version that the peer supports (rule M12). No transport calls this method; a wrapper
+     * forwards it. Without it, the founding of a cluster waits for every member to answer the
+     * leader.
+     *
+     * @since 0.1.0
+     */
+    default void greeted(NodeId peer, Versions supported) {}
 
     /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.

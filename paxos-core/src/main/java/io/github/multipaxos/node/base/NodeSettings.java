@@ -254,7 +254,8 @@ public record NodeSettings<C, R>(
             upgradeTicks(ticks) > 0
                 && transport.exchangesClusterIds()
                 && !log.firstEpoch().voters().isEmpty(),
-            machine.innermost().foundingCommandVersion()));
+            machine.innermost().foundingCommandVersion(),
+            ticks.within(transport.redialTime())));
   }
 
   private ProtocolTiming timing(Ticks ticks) {

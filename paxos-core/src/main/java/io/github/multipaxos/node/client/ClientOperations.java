@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ public final class ClientOperations<C, R> {
   private final ProposalQueue<R> queue;
   private final ProposalScreen<R> screen;
   private final Supplier<SortedSet<NodeId>> awaited;
+  private final BooleanSupplier isFounding;
   private final UserCode userCode;
   private final EndListener proposalEnds;
   private final EndListener readEnds;
@@ -77,6 +79,7 @@ public final class ClientOperations<C, R> {
    *
    * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
    *     node's data directory before it may vote
+   * @param isFounding returns whether operations wait for the upgrade of a new cluster (rule M12)
    */
   public ClientOperations(
       NodeSettings<C, ?> settings,
@@ -86,12 +89,14 @@ public final class ClientOperations<C, R> {
       OperationLimiter limiter,
       UserCode userCode,
       Stopwatch stopwatch,
-      Supplier<SortedSet<NodeId>> awaited) {
+      Supplier<SortedSet<NodeId>> awaited,
+      BooleanSupplier isFounding) {
     this.codec = settings.codec();
     this.isWitness = settings.isWitness();
     this.self = self;
     this.config = settings.config();
     this.awaited = awaited;
+    this.isFounding = isFounding;
     this.userCode = userCode;
     this.proposalEnds = stopwatch::proposalEnds;
     this.readEnds = stopwatch::readEnds;
@@ -345,7 +350,10 @@ public final class ClientOperations<C, R> {
     }
     SortedSet<NodeId> missing = awaited.get();
     return missing.isEmpty()
-        ? "check that a majority of the members is up and connected"
+        ? (isFounding.getAsBoolean()
+                ? "the cluster is being founded: wait for whenReady(), and "
+                : "")
+            + "check that a majority of the members is up and connected"
         : "this node's data directory is new, and the node may not vote until every other member"
             + " has confirmed it; start the missing members or check their connections: "
             + missing;

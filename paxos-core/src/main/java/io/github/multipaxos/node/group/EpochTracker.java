@@ -1,7 +1,6 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -133,14 +132,18 @@ public final class EpochTracker {
     for (int i = 0; i < effects.notices().size(); i++) {
       pending.observe(effects.notices().get(i));
     }
-    if (core.configuration().epoch() > configuration.epoch()) {
-      enter(core.configuration());
-    }
+    follow(core);
     if (isChanging) {
       identifyJoiningMembers();
     }
-    Ballot leader = core.awaitsClusterId() ? Ballot.NONE : core.leader(); // requests wait (M12)
-    pending.observe(configuration, core.hasChosenInEpoch(), leader, tick);
+    pending.observe(configuration, core.hasChosenInEpoch(), core.servingLeader(), tick);
+  }
+
+  /** Enters the configuration of the protocol core, if that is newer. */
+  void follow(ProtocolCore core) {
+    if (core.configuration().epoch() > configuration.epoch()) {
+      enter(core.configuration());
+    }
   }
 
   private void enter(ClusterConfiguration next) {

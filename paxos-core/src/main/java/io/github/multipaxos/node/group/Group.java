@@ -3,6 +3,7 @@ package io.github.multipaxos.node.group;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
@@ -12,6 +13,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.apply.ApplyQueue;
@@ -113,11 +115,14 @@ public final class Group<C, R> {
             limiter,
             host.userCode(),
             host.stopwatch(),
-            links.admission()::awaited);
+            links.admission()::awaited,
+            this::isFounding);
     transfers = new TransferRequests(host, config.operationTimeout(), inbox);
     statusView =
         new StatusView(
-            settings.startingIds(), settings.self(), host.events().andThen(transfers::observe));
+            settings.startingIds(),
+            settings.self(),
+            host.events().andThen(transfers::observe).andThen(this::tellFounding));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
     Snapshots snapshots =
         new Snapshots(
@@ -216,6 +221,20 @@ public final class Group<C, R> {
     status =
         new GroupStatus(
             host, config.tick(), statusView, epochs, limiter, snapshots, state, applier, stepper);
+  }
+
+  private boolean isFounding() {
+    return stepper.isFounding();
+  }
+
+  /** Tells the protocol what the founders with an open connection support (rule M12). */
+  private void tellFounding(NodeEvent event) {
+    if (event instanceof NodeEvent.MemberConnected opened && isFounding()) {
+      Optional<Versions> greeting = host.links().relays().greeting(opened.member());
+      greeting.ifPresent(it -> inbox.put(new Event.PeerGreeted(opened.member(), it)));
+    } else if (event instanceof NodeEvent.MemberDisconnected lost && isFounding()) {
+      inbox.put(new Event.PeerDisconnected(lost.member()));
+    }
   }
 
   // Operations

@@ -42,7 +42,7 @@ public final class LeaderTerms {
     }
     boolean isLeading =
         core.role() == Role.LEADER
-            && core.leader().equals(ballot)
+            && core.servingLeader().equals(ballot)
             && appliedThrough.getAsLong() >= barrierSlot;
     long now = isLeading ? barrierSlot : NONE;
     if (now != token) {

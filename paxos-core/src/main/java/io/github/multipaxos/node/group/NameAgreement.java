@@ -135,7 +135,7 @@ final class NameAgreement {
     if (tick != checkedTick) {
       screen.expire(tick);
     }
-    Ballot leader = core.leader();
+    Ballot leader = core.servingLeader();
     if (leader.equals(Ballot.NONE)) {
       return;
     }

@@ -58,6 +58,7 @@ public final class Stepper {
   private long workedTick = -1;
   private long tick;
   private volatile long steppedTick;
+  private volatile boolean isFounding;
 
   Stepper(
       HostResources host,
@@ -85,6 +86,7 @@ public final class Stepper {
     this.epochs = epochs;
     this.terms = terms;
     this.names = names;
+    this.isFounding = core.isFounding();
     int operationTicks = ticks.of(config.operationTimeout());
     everyTick(
         () -> statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough));
@@ -126,6 +128,10 @@ public final class Stepper {
     dispatcher.dispatch(effects, tick);
     observer.onStep(core, events, effects);
     transfers.afterStep(effects, tick);
+    if (isFounding && !core.isFounding()) {
+      isFounding = false;
+      epochs.follow(core); // first, so that whoever sees a leader also sees the upgrade
+    }
     boolean hasNewLeader = statusView.update(core);
     epochs.afterStep(core, effects, tick);
     terms.afterStep(core, effects);
@@ -167,6 +173,11 @@ public final class Stepper {
   public boolean isRunning() {
     return ticks.now() - steppedTick < electionTicks
         || epochs.configuration().membership().isAcceptQuorum(Set.of(self));
+  }
+
+  /** Returns whether the cluster is still being founded (rule M12). Called by any thread. */
+  boolean isFounding() {
+    return isFounding;
   }
 
   /** Returns the configuration of the protocol core. */

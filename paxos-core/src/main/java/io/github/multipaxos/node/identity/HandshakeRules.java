@@ -150,6 +150,7 @@ public final class HandshakeRules {
         && Objects.equals(named.get(self.node()), self.incarnation())) {
       node.namedBy(NodeId.of(claims.from()));
     }
+    node.greeted(NodeId.of(claims.from()), claims.supported());
     return identityOf(claims);
   }
 

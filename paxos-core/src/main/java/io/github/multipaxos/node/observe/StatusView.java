@@ -111,10 +111,12 @@ public final class StatusView {
    */
   public boolean update(ProtocolCore core) {
     View before = view;
-    Role role = core.role();
+    // The first leader of a new cluster leads only to upgrade it, which no caller is to see (M12).
+    Role role = core.isFounding() && core.role() == Role.LEADER ? Role.CANDIDATE : core.role();
+    Ballot leader = core.servingLeader();
     boolean isSameLeadership =
         before.role == role
-            && before.leader.equals(core.leader())
+            && before.leader.equals(leader)
             && before.promised.equals(core.promised());
     Optional<SnapshotTransfer> transfer = transferOf(core);
     if (isSameLeadership
@@ -122,12 +124,12 @@ public final class StatusView {
         && before.transfer.equals(transfer)) {
       return false;
     }
-    view = new View(role, core.leader(), core.promised(), core.chosenThrough(), transfer);
+    view = new View(role, leader, core.promised(), core.chosenThrough(), transfer);
     if (before.role != role) {
-      Ballot ballot = role == Role.FOLLOWER ? core.leader() : view.ballot();
+      Ballot ballot = role == Role.FOLLOWER ? leader : view.ballot();
       listener.accept(new NodeEvent.RoleChanged(role, ballot));
     }
-    if (!before.leader.equals(core.leader())) {
+    if (!before.leader.equals(leader)) {
       progressTick = Long.MIN_VALUE; // a new leader may know of many more slots
       listener.accept(new NodeEvent.LeaderChanged(view.leaderNode(), view.ballot()));
     }

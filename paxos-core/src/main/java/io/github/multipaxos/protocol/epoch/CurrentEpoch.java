@@ -27,7 +27,6 @@ public final class CurrentEpoch {
   private @Nullable Prepare early;
   private Ballot latest = Ballot.NONE;
   private boolean isSuccessor;
-  private boolean isNew;
 
   /**
    * Starts in the recovered configuration, or in the initial one if none was recovered.
@@ -139,15 +138,6 @@ public final class CurrentEpoch {
     if (leader.epoch() == configuration.epoch()) {
       firstSlot = Math.min(firstSlot, barrierSlot);
     }
-  }
-
-  /** Records whether this node, if it leads, upgrades the cluster without the delay (rule M12). */
-  public void setNew(boolean now) {
-    isNew = now && configuration.clusterId() == 0;
-  }
-
-  public boolean isNew() {
-    return isNew;
   }
 
   /** Returns whether this node is one of the voters. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -232,6 +233,16 @@ public final class Leadership implements ProposerState {
     if (reported.ballot().equals(ballot)) {
       change.upgrade().onSupported(from, reported, tick);
     }
+  }
+
+  /** Returns whether all proposals of this leader are chosen, and it may make another. */
+  public boolean isIdle(long chosenThrough) {
+    return chosenThrough >= nextSlot - 1 && hasRoom(chosenThrough);
+  }
+
+  /** Proposes the upgrade that ends the founding of the cluster (rule M12). */
+  public void found(ClusterConfiguration upgraded, long chosenThrough, long tick) {
+    propose(change.stopSign(upgraded, tick), chosenThrough, tick);
   }
 
   /**

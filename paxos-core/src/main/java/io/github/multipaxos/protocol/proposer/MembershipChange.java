@@ -236,7 +236,7 @@ final class MembershipChange {
         && peers.behind(node) <= config.limits().maxSlotsBehind();
   }
 
-  private StopSign stopSign(ClusterConfiguration next, long tick) {
+  StopSign stopSign(ClusterConfiguration next, long tick) {
     Set<NodeId> leaders = next.membership().leaders();
     NodeId successor =
         leaders.contains(config.self())

@@ -98,20 +98,8 @@ final class VersionUpgrade {
       sinceTick = tick;
     }
     long delayTicks = config.upgrades().delayTicks();
-    if (delayTicks <= 0 || used().supports(common)) {
-      return Optional.empty();
-    }
-    if (tick - sinceTick >= delayTicks) {
-      return Optional.of(epoch.configuration().upgraded(common));
-    }
-    if (!epoch.isNew()) {
-      return Optional.empty();
-    }
-    // Rule M12. A command version beyond the founding one still waits for the delay.
-    int founding = Math.min(common.commands(), config.upgrades().foundingCommands());
-    Versions level = new Versions(common.level(), Math.max(used().commands(), founding));
-    return Optional.of(epoch.configuration().upgraded(level))
-        .filter(next -> identified(next).clusterId() != 0);
+    boolean isDue = delayTicks > 0 && !used().supports(common) && tick - sinceTick >= delayTicks;
+    return isDue ? Optional.of(epoch.configuration().upgraded(common)) : Optional.empty();
   }
 
   /**

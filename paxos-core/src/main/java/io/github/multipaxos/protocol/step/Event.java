@@ -10,6 +10,7 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import java.util.List;
 import java.util.SortedSet;
@@ -180,6 +181,21 @@ public sealed interface Event {
    * @param incarnation the random id of the peer's data directory
    */
   record PeerIdentified(NodeId peer, long incarnation) implements Event {}
+
+  /**
+   * A connection with a peer is open. Needed only during the founding of the cluster (rule M12).
+   *
+   * @param peer the peer
+   * @param supported what the peer supports, according to its greeting
+   */
+  record PeerGreeted(NodeId peer, Versions supported) implements Event {}
+
+  /**
+   * The connection with a peer is lost. Needed only during the founding of the cluster (rule M12).
+   *
+   * @param peer the peer
+   */
+  record PeerDisconnected(NodeId peer) implements Event {}
 
   /**
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.

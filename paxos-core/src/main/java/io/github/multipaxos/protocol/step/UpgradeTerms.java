@@ -3,16 +3,21 @@ package io.github.multipaxos.protocol.step;
 import io.github.multipaxos.model.Versions;
 
 /**
- * This node's settings for rolling upgrades (rule M11).
+ * This node's settings for rolling upgrades (rules M11 and M12).
  *
  * @param supported the newest feature level and command version that this node supports
  * @param delayTicks how long all members must have supported newer versions before the leader
  *     upgrades the cluster, in ticks; 0 disables automatic upgrades
  * @param isImmediateWhenNew whether a cluster without any command is upgraded without the delay
  * @param foundingCommands the newest command version that such a cluster takes with its level
+ * @param redialTicks how long a founder that runs may take to connect
  */
 public record UpgradeTerms(
-    Versions supported, long delayTicks, boolean isImmediateWhenNew, int foundingCommands) {
+    Versions supported,
+    long delayTicks,
+    boolean isImmediateWhenNew,
+    int foundingCommands,
+    long redialTicks) {
 
   /**
    * The settings of a node that supports only {@link Versions#FIRST} and never upgrades the
@@ -22,7 +27,7 @@ public record UpgradeTerms(
 
   /** Creates settings with which the command version of a new cluster waits for the delay. */
   public UpgradeTerms(Versions supported, long delayTicks, boolean isImmediateWhenNew) {
-    this(supported, delayTicks, isImmediateWhenNew, 1);
+    this(supported, delayTicks, isImmediateWhenNew, 1, 0);
   }
 
   /** Creates settings with which a new cluster waits for the delay like any other. */

@@ -1,0 +1,148 @@
+package io.github.multipaxos.protocol.epoch;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.AwaitsUpgrade;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.UpgradeTerms;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The founding of a new cluster, as one of its first members sees it (rule M12). Knows what the
+ * founders support, when the first leader upgrades the cluster to that, and when the wait for the
+ * upgrade is over. Until then the node serves no caller.
+ */
+public final class Founding {
+  /** How long a leader waits at least for a founder that it does not know, in election timeouts. */
+  private static final int WAIT_TIMEOUTS = 2;
+
+  private final NodeId self;
+  private final UpgradeTerms terms;
+  private final int electionTicks;
+  private final Outbox outbox;
+  private final CurrentEpoch epoch;
+  private final Map<NodeId, Versions> greetings = new TreeMap<>(); // of open connections
+  private final Map<NodeId, Report> reports = new TreeMap<>();
+  private boolean isNew;
+  private long unusedThrough; // the last slot of the chosen prefix, which has no command
+  private long waitedTicks;
+  private long countedTick;
+
+  private record Report(Versions supported, long tick) {}
+
+  public Founding(
+      ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, RecoveredState recovered) {
+    this.self = config.self();
+    this.terms = config.upgrades();
+    this.electionTicks = config.timing().electionTicks();
+    this.outbox = outbox;
+    this.epoch = epoch;
+    this.isNew = terms.isImmediateWhenNew() && !recovered.isUsed() && hasId(terms.supported());
+    this.unusedThrough = recovered.chosenThrough();
+  }
+
+  /** Returns whether the cluster is new, and may still be upgraded without the delay. */
+  public boolean isUnderWay() {
+    return isNew && epoch.configuration().epoch() == 0;
+  }
+
+  /** Records what a peer has said that it supports when its connection was opened. */
+  public void onGreeted(NodeId peer, Versions supported) {
+    greetings.put(peer, supported);
+  }
+
+  /** Forgets what a peer supports: it may come back with an older release. */
+  public void onDisconnected(NodeId peer) {
+    greetings.remove(peer);
+    reports.remove(peer);
+  }
+
+  /**
+   * Records a member's answer to a heartbeat (rule M11). It stands in for the greeting of a member
+   * whose messages are relayed, or whose transport does not pass greetings on.
+   */
+  public void onReport(NodeId peer, Versions supported, long tick) {
+    reports.put(peer, new Report(supported, tick));
+  }
+
+  /** Ends the founding if a command may be among the slots that a step has added to the prefix. */
+  public void onChosen(List<Effects.ChosenDecree> chosen, long chosenThrough) {
+    // Slots that are not delivered, such as those of a snapshot, may have commands too.
+    isNew &=
+        unusedThrough + chosen.size() == chosenThrough
+            && chosen.stream().noneMatch(it -> it.decree() instanceof Decree.CommandBatch);
+    unusedThrough = chosenThrough;
+  }
+
+  /**
+   * Called after a step in which the cluster has a leader and no open slot. Only such ticks count
+   * as waiting, so a slow election, a slow disk or a pause does not cost the upgrade.
+   *
+   * @return the configuration that this node must propose now, as the leader
+   */
+  public Optional<ClusterConfiguration> onIdle(boolean isLeader, long tick) {
+    if (tick != countedTick) {
+      countedTick = tick;
+      waitedTicks++;
+    }
+    Versions common = Versions.supported(terms.supported().level(), foundingCommands());
+    SortedSet<NodeId> unknown = new TreeSet<>();
+    for (NodeId founder : epoch.configuration().members().keySet()) {
+      Optional<Versions> supported = supportedBy(founder, tick);
+      if (supported.isPresent()) {
+        common = common.common(supported.get());
+      } else {
+        unknown.add(founder);
+      }
+    }
+    if (!hasId(common)) {
+      isNew = false; // a founder is too old, so there is nothing to wait for
+    } else if (isLeader && unknown.isEmpty()) {
+      return Optional.of(epoch.configuration().upgraded(common));
+    } else if (waitedTicks > patienceTicks(isLeader)) {
+      isNew = false;
+      if (isLeader) {
+        outbox.notice(new AwaitsUpgrade(unknown));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A newer command version waits for the delay, so that the application can be rolled back. */
+  private int foundingCommands() {
+    return Math.max(1, terms.foundingCommands());
+  }
+
+  private Optional<Versions> supportedBy(NodeId founder, long tick) {
+    if (founder.equals(self)) {
+      return Optional.of(terms.supported());
+    }
+    return Optional.ofNullable(greetings.get(founder))
+        .or(
+            () ->
+                Optional.ofNullable(reports.get(founder))
+                    .filter(report -> tick - report.tick() < electionTicks)
+                    .map(Report::supported));
+  }
+
+  /** A follower waits longer, so that the leader's last chance to upgrade is not a surprise. */
+  private long patienceTicks(boolean isLeader) {
+    return Math.max((long) WAIT_TIMEOUTS * electionTicks, terms.redialTicks())
+        + (isLeader ? 0 : electionTicks);
+  }
+
+  /** Returns whether a cluster that uses these versions has an id (rule N11). */
+  private boolean hasId(Versions versions) {
+    return epoch.configuration().withVersions(versions).withClusterId(1).clusterId() != 0;
+  }
+}
