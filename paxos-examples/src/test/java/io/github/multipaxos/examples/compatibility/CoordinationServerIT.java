@@ -161,6 +161,7 @@ class CoordinationServerIT {
       "--members=" + Loopback.members(1),
       "--data=" + directory.resolve(data),
       "--port=0",
+      "--set=max-reconnect=50ms",
       "--status-port=0"
     };
   }

@@ -21,15 +21,21 @@ final class RecordedLines {
 
   private RecordedLines() {}
 
-  /** Fails if a line of the record is not among the observed ones, or the other way round. */
-  static void check(String file, Collection<String> observed) throws IOException {
-    Set<String> gone = new TreeSet<>();
+  /** Returns the lines of a record. */
+  static Set<String> of(String file) throws IOException {
+    Set<String> lines = new TreeSet<>();
     try (Stream<Path> releases = Files.list(ROOT)) {
       for (Path part : releases.map(it -> it.resolve(file)).filter(Files::exists).toList()) {
-        gone.addAll(Files.readAllLines(part));
+        lines.addAll(Files.readAllLines(part));
       }
     }
-    gone.remove("");
+    lines.remove("");
+    return lines;
+  }
+
+  /** Fails if a line of the record is not among the observed ones, or the other way round. */
+  static void check(String file, Collection<String> observed) throws IOException {
+    Set<String> gone = of(file);
     Set<String> unrecorded = new TreeSet<>(observed);
     unrecorded.removeAll(gone);
     gone.removeAll(Set.copyOf(observed));

@@ -10,6 +10,8 @@ import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.spi.ForwardingTransport;
@@ -42,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Guards what operators see of a running node: HTTP routes, JSON fields, metrics, Flight Recorder
+ * Guards what operators see of a running node or host: HTTP routes, JSON fields, metrics, Flight Recorder
  * events, and the subcommands of paxos that ask a node. Many fields exist only in some situations,
  * so one cluster is led through all of them.
  */
@@ -90,6 +92,58 @@ class RunningNodeTest {
         () -> RecordedLines.check("paxos-on-nodes.txt", paxos),
         () -> RecordedLines.check("metrics.txt", metrics),
         () -> RecordedLines.check("flight-recorder.txt", flightEvents()));
+  }
+
+  /** The host is the only one, so it leads. Its record has what it offers beyond a node. */
+  @Test
+  void keepsWhatAHostAdds() throws Exception {
+    PaxosHost host = PaxosHost.builder().self(1).members(Loopback.members(1)).data(data(1)).transport(Nodes.EAGER).start();
+    started.push(host);
+    for (String group : List.of(PaxosHost.MAIN, "orders")) {
+      Nodes.on(host, group).start().propose(1L, Duration.ofMinutes(1)).join();
+    }
+    host.whenReady().join();
+    OperationsServer page = HostOperations.start(host, OperationsOptions.onPort(0).withChanges());
+    started.push(page);
+
+    askTheHost(page);
+    List<String> metrics = MetricNames.of(send(request(page, "/metrics")).body());
+    host.groups().get("orders").close();
+    note("GET /groups, one is not started", request(page, "/groups").header("Accept", JSON));
+    paxos("a group is not started", "backup --all", page, directory.resolve("partial"));
+    host.close();
+    Path backups = directory.resolve("backups");
+    paxos.addAll(
+        Commands.paxos("restored", "restore --all", backups, "--host=1", "--to=" + data(2), "--cluster=b"));
+    paxos.addAll(Commands.paxos("the nodes are a majority", "recover --all", data(1)));
+
+    // The fields of a single group are those of a node.
+    String ofANode = "(GET /status|GET /members|paxos status --json) \\.(?!host|group|differing).*";
+    http.removeIf(it -> it.matches(ofANode));
+    paxos.removeIf(it -> it.matches(ofANode) || it.matches(".* \\.groups\\.\\w+\\..*"));
+    metrics.removeAll(RecordedLines.of("metrics.txt"));
+    assertAll(
+        () -> RecordedLines.check("host-http.txt", http),
+        () -> RecordedLines.check("paxos-on-hosts.txt", paxos),
+        () -> RecordedLines.check("host-metrics.txt", metrics));
+  }
+
+  private void askTheHost(OperationsServer page) throws Exception {
+    for (String path :
+        List.of("/groups", "/groups.txt", "/groups/orders/", "/groups/orders/ready",
+            "/groups/orders/status.txt", "/groups/orders/metrics", "/groups/none/status",
+            "/live", "/ready", "/status", "/members")) {
+      note("GET " + path + ", on a host", request(page, path).header("Accept", JSON));
+    }
+    note("GET /groups, as text", request(page, "/groups"));
+    post(page, "/all/members/preview", "priority 1 2");
+    post(page, "/groups/orders/snapshot", "");
+    paxos("a host", "status", page);
+    paxos("no such group", "status", page, "--group=none");
+    paxos("a host, without --group or --all", "backup", page, directory.resolve("backup"));
+    paxos("saved", "backup --all", page, directory.resolve("backups"));
+    post(page, "/all/members", "priority 1 2");
+    paxos("changed", "members --all", page, "priority", 1, 3);
   }
 
   private void askWithoutQuorum(OperationsServer page) throws Exception {
@@ -326,7 +380,7 @@ class RunningNodeTest {
   /** Sends only the first part of a snapshot, and reports a certificate as with TLS. */
   private static final class StallingTransport extends ForwardingTransport {
     StallingTransport() {
-      super(NettyTransport.create());
+      super(NettyTransport.create(Nodes.EAGER));
     }
 
     @Override

@@ -60,6 +60,7 @@ class ShippedJarsIT {
                 "log",
                 "transport-netty",
                 "codec",
+                "host",
                 "testkit",
                 "operations",
                 "client",
@@ -124,6 +125,7 @@ class ShippedJarsIT {
       "--members=" + members,
       "--data=" + directory.resolve(data),
       "--port=0",
+      "--set=max-reconnect=50ms",
       "--status-port=0"
     };
   }
