@@ -9,10 +9,13 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compiles the programs of earlier releases with this one, and runs them. */
+@Execution(ExecutionMode.CONCURRENT) // the programs mostly wait, with their default timers
 class FrozenProgramsTest {
 
   @ParameterizedTest
@@ -24,7 +27,9 @@ class FrozenProgramsTest {
     "022ffe1c, RemoteLock",
     "022ffe1c, CustomService",
     "022ffe1c, StateOnDisk",
-    "022ffe1c, Transfer"
+    "022ffe1c, Transfer",
+    "0b0a6a96, Warehouses",
+    "0b0a6a96, JakartaTransfer"
   })
   void runs(String release, String program, @TempDir Path classes, @TempDir Path data)
       throws Exception {

@@ -18,7 +18,7 @@ import java.util.zip.ZipOutputStream;
  * A file that an earlier release wrote, as a line of {@code SHA256SUMS} lists it. The sample of a
  * format is {@code RELEASE/NAME-NUMBER.zip}, with one entry for each example.
  */
-record Sample(String path, String checksum) {
+public record Sample(String path, String checksum) {
 
   static final Path ROOT = Path.of("src/test/resources/formats");
   static final Path LIST = ROOT.resolve("SHA256SUMS");
@@ -30,7 +30,8 @@ record Sample(String path, String checksum) {
         .toList();
   }
 
-  static Sample at(String path) throws IOException {
+  /** Returns the sample with this path in the list. */
+  public static Sample at(String path) throws IOException {
     return all().stream()
         .filter(it -> it.path.equals(path))
         .findFirst()
@@ -67,7 +68,8 @@ record Sample(String path, String checksum) {
     return entries;
   }
 
-  void unpackInto(Path directory) throws IOException {
+  /** Writes the entries as files below the directory. */
+  public void unpackInto(Path directory) throws IOException {
     for (Map.Entry<String, byte[]> entry : entries().entrySet()) {
       Path file = directory.resolve(entry.getKey());
       Files.createDirectories(file.getParent());

@@ -30,6 +30,7 @@ import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,6 +58,8 @@ class StoredClustersTest {
   private static final PaxosConfig CONFIG =
       PaxosConfig.builder().operationTimeout(Duration.ofMinutes(1)).build();
   private static final FileLogOptions SMALL = FileLogOptions.DEFAULT.withSegmentBytes(64 << 10);
+  private static final NettyOptions EAGER =
+      NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build();
   private static final Blob VISITS = Blob.utf8("visits");
 
   @TempDir private Path directory;
@@ -206,7 +209,7 @@ class StoredClustersTest {
             .members(Loopback.members(1))
             .config(CONFIG)
             .log(FileLog.in(directory.resolve("n1"), SMALL))
-            .transport(NettyTransport.create())
+            .transport(NettyTransport.create(EAGER))
             .start()) {
       for (int i = 1; i <= 40; i++) {
         assertThat(register.decide("key " + i, "other").join())
@@ -279,7 +282,7 @@ class StoredClustersTest {
         .wallClock(InstantSource.fixed(now))
         .config(CONFIG)
         .log(FileLog.in(directory.resolve("n" + id), SMALL))
-        .transport(NettyTransport.create());
+        .transport(NettyTransport.create(EAGER));
   }
 
   /** Runs a command of {@code paxos}, and returns what it printed. */
