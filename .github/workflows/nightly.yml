@@ -55,9 +55,13 @@ jobs:
       - run: mvn --batch-mode --no-transfer-progress -Pmutants
 
   upgrade:
-    name: a cluster of 3bd5dd14 is upgraded
+    name: a cluster of ${{ matrix.commit }} is upgraded
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        commit: ['3bd5dd14', '022ffe1c'] # .ci/run upgrades from the last release
     steps:
       - uses: actions/checkout@v7
         with:
@@ -67,7 +71,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: .ci/upgrade-from 3bd5dd14
+      - run: .ci/upgrade-from ${{ matrix.commit }}
 
   specification:
     name: the specification

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -44,9 +44,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Guards what operators see of a running node or host: HTTP routes, JSON fields, metrics, Flight Recorder
- * events, and the subcommands of paxos that ask a node. Many fields exist only in some situations,
- * so one cluster is led through all of them.
+ * Guards what operators see of a running node or host: HTTP routes, JSON fields, metrics, Flight
+ * Recorder events, and the subcommands of paxos that ask a node. Many fields exist only in some
+ * situations, so one cluster is led through all of them.
  */
 class RunningNodeTest {
 
@@ -97,7 +97,13 @@ class RunningNodeTest {
   /** The host is the only one, so it leads. Its record has what it offers beyond a node. */
   @Test
   void keepsWhatAHostAdds() throws Exception {
-    PaxosHost host = PaxosHost.builder().self(1).members(Loopback.members(1)).data(data(1)).transport(Nodes.EAGER).start();
+    PaxosHost host =
+        PaxosHost.builder()
+            .self(1)
+            .members(Loopback.members(1))
+            .data(data(1))
+            .transport(Nodes.EAGER)
+            .start();
     started.push(host);
     for (String group : List.of(PaxosHost.MAIN, "orders")) {
       Nodes.on(host, group).start().propose(1L, Duration.ofMinutes(1)).join();
@@ -114,7 +120,8 @@ class RunningNodeTest {
     host.close();
     Path backups = directory.resolve("backups");
     paxos.addAll(
-        Commands.paxos("restored", "restore --all", backups, "--host=1", "--to=" + data(2), "--cluster=b"));
+        Commands.paxos(
+            "restored", "restore --all", backups, "--host=1", "--to=" + data(2), "--cluster=b"));
     paxos.addAll(Commands.paxos("the nodes are a majority", "recover --all", data(1)));
 
     // The fields of a single group are those of a node.
@@ -130,9 +137,18 @@ class RunningNodeTest {
 
   private void askTheHost(OperationsServer page) throws Exception {
     for (String path :
-        List.of("/groups", "/groups.txt", "/groups/orders/", "/groups/orders/ready",
-            "/groups/orders/status.txt", "/groups/orders/metrics", "/groups/none/status",
-            "/live", "/ready", "/status", "/members")) {
+        List.of(
+            "/groups",
+            "/groups.txt",
+            "/groups/orders/",
+            "/groups/orders/ready",
+            "/groups/orders/status.txt",
+            "/groups/orders/metrics",
+            "/groups/none/status",
+            "/live",
+            "/ready",
+            "/status",
+            "/members")) {
       note("GET " + path + ", on a host", request(page, path).header("Accept", JSON));
     }
     note("GET /groups, as text", request(page, "/groups"));

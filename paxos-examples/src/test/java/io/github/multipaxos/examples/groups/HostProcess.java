@@ -32,13 +32,19 @@ final class HostProcess implements AutoCloseable {
   }
 
   HostProcess(int id, Path files, String mode, String members) throws IOException {
-    this.id = id;
-    Jvm jvm =
+    this(
+        id,
         Jvm.small(256)
             .add("-Djdk.net.hosts.file=" + files.resolve("hosts"), "-XX:+ExitOnOutOfMemoryError")
             .main(ListHost.class)
-            .add(id, files, mode, members);
-    child = Child.start(jvm.builder().redirectError(files.resolve(mode + ".log").toFile()));
+            .add(id, files, mode, members),
+        files.resolve(mode + ".log"));
+  }
+
+  /** Starts a program that calls {@link ListHost#serve}. */
+  HostProcess(int id, Jvm program, Path log) throws IOException {
+    this.id = id;
+    child = Child.start(program.builder().redirectError(log.toFile()));
     requests = new PrintStream(child.process().getOutputStream(), true, UTF_8);
     Thread reader = new Thread(this::readReplies, "replies-" + id);
     reader.setDaemon(true);

@@ -33,12 +33,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * A process with a host whose groups each keep a list. It reads requests from stdin, and answers
  * each with its number and {@code ok RESULT}, {@code rejected}, {@code unknown} or {@code error}.
+ * It also runs on the jar of the last release, so it may use no newer API.
  */
 final class ListHost {
 
@@ -65,14 +67,18 @@ final class ListHost {
 
   private record Replica(PaxosNode<String, String> node, Values values) {}
 
-  private ListHost(PaxosHost host) throws IOException {
+  ListHost(PaxosHost host, List<String> groups) throws IOException {
     this.host = host;
-    for (String group : GROUPS) {
-      Values values = new Values();
-      PaxosNode.Builder<String, String> node = PaxosNode.builder(values, Codec.strings());
-      host.group(group).accept(node);
-      replicas.put(group, new Replica(node.start(), values));
+    for (String group : groups) {
+      start(group);
     }
+  }
+
+  private void start(String group) throws IOException {
+    Values values = new Values();
+    PaxosNode.Builder<String, String> node = PaxosNode.builder(values, Codec.strings());
+    host.group(group).accept(node);
+    replicas.put(group, new Replica(node.start(), values));
   }
 
   /** The arguments: id, directory, one of found, join and restart, and the members or address. */
@@ -99,15 +105,15 @@ final class ListHost {
       case "join" -> builder.joinsAs(id, args[3]);
       default -> builder.self(id).members(args[3]).existing();
     }
-    ListHost lists = new ListHost(builder.start());
+    ListHost lists = new ListHost(builder.start(), GROUPS);
     if (args[2].equals("found")) {
       lists.host.whenReady().join(); // the load would only delay the first handshakes
     }
     lists.serve();
-    Runtime.getRuntime().halt(0);
   }
 
-  private void serve() throws IOException {
+  /** Answers requests, and ends the process with its input. */
+  void serve() throws IOException {
     Executor printer = Executors.newSingleThreadExecutor(); // a full pipe must not block a group
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -117,26 +123,35 @@ final class ListHost {
               .handle((result, failure) -> failure == null ? "ok " + result : outcome(failure))
               .thenAcceptAsync(reply -> System.out.println(words.get(0) + " " + reply), printer);
     }
+    Runtime.getRuntime().halt(0);
   }
 
-  private CompletableFuture<?> execute(String verb, List<String> words) {
-    if (verb.equals("replace")) {
-      return host.changeMembers(
-          to ->
-              to.replace(
-                  Integer.parseInt(words.get(0)), Integer.parseInt(words.get(1)), words.get(2)));
-    }
-    if (verb.equals("leads")) {
-      return count(status -> status.role() == Role.LEADER);
-    }
-    if (verb.equals("knows")) {
-      NodeId member = NodeId.of(Integer.parseInt(words.get(0)));
-      return count(status -> status.members().members().containsKey(member));
-    }
-    Replica replica = replicas.get(words.get(0));
-    return verb.equals("append")
-        ? replica.node().propose(words.get(1))
-        : replica.node().read(Consistency.LINEARIZABLE, () -> replica.values().text);
+  private CompletableFuture<?> execute(String verb, List<String> words) throws IOException {
+    IntUnaryOperator number = index -> Integer.parseInt(words.get(index));
+    return switch (verb) {
+      case "start" -> {
+        start(words.get(0));
+        yield CompletableFuture.completedFuture("");
+      }
+      case "replace" ->
+          host.changeMembers(
+              to -> to.replace(number.applyAsInt(0), number.applyAsInt(1), words.get(2)));
+      case "priority" ->
+          host.changeMembers(to -> to.priority(number.applyAsInt(0), number.applyAsInt(1)));
+      case "snapshot" ->
+          CompletableFuture.allOf(
+              host.groups().values().stream()
+                  .map(PaxosNode::snapshot)
+                  .toArray(CompletableFuture<?>[]::new));
+      case "leads" -> count(status -> status.role() == Role.LEADER);
+      case "knows" ->
+          count(status -> status.members().members().containsKey(NodeId.of(number.applyAsInt(0))));
+      case "append" -> replicas.get(words.get(0)).node().propose(words.get(1));
+      default -> {
+        Replica replica = replicas.get(words.get(0));
+        yield replica.node().read(Consistency.LINEARIZABLE, () -> replica.values().text);
+      }
+    };
   }
 
   private CompletableFuture<Long> count(Predicate<NodeStatus> condition) {

@@ -51,10 +51,15 @@ final class ListWorkload implements AutoCloseable {
 
   /** Starts clients that use the process until it ends. */
   void add(HostProcess host) {
-    List<Client> added = ListHost.GROUPS.stream().map(group -> new Client(host, group)).toList();
+    add(host, ListHost.GROUPS);
+  }
+
+  /** Starts clients for these groups only. */
+  void add(HostProcess host, List<String> groups) {
+    List<Client> added = groups.stream().map(group -> new Client(host, group)).toList();
     clients.addAll(added);
     Queue<Client> rested = new ArrayDeque<>(added); // used by the timer only
-    for (int turn = 0; turn < TURNS; turn++) {
+    for (int turn = 0; turn < Math.min(TURNS, groups.size()); turn++) {
       timer.execute(() -> takeTurn(host, rested));
     }
   }
@@ -85,6 +90,11 @@ final class ListWorkload implements AutoCloseable {
   /** Lightens the load for a long phase, in which the build's other tests need the cores too. */
   void slowDown() {
     mostPauseMillis = 6000;
+  }
+
+  /** Raises the load for a test with few groups. */
+  void speedUp() {
+    mostPauseMillis = 200;
   }
 
   /** Returns a mark that only later rounds exceed. */

@@ -7,6 +7,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.examples.compatibility.EarlierRelease;
 import io.github.multipaxos.examples.compatibility.FrozenPrograms;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -28,13 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * frozen programs, which run in this JVM with a class loader for each release.
  */
 @Tag("full")
-@EnabledIfSystemProperty(named = CoordinationUpgradeIT.EARLIER, matches = ".+")
+@EnabledIfSystemProperty(named = EarlierRelease.PROPERTY, matches = ".+")
 class CoordinationUpgradeIT {
-
-  /**
-   * The {@code coordination-server.jar} of an earlier release. {@code .ci/upgrade-from} sets it.
-   */
-  static final String EARLIER = "earlier.coordination";
 
   private static final Path CURRENT = Path.of("../paxos-server/target/coordination-server.jar");
   private static final Duration LONG = Duration.ofMinutes(1);
@@ -48,7 +44,7 @@ class CoordinationUpgradeIT {
   /** The loaders stay open, because the library's shared threads outlive their clients. */
   @BeforeAll
   static void compile(@TempDir Path classes) throws IOException {
-    earlier = Path.of(System.getProperty(EARLIER));
+    earlier = EarlierRelease.jar("coordination-server");
     FrozenPrograms programs =
         FrozenPrograms.compile(
             "022ffe1c", earlier.toString(), classes, "RemoteLock", "CustomService");

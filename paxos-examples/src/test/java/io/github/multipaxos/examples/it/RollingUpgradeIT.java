@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.examples.compatibility.EarlierRelease;
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogInspection;
@@ -30,9 +31,6 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Upgrades a cluster node by node, while clients write. */
 @Tag("full")
 class RollingUpgradeIT {
-
-  /** The {@code kv-server.jar} of an earlier release. {@code .ci/upgrade-from} sets it. */
-  private static final String EARLIER = "earlier.release";
 
   private static final int NEW_MEMBER = 4;
 
@@ -154,9 +152,9 @@ class RollingUpgradeIT {
    */
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  @EnabledIfSystemProperty(named = EARLIER, matches = ".+")
+  @EnabledIfSystemProperty(named = EarlierRelease.PROPERTY, matches = ".+")
   void goesBackToTheEarlierReleaseUntilTheClusterIsUpgraded() {
-    Path earlier = Path.of(System.getProperty(EARLIER));
+    Path earlier = EarlierRelease.jar("kv-server");
     try (KvCluster cluster = KvCluster.startRelease(3, directory, earlier);
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
       try {
