@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.disk;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -111,7 +112,7 @@ final class DirectRuns<C, R> {
       List<C> commands = script.batch(batch);
       int count = layout == Layout.FIRST_COMMAND_ONLY ? 1 : commands.size();
       for (int i = 0; i < count; i++) {
-        Moment at = new Moment(slot, SteppedNodes.FIRST_MILLIS + batch * 1000L, version);
+        Moment at = new Moment(slot, Driver.BEGIN_MILLIS + batch * 1000L, version);
         trace.results.add(instance.machine().apply(commands.get(i), at));
         if (!isShared || i == count - 1) {
           instance.store().endSlot(slot, ByteBuffer.allocate(Long.BYTES).putLong(slot).array());

@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class PowerCutRun<C, R> {
   private final Path root;
   private final SharedFiles shared;
   private final Reference reference;
-  private final SteppedNodes<C, R> nodes;
+  private final DrivenCluster<C, R> nodes;
   private final Victim<C, R> victim;
   private final List<WiredStore<C, R>> healthy = new ArrayList<>();
   private int batches;
@@ -59,7 +60,7 @@ final class PowerCutRun<C, R> {
     this.root = root;
     this.shared = new SharedFiles(root.resolve("shared"));
     this.reference = new Reference(comparesResults);
-    this.nodes = new SteppedNodes<>(3, subject.codec(), /* snapshotBytes= */ 0);
+    this.nodes = new DrivenCluster<>(3);
     this.victim = new Victim<>(subject, nodes, root.resolve("3"), shared, reference, events);
   }
 
@@ -94,7 +95,7 @@ final class PowerCutRun<C, R> {
     healthy.add(new WiredStore<>(first, root.resolve("1"), shared, reference::add));
     healthy.add(new WiredStore<>(second, root.resolve("2"), shared, end -> {}));
     for (int id = 1; id <= 2; id++) {
-      nodes.start(id, healthy.get(id - 1), healthy.get(id - 1).attachments(), () -> true);
+      healthy.get(id - 1).start(nodes, id, subject.codec(), it -> it.config(SlowTicks.config(0)));
     }
     reference.add(new WiredStore.SlotEnd(0, Bytes.EMPTY, List.of(), first.digest()));
     victim.start(Image.EMPTY, List.of());
@@ -181,7 +182,7 @@ final class PowerCutRun<C, R> {
   /** Lets the others delete the log that the victim needs. They keep it for two snapshots. */
   private void fallBehind() throws IOException {
     nodes.isolate(Victim.ID);
-    for (int i = 0; i < SteppedNodes.PIN_TICKS; i++) {
+    for (int i = 0; i < SlowTicks.PIN_TICKS; i++) {
       tick();
     }
     for (int i = 0; i < 2; i++) {
@@ -190,7 +191,7 @@ final class PowerCutRun<C, R> {
       snapshot(1);
       snapshot(2);
     }
-    nodes.heal();
+    nodes.network().healAll();
     catchUp();
   }
 
@@ -212,7 +213,7 @@ final class PowerCutRun<C, R> {
   }
 
   private Image withLostLog() throws IOException {
-    nodes.stopSyncing(Victim.ID);
+    nodes.disk(Victim.ID).stallSyncs();
     propose();
     propose();
     tick();
@@ -253,7 +254,7 @@ final class PowerCutRun<C, R> {
   private void propose() throws IOException {
     CompletableFuture<?>[] results =
         script.batch(batches++).stream()
-            .map(command -> nodes.node(1).propose(command, SteppedNodes.TIMEOUT))
+            .map(command -> nodes.node(1).propose(command))
             .toArray(CompletableFuture<?>[]::new);
     await("a command", CompletableFuture.allOf(results));
   }
@@ -294,10 +295,10 @@ final class PowerCutRun<C, R> {
   }
 
   private void tick() throws IOException {
-    nodes.tick();
+    nodes.advance(SlowTicks.TICK);
     for (int id = 1; id <= 2; id++) {
       Exception thrown = healthy.get(id - 1).thrown();
-      Optional<String> failure = nodes.node(id).failure();
+      Optional<String> failure = nodes.node(id).status().failure();
       if (thrown != null || failure.isPresent()) {
         shared.requireUnchanged();
         throw new Defect(

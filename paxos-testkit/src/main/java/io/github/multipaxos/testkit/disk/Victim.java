@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.disk;
 
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -19,7 +20,7 @@ final class Victim<C, R> implements AutoCloseable {
   static final int ID = 3;
 
   private final Subject<?, C, R> subject;
-  private final SteppedNodes<C, R> nodes;
+  private final DrivenCluster<C, R> nodes;
   private final Path directory;
   private final SharedFiles shared;
   private final Reference reference;
@@ -35,7 +36,7 @@ final class Victim<C, R> implements AutoCloseable {
 
   Victim(
       Subject<?, C, R> subject,
-      SteppedNodes<C, R> nodes,
+      DrivenCluster<C, R> nodes,
       Path directory,
       SharedFiles shared,
       Reference reference,
@@ -76,7 +77,7 @@ final class Victim<C, R> implements AutoCloseable {
       if (hidesMark) {
         wired.hideMark();
       }
-      nodes.start(ID, wired, wired.attachments(), () -> wired.cut() == null);
+      wired.start(nodes, ID, subject.codec(), it -> it.config(SlowTicks.config(0)));
       onStarted(wired);
     } catch (IOException | RuntimeException e) {
       if (store == null || !isCut()) {
@@ -129,7 +130,7 @@ final class Victim<C, R> implements AutoCloseable {
         throw new Defect(difference.get(), claim.causeIfWrong);
       }
     }
-    if (store().thrown() != null || (!isCut() && nodes.node(ID).failure().isPresent())) {
+    if (store().thrown() != null || (!isCut() && nodes.node(ID).status().failure().isPresent())) {
       throw failure("the node fails", null);
     }
   }
@@ -141,7 +142,7 @@ final class Victim<C, R> implements AutoCloseable {
       return defect;
     }
     return new Defect(
-        what + ": " + (thrown == null ? nodes.node(ID).failure().orElseThrow() : thrown),
+        what + ": " + (thrown == null ? nodes.node(ID).status().failure().orElseThrow() : thrown),
         lastCut == CutPoint.WITHIN_RESTORE
             ? "the store does not survive an interrupted restoreFrom(). The factory, open() and"
                 + " restoreFrom() must accept any files; open() returns nothing if they are damaged"

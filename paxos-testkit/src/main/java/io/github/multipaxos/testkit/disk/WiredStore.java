@@ -1,11 +1,13 @@
 package io.github.multipaxos.testkit.disk;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +77,19 @@ final class WiredStore<C, R> implements StateMachine<C, R>, DiskState {
     return instance;
   }
 
-  Attachments<C> attachments() {
-    return new Attachments<>(List.of(), List.of(), this);
+  /** Starts a node with this store, which takes no further step once the power is cut. */
+  void start(
+      DrivenCluster<C, R> nodes,
+      int id,
+      Codec<C> codec,
+      UnaryOperator<PaxosNode.Builder<C, R>> options)
+      throws IOException {
+    try {
+      nodes.start(id, options.apply(PaxosNode.builder(this, codec).diskState(this)));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    nodes.process(id).haltIf(() -> cut != null, () -> {});
   }
 
   @Nullable Cut cut() {

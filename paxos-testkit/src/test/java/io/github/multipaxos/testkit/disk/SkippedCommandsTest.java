@@ -16,10 +16,8 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
-import io.github.multipaxos.node.host.SteppedNode;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
@@ -29,10 +27,10 @@ import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
@@ -166,13 +165,15 @@ class SkippedCommandsTest {
   }
 
   private static final class Cluster<C, R> {
-    final SteppedNodes<C, R> nodes;
+    final DrivenCluster<C, R> nodes;
     final IntFunction<StateMachine<C, R>> machines;
     final int[] founders;
-    List<Attachments.WakeUp<C>> wakeUps = List.of();
+    final Codec<C> codec;
+    Consumer<PaxosNode.Builder<C, R>> setUp = builder -> {};
 
     Cluster(int size, Codec<C> codec, IntFunction<StateMachine<C, R>> machines) {
-      this.nodes = new SteppedNodes<>(size, codec, 0);
+      this.nodes = new DrivenCluster<>(size);
+      this.codec = codec;
       this.machines = machines;
       this.founders = IntStream.rangeClosed(1, size).toArray();
     }
@@ -185,7 +186,7 @@ class SkippedCommandsTest {
       }
     }
 
-    SteppedNode<C, R> node(int id) {
+    PaxosNode<C, R> node(int id) {
       return nodes.node(id);
     }
 
@@ -193,20 +194,18 @@ class SkippedCommandsTest {
       for (int id : ids) {
         nodes.cutPower(id);
         StateMachine<C, R> machine = machines.apply(id);
-        DiskState store = machine instanceof DiskState it ? it : null;
-        Attachments<C> parts =
-            new Attachments<>(wakeUps, List.of(), store, CommandName.parseAll(setting));
-        try {
-          nodes.start(id, machine, parts, () -> true);
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
+        PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec).skipCommands(setting);
+        if (machine instanceof DiskState store) {
+          builder.diskState(store);
         }
+        setUp.accept(builder);
+        nodes.start(id, builder.config(SlowTicks.config(0)));
       }
     }
 
     void await(BooleanSupplier condition) {
       for (int tick = 0; tick < 1000 && !condition.getAsBoolean(); tick++) {
-        nodes.tick();
+        nodes.advance(SlowTicks.TICK);
       }
       assertThat(condition.getAsBoolean()).as("the awaited condition").isTrue();
     }
@@ -217,7 +216,7 @@ class SkippedCommandsTest {
     }
 
     CompletableFuture<R> send(int id, C command) {
-      return node(id).propose(command, SteppedNodes.TIMEOUT);
+      return node(id).propose(command);
     }
 
     R write(C command) {
@@ -225,11 +224,11 @@ class SkippedCommandsTest {
     }
 
     <T> T read(int id, Function<Moment, T> query) {
-      return done(node(id).read(Consistency.LINEARIZABLE, query, SteppedNodes.TIMEOUT)).join();
+      return done(node(id).read(Consistency.LINEARIZABLE, query)).join();
     }
 
-    void add(Function<MembershipEdit, MembershipEdit> edit) {
-      done(node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted())).join();
+    void add(Consumer<MembershipEdit> edit) {
+      done(node(1).changeMembers(edit)).join();
     }
 
     /** Proposes commands in one batch, and returns the error with which node 1 stops. */
@@ -241,8 +240,8 @@ class SkippedCommandsTest {
     }
 
     String failure(int id) {
-      await(() -> node(id).failure().isPresent());
-      return node(id).failure().orElseThrow();
+      await(() -> node(id).status().failure().isPresent());
+      return node(id).status().failure().orElseThrow();
     }
   }
 
@@ -337,8 +336,13 @@ class SkippedCommandsTest {
     cluster.write("a");
 
     cluster.restart("", 3);
-    cluster.await(() -> cluster.node(3).failure().isPresent() || texts.get(3).text.equals("a"));
-    cluster.node(3).failure().ifPresent(it -> assertThat(settingIn(it)).isEqualTo(setting));
+    cluster.await(
+        () -> cluster.node(3).status().failure().isPresent() || texts.get(3).text.equals("a"));
+    cluster
+        .node(3)
+        .status()
+        .failure()
+        .ifPresent(it -> assertThat(settingIn(it)).isEqualTo(setting));
     cluster.restart(setting, 3);
 
     assertThat(textOf(cluster, 3)).isEqualTo("a");
@@ -415,7 +419,7 @@ class SkippedCommandsTest {
 
   @Test
   void areSaidNotToHelpIfTheCommandOfAWakeUpThrows() {
-    cluster.wakeUps = List.of(new Attachments.WakeUp<>(() -> Long.MAX_VALUE, () -> "!tick"));
+    cluster.setUp = builder -> builder.wakeUp(() -> Long.MAX_VALUE, "!tick");
     cluster.found();
 
     String ofClient = cluster.stopWith(List.of("!", "!tick"));
@@ -446,18 +450,18 @@ class SkippedCommandsTest {
     int leader = cluster.node(1).status().leader().orElseThrow().value();
     int proposer = leader % 3 + 1;
     int third = proposer % 3 + 1;
-    cluster.nodes.stopSyncing(leader);
-    cluster.nodes.stopSyncing(third);
-    cluster.nodes.stopSyncing(proposer);
+    cluster.nodes.disk(leader).stallSyncs();
+    cluster.nodes.disk(third).stallSyncs();
+    cluster.nodes.disk(proposer).stallSyncs();
     CompletableFuture<String> result = cluster.send(proposer, "!");
-    cluster.nodes.tick();
+    cluster.nodes.advance(SlowTicks.TICK);
     cluster.nodes.isolate(proposer);
-    List.of(1, 2, 3).forEach(cluster.nodes::resumeSyncing);
+    List.of(1, 2, 3).forEach(id -> cluster.nodes.disk(id).resumeSyncs());
     cluster.restart(settingIn(cluster.failure(leader)), leader, third);
     cluster.done(cluster.send(leader, "a")).join();
     assertThat(textOf(cluster, third)).isEqualTo("a");
 
-    cluster.nodes.heal();
+    cluster.nodes.network().healAll();
 
     assertThat(codeOf(cluster.done(result)))
         .isEqualTo(ErrorCodes.COMMAND_SKIPPED)

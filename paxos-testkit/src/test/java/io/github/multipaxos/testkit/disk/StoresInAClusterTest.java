@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
@@ -122,7 +122,7 @@ class StoresInAClusterTest {
   private Storm<Long, Long> runWholeState(int replicas, long seed) throws IOException {
     Subject<Adder, Long, Long> subject =
         new Subject<>(it -> new Adder(it, false), it -> it.store, Codec.longs(), Adder::total);
-    Storm<Long, Long> storm = new Storm<>(subject, machine -> List.of(), replicas, root, seed);
+    Storm<Long, Long> storm = new Storm<>(subject, (machine, builder) -> {}, replicas, root, seed);
     for (long round = 0; round < ROUNDS; round++) {
       for (CompletableFuture<Long> result : storm.propose(List.of(2 * round + 1, 2 * round + 2))) {
         var unused = result.thenAccept(answered::add);
@@ -142,7 +142,7 @@ class StoresInAClusterTest {
             SessionCommand.codec(Codec.longs()),
             it -> adderOf(it).total());
     Storm<SessionCommand<Long>, SessionReply<Long>> storm =
-        new Storm<>(subject, StoresInAClusterTest::wakeUpsOf, replicas, root, seed);
+        new Storm<>(subject, StoresInAClusterTest::addWakeUp, replicas, root, seed);
     SessionReply<Long> opened =
         storm.await(storm.propose(List.of(new SessionCommand.Open<>(3_600_000))).get(0));
     SessionId session = ((SessionReply.Opened<Long>) opened).session();
@@ -172,11 +172,9 @@ class StoresInAClusterTest {
     return (Adder) machine.innermost();
   }
 
-  private static List<Attachments.WakeUp<SessionCommand<Long>>> wakeUpsOf(
-      StateMachine<?, ?> machine) {
-    return List.of(
-        new Attachments.WakeUp<>(
-            adderOf(machine).timers::nextDeadlineMillis, () -> new SessionCommand.Plain<>(TICK)));
+  private static void addWakeUp(
+      StateMachine<?, ?> machine, PaxosNode.Builder<SessionCommand<Long>, ?> builder) {
+    builder.wakeUp(adderOf(machine).timers::nextDeadlineMillis, new SessionCommand.Plain<>(TICK));
   }
 
   private void requireEachOnce(List<Object> totals, int additionsPerCommand) {

@@ -3,14 +3,13 @@ package io.github.multipaxos.testkit.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.Attachments;
-import io.github.multipaxos.node.base.NoStateMachine;
-import io.github.multipaxos.node.host.SteppedNode;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -30,16 +30,16 @@ import java.util.function.Function;
  */
 final class Storm<C, R> {
 
-  /** A few slots. A witness compacts its log only by this limit. */
-  private static final int SNAPSHOT_BYTES = 600;
+  /** Snapshots every few slots. A witness compacts its log only by this limit. */
+  private static final PaxosConfig CONFIG = SlowTicks.config(/* snapshotBytes= */ 600);
 
   private final Subject<?, C, R> subject;
-  private final Function<StateMachine<C, R>, List<Attachments.WakeUp<C>>> wakeUps;
+  private final BiConsumer<StateMachine<C, R>, PaxosNode.Builder<C, R>> setUp;
   private final int replicas;
   private final Path root;
   private final RandomSource random;
   private final SharedFiles shared;
-  private final SteppedNodes<C, R> nodes;
+  private final DrivenCluster<C, R> nodes;
   private final Map<Integer, WiredStore<C, R>> stores = new TreeMap<>();
   private final Map<Integer, Image> down = new TreeMap<>();
   private final Map<Integer, Image> older = new TreeMap<>();
@@ -54,33 +54,29 @@ final class Storm<C, R> {
 
   Storm(
       Subject<?, C, R> subject,
-      Function<StateMachine<C, R>, List<Attachments.WakeUp<C>>> wakeUps,
+      BiConsumer<StateMachine<C, R>, PaxosNode.Builder<C, R>> setUp,
       int replicas,
       Path root,
       long seed)
       throws IOException {
     this.subject = subject;
-    this.wakeUps = wakeUps;
+    this.setUp = setUp;
     this.replicas = replicas;
     this.root = root;
     this.random = new RandomSource(seed);
     this.shared = new SharedFiles(root.resolve("shared"));
-    this.nodes = new SteppedNodes<>(replicas, subject.codec(), SNAPSHOT_BYTES);
+    this.nodes = new DrivenCluster<>(replicas);
     for (int id = 1; id <= replicas; id++) {
       start(id, Image.EMPTY);
     }
     startWitness();
     await(() -> nodes.node(1).status().members().versions().level() == Versions.NEWEST_LEVEL);
     int witness = replicas + 1;
-    await(
-        nodes
-            .node(1)
-            .changeMembers(
-                now -> new MembershipEdit(now).addWitness(witness, "memory:" + witness).wanted()));
+    await(nodes.node(1).changeMembers(to -> to.addWitness(witness, "memory:" + witness)));
   }
 
-  private void startWitness() throws IOException {
-    nodes.start(replicas + 1, new NoStateMachine<>(), Attachments.none(), () -> true);
+  private void startWitness() {
+    nodes.start(replicas + 1, PaxosNode.<C, R>witness().config(CONFIG));
   }
 
   private Path directoryOf(int id) {
@@ -92,8 +88,14 @@ final class Storm<C, R> {
     Subject.Instance<C, R> instance = subject.create(directoryOf(id));
     WiredStore<C, R> store =
         new WiredStore<>(instance, directoryOf(id), shared, end -> compare(id, end));
-    Attachments<C> parts = new Attachments<>(wakeUps.apply(instance.machine()), List.of(), store);
-    nodes.start(id, store, parts, () -> store.cut() == null);
+    store.start(
+        nodes,
+        id,
+        subject.codec(),
+        builder -> {
+          setUp.accept(instance.machine(), builder);
+          return builder.config(CONFIG);
+        });
     stores.put(id, store);
     restoresAtStart.put(id, store.restores());
     kept += store.restores() == 0 ? 1 : 0;
@@ -113,9 +115,8 @@ final class Storm<C, R> {
       restartAll();
     }
     List<Integer> connected = stores.keySet().stream().filter(id -> id != apart).toList();
-    SteppedNode<C, R> node = nodes.node(random.pick(connected));
-    List<CompletableFuture<R>> results =
-        commands.stream().map(it -> node.propose(it, SteppedNodes.TIMEOUT)).toList();
+    PaxosNode<C, R> node = nodes.node(random.pick(connected));
+    List<CompletableFuture<R>> results = commands.stream().map(it -> node.propose(it)).toList();
     latest = results.get(0);
     return results;
   }
@@ -124,7 +125,7 @@ final class Storm<C, R> {
   void disturb() throws IOException {
     if (--roundsApart == 0) {
       apart = 0;
-      nodes.heal();
+      nodes.network().healAll();
     }
     int id = 1 + random.below(replicas);
     WiredStore<C, R> store = stores.get(id);
@@ -148,7 +149,7 @@ final class Storm<C, R> {
       case 2 -> stop(id, older.getOrDefault(id, Image.EMPTY));
       case 3 -> older.put(id, Image.of(directoryOf(id), shared));
       case 4 -> {
-        nodes.stopSyncing(id);
+        nodes.disk(id).stallSyncs();
         tick();
         if (stores.containsKey(id)) {
           stop(id, Image.of(directoryOf(id), shared));
@@ -172,7 +173,7 @@ final class Storm<C, R> {
 
   /** Two of these in a row leave an isolated member no way back but a snapshot. */
   private void compactLogs() throws IOException {
-    for (int ticks = 0; ticks < SteppedNodes.PIN_TICKS; ticks++) {
+    for (int ticks = 0; ticks < SlowTicks.PIN_TICKS; ticks++) {
       tick();
     }
     requestSnapshots();
@@ -199,14 +200,14 @@ final class Storm<C, R> {
   }
 
   private void tick() throws IOException {
-    nodes.tick();
+    nodes.advance(SlowTicks.TICK);
     assertThat(differences).isEmpty();
-    assertThat(nodes.node(replicas + 1).failure()).isEmpty();
+    assertThat(nodes.node(replicas + 1).status().failure()).isEmpty();
     for (Map.Entry<Integer, WiredStore<C, R>> running : new TreeMap<>(stores).entrySet()) {
       WiredStore.Cut cut = running.getValue().cut();
       assertThat(running.getValue().thrown()).isNull();
       if (cut == null) {
-        assertThat(nodes.node(running.getKey()).failure()).isEmpty();
+        assertThat(nodes.node(running.getKey()).status().failure()).isEmpty();
       } else {
         stop(running.getKey(), random.chance(0.5) ? cut.before() : cut.after());
       }
@@ -231,8 +232,8 @@ final class Storm<C, R> {
       stop(id, Image.of(directoryOf(id), shared));
     }
     restartAll();
-    nodes.heal();
-    await(nodes.node(1).read(Consistency.LINEARIZABLE, Moment::slot, SteppedNodes.TIMEOUT));
+    nodes.network().healAll();
+    await(nodes.node(1).read(Consistency.LINEARIZABLE, Moment::slot));
     for (int ticks = 0; ticks < 30; ticks++) {
       tick();
     }
@@ -240,8 +241,8 @@ final class Storm<C, R> {
     for (Map.Entry<Integer, WiredStore<C, R>> running : stores.entrySet()) {
       Function<Moment, Object> query =
           at -> Objects.requireNonNull(running.getValue().instance().digest());
-      SteppedNode<C, R> node = nodes.node(running.getKey());
-      found.add(await(node.read(Consistency.LINEARIZABLE, query, SteppedNodes.TIMEOUT)));
+      PaxosNode<C, R> node = nodes.node(running.getKey());
+      found.add(await(node.read(Consistency.LINEARIZABLE, query)));
     }
     shared.requireUnchanged();
     return found;

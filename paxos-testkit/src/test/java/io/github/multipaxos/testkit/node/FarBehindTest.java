@@ -11,17 +11,14 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.spi.ForwardingTransport;
-import io.github.multipaxos.spi.Transport;
-import java.io.IOException;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,25 +33,23 @@ class FarBehindTest {
   /** After so many slots, no node has the hashes of the first three. */
   private static final int MANY_SLOTS = 260;
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
 
   @BeforeEach
-  void startWithoutAnId() throws IOException {
-    cluster =
-        new SteppedCluster(3, PaxosConfig.builder().tick(TICK).upgradeDelay(Duration.ZERO).build());
-    cluster.pass(SETTLED);
+  void startWithoutAnId() {
+    cluster = Echo.cluster(3, PaxosConfig.builder().tick(TICK).upgradeDelay(Duration.ZERO).build());
+    cluster.advance(SETTLED);
   }
 
   @Test
-  void aJoiningNodeLearnsFromPeersThatItMetBeforeTheyHadTheirId() throws IOException {
-    cluster.wrapTransport(4, FarBehindTest::withIds);
-    join(4);
-    cluster.pass(SETTLED);
+  void aJoiningNodeLearnsFromPeersThatItMetBeforeTheyHadTheirId() {
+    cluster.start(4);
+    cluster.advance(SETTLED);
     cluster.network().loseIf(it -> it.to().value() == 4 && it.message() instanceof Decrees);
     long id = edit(1, MembershipEdit::upgrade).clusterId();
     cluster.kill(3);
     cluster.start(3); // its handshake gives node 4 the id
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     cluster.kill(3);
     assertThat(cluster.disk(4).peers().of(NodeId.NOBODY).orElseThrow().incarnation()).isEqualTo(id);
     cluster.network().loseIf(it -> false);
@@ -66,8 +61,7 @@ class FarBehindTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void aLearnerThatLosesAnEarlySlotLearnsFromTheVotersThatItsLogNamesLater(long slot)
-      throws IOException {
+  void aLearnerThatLosesAnEarlySlotLearnsFromTheVotersThatItsLogNamesLater(long slot) {
     write(1, 2);
     replaceAllVoters();
     cluster.kill(1);
@@ -81,9 +75,9 @@ class FarBehindTest {
   }
 
   @Test
-  void aLearnerThatKnowsNothingOfItsPeersTakesNothingAndSaysHowToReplaceIt() throws IOException {
+  void aLearnerThatKnowsNothingOfItsPeersTakesNothingAndSaysHowToReplaceIt() {
     cluster.kill(1);
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     replaceAllVoters();
 
     cluster.start(1);
@@ -91,7 +85,7 @@ class FarBehindTest {
     AsyncLogger.diverted(
         warnings::add,
         () -> {
-          cluster.pass(SETTLED.multipliedBy(2));
+          cluster.advance(SETTLED.multipliedBy(2));
           return warnings;
         });
 
@@ -101,27 +95,31 @@ class FarBehindTest {
             it -> it.contains("remove this node from the cluster, and add one with a new id"));
     edit(4, to -> to.remove(1));
     cluster.kill(1);
-    join(6);
+    cluster.start(6);
     edit(4, to -> to.addLearner(6, "memory:6"));
     requireCaughtUp(6, 4);
   }
 
   /** Leaves the voters 4 and 5, the learner 1, and a long log. */
-  private void replaceAllVoters() throws IOException {
-    join(4);
+  private void replaceAllVoters() {
+    cluster.start(4);
     edit(2, to -> to.replace(3, 4, "memory:4"));
     cluster.kill(3);
-    join(5);
+    cluster.start(5);
     edit(2, to -> to.replace(2, 5, "memory:5"));
     cluster.kill(2);
-    change(
-        4,
-        now -> {
-          SortedMap<NodeId, ConfiguredMember> wanted = new TreeMap<>(now.members());
-          wanted.put(
-              NodeId.of(1), new ConfiguredMember(ConfiguredMember.Kind.LEARNER, "memory:1", 0));
-          return new WantedMembers(wanted);
-        });
+    completed(
+        cluster
+            .process(4)
+            .stepped()
+            .changeMembers(
+                now -> {
+                  SortedMap<NodeId, ConfiguredMember> wanted = new TreeMap<>(now.members());
+                  wanted.put(
+                      NodeId.of(1),
+                      new ConfiguredMember(ConfiguredMember.Kind.LEARNER, "memory:1", 0));
+                  return new WantedMembers(wanted);
+                }));
     write(4, MANY_SLOTS);
   }
 
@@ -133,41 +131,26 @@ class FarBehindTest {
   }
 
   private void requireCaughtUp(int node, int voter) {
-    cluster.pass(SETTLED.multipliedBy(2));
+    cluster.advance(SETTLED.multipliedBy(2));
     assertThat(cluster.node(node).status().appliedSlot())
         .isEqualTo(cluster.node(voter).status().appliedSlot());
   }
 
-  private void join(int id) throws IOException {
-    cluster.start(id, SteppedCluster.members(id), true);
-  }
-
   private void write(int node, int commands) {
     for (int i = 0; i < commands; i++) {
-      CompletableFuture<Long> write = cluster.propose(node, i, SETTLED);
-      cluster.pass(TICK);
+      CompletableFuture<Long> write = cluster.node(node).propose((long) i, SETTLED);
+      cluster.advance(TICK);
       assertThat(write).isCompleted();
     }
   }
 
-  private ClusterConfiguration edit(int node, UnaryOperator<MembershipEdit> edit) {
-    return change(node, now -> edit.apply(new MembershipEdit(now)).wanted());
+  private ClusterConfiguration edit(int node, Consumer<MembershipEdit> edit) {
+    return completed(cluster.node(node).changeMembers(edit));
   }
 
-  private ClusterConfiguration change(
-      int node, Function<ClusterConfiguration, WantedMembers> wanted) {
-    CompletableFuture<ClusterConfiguration> change = cluster.node(node).changeMembers(wanted);
-    cluster.pass(SETTLED);
+  private ClusterConfiguration completed(CompletableFuture<ClusterConfiguration> change) {
+    cluster.advance(SETTLED);
     assertThat(change).isCompleted();
     return change.join();
-  }
-
-  private static Transport withIds(Transport transport) {
-    return new ForwardingTransport(transport) {
-      @Override
-      public boolean exchangesClusterIds() {
-        return true;
-      }
-    };
   }
 }

@@ -6,6 +6,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -30,13 +31,9 @@ class InterruptedTransferTest {
           .transferBytesPerSecond(SNAPSHOT_BYTES / 20)
           .build();
 
-  private final SteppedCluster cluster;
+  private final DrivenCluster<Long, Long> cluster = Echo.cluster(3, CONFIG, Counter::new);
   private long commands;
   private long missedThrough;
-
-  InterruptedTransferTest() throws IOException {
-    cluster = new SteppedCluster(3, CONFIG, Counter::new);
-  }
 
   /** Counts commands. Its snapshots are large. */
   private static final class Counter implements StateMachine<Long, Long> {
@@ -67,16 +64,16 @@ class InterruptedTransferTest {
   private void work(int seconds, int... others) {
     for (int second = 0; second < seconds; second++) {
       for (int node : others) {
-        cluster.propose(node, ++commands, SECOND);
+        cluster.node(node).propose(++commands, SECOND);
         cluster.node(node).snapshot();
       }
-      cluster.pass(SECOND);
+      cluster.advance(SECOND);
     }
   }
 
   /** Removes what node 3 lacks from the logs of the others. */
-  private void leaveBehind() throws IOException {
-    cluster.pass(Duration.ofSeconds(5));
+  private void leaveBehind() {
+    cluster.advance(Duration.ofSeconds(5));
     cluster.kill(LAGGARD);
     work(10, 1, 2);
     missedThrough = cluster.node(1).status().appliedSlot();
@@ -88,7 +85,7 @@ class InterruptedTransferTest {
   }
 
   @Test
-  void endsAlthoughTheReceiverIsRestartedMoreOftenThanATransferTakes() throws IOException {
+  void endsAlthoughTheReceiverIsRestartedMoreOftenThanATransferTakes() {
     leaveBehind();
     int restarts = 0;
 
@@ -104,7 +101,7 @@ class InterruptedTransferTest {
   }
 
   @Test
-  void endsAlthoughTheSendersAreRestartedMoreOftenThanATransferTakes() throws IOException {
+  void endsAlthoughTheSendersAreRestartedMoreOftenThanATransferTakes() {
     leaveBehind();
     int restarts = 0;
 

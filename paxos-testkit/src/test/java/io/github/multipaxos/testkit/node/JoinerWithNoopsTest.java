@@ -14,11 +14,12 @@ import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,22 +33,22 @@ class JoinerWithNoopsTest {
   private static final PaxosConfig CONFIG =
       PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build();
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
 
-  private void startWith(int noops) throws IOException {
-    cluster = new SteppedCluster(3, CONFIG);
-    cluster.pass(SETTLED);
+  private void startWith(int noops) {
+    cluster = Echo.cluster(3, CONFIG);
+    cluster.advance(SETTLED);
     for (int i = 1; i < noops; i++) {
       int leader = cluster.leader();
       cluster.kill(leader);
-      cluster.pass(SETTLED);
+      cluster.advance(SETTLED);
       cluster.start(leader);
     }
   }
 
   @ParameterizedTest
   @CsvSource({"1, 0", "1, 200", "2, 0"})
-  void joinsAfterARestart(int noops, int laterCommands) throws IOException {
+  void joinsAfterARestart(int noops, int laterCommands) {
     startWith(noops);
     assertThat(learnAndStop()).hasSize(noops).containsOnly(Decree.Noop.INSTANCE);
     long id = change(MembershipEdit::upgrade).clusterId();
@@ -60,13 +61,12 @@ class JoinerWithNoopsTest {
   }
 
   @Test
-  void aCommandInTheLogKeepsItOutOfAClusterWithANoopInThatSlot() throws IOException {
+  void aCommandInTheLogKeepsItOutOfAClusterWithANoopInThatSlot() {
     startWith(1);
     write(1);
     assertThat(learnAndStop()).hasSize(2);
     MemoryDisk used = cluster.disk(4);
     startWith(2);
-    cluster.disk(4); // makes room for the swap
     cluster.swapDisk(4, used);
 
     restartAmongPeersWith(change(MembershipEdit::upgrade).clusterId());
@@ -77,15 +77,15 @@ class JoinerWithNoopsTest {
 
   private void write(int commands) {
     for (int i = 0; i < commands; i++) {
-      CompletableFuture<Long> write = cluster.propose(1, i, SETTLED);
-      cluster.pass(Duration.ofMillis(100));
+      CompletableFuture<Long> write = cluster.node(1).propose((long) i, SETTLED);
+      cluster.advance(Duration.ofMillis(100));
       assertThat(write).isCompleted();
     }
   }
 
-  private List<Decree> learnAndStop() throws IOException {
-    cluster.start(4, SteppedCluster.members(4), true);
-    cluster.pass(SETTLED);
+  private List<Decree> learnAndStop() {
+    cluster.start(4);
+    cluster.advance(SETTLED);
     cluster.kill(4);
     return cluster.disk(4).durableRecords().stream()
         .filter(LogRecord.Learnt.class::isInstance)
@@ -93,27 +93,21 @@ class JoinerWithNoopsTest {
         .toList();
   }
 
-  private ClusterConfiguration change(UnaryOperator<MembershipEdit> edit) {
-    CompletableFuture<ClusterConfiguration> change =
-        cluster.node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
-    cluster.pass(SETTLED);
+  private ClusterConfiguration change(Consumer<MembershipEdit> edit) {
+    CompletableFuture<ClusterConfiguration> change = cluster.node(1).changeMembers(edit);
+    cluster.advance(SETTLED);
     assertThat(change).isCompleted();
     return change.join();
   }
 
-  private void restartAmongPeersWith(long id) throws IOException {
+  private void restartAmongPeersWith(long id) {
     cluster.wrapTransport(4, transport -> presenting(transport, id));
-    cluster.start(4, SteppedCluster.members(4), true);
-    cluster.pass(SETTLED);
+    cluster.start(4);
+    cluster.advance(SETTLED);
   }
 
   private static Transport presenting(Transport transport, long id) {
     return new ForwardingTransport(transport) {
-      @Override
-      public boolean exchangesClusterIds() {
-        return true;
-      }
-
       @Override
       public void start(Identity self, Members members, PeerMemory notes, Receiver receiver)
           throws IOException {

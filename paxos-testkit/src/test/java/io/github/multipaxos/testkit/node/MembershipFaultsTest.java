@@ -7,6 +7,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message.Accept;
@@ -15,7 +16,7 @@ import io.github.multipaxos.message.Message.Routing;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import java.io.IOException;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,35 +29,32 @@ class MembershipFaultsTest {
 
   private static final PaxosConfig DEFAULTS = PaxosConfig.builder().build();
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
 
-  private void start(int size, PaxosConfig config) throws IOException {
-    cluster = new SteppedCluster(size, config, Sum::new);
+  private void start(int size, PaxosConfig config) {
+    cluster = Echo.cluster(size, config, Sum::new);
     pass(5000);
-    cluster.node(cluster.leader()).transferLeadership(NodeId.of(1));
+    cluster.driver().elect(1);
     pass(2000);
     assertThat(cluster.leader()).isEqualTo(1);
   }
 
   private void pass(long millis) {
-    cluster.pass(Duration.ofMillis(millis));
+    cluster.advance(Duration.ofMillis(millis));
   }
 
   private CompletableFuture<ClusterConfiguration> change(int node, Consumer<MembershipEdit> edits) {
-    return cluster
-        .node(node)
-        .changeMembers(
-            now -> {
-              MembershipEdit edit = new MembershipEdit(now);
-              edits.accept(edit);
-              return edit.wanted();
-            });
+    return cluster.node(node).changeMembers(edits);
+  }
+
+  private void startWitness(int id) {
+    cluster.start(id, PaxosNode.<Long, Long>witness().joins());
   }
 
   /** Proposes a command in each of a number of ticks. */
   private void load(int ticks) {
     for (int i = 0; i < ticks; i++) {
-      cluster.propose(1, 1, Duration.ofSeconds(5));
+      cluster.node(1).propose(1L, Duration.ofSeconds(5));
       pass(DEFAULTS.tick().toMillis());
     }
   }
@@ -72,7 +70,7 @@ class MembershipFaultsTest {
 
   /** With this interval, a repetition of the request crosses the leader's refusal. */
   @Test
-  void aRejectedChangeHasNoEffectWhenTheMissingVoterReturns() throws IOException {
+  void aRejectedChangeHasNoEffectWhenTheMissingVoterReturns() {
     start(3, PaxosConfig.builder().retransmit(Duration.ofMillis(200)).build());
     cluster.kill(3);
     pass(2000);
@@ -92,7 +90,7 @@ class MembershipFaultsTest {
   /** Under load the voter votes before it answers a heartbeat, which would show its lag. */
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
-  void aChangeDoesNotRelyOnAVoterThatReturnsFarBehind(int ticksAfterHeartbeat) throws IOException {
+  void aChangeDoesNotRelyOnAVoterThatReturnsFarBehind(int ticksAfterHeartbeat) {
     start(3, DEFAULTS);
     cluster.kill(3);
     load(1500 + ticksAfterHeartbeat);
@@ -109,9 +107,9 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void aWitnessThatReturnsIsNotTakenForAReplicaBeforeItsReportArrives() throws IOException {
+  void aWitnessThatReturnsIsNotTakenForAReplicaBeforeItsReportArrives() {
     start(2, DEFAULTS);
-    cluster.startWitness(3);
+    startWitness(3);
     change(1, to -> to.addWitness(3, "memory:3"));
     pass(5000);
     cluster
@@ -132,14 +130,14 @@ class MembershipFaultsTest {
     assertThat(failureOf(change))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("without a state machine");
-    assertThat(cluster.node(3).failure()).isEmpty();
+    assertThat(cluster.node(3).status().failure()).isEmpty();
   }
 
   /**
    * With three of seven votes in the end, node 1 would have three of five until the others vote.
    */
   @Test
-  void theWeightOfAVoterDoesNotChangeWhileMembersJoin() throws IOException {
+  void theWeightOfAVoterDoesNotChangeWhileMembersJoin() {
     start(3, DEFAULTS);
 
     assertThatIllegalArgumentException()
@@ -154,8 +152,8 @@ class MembershipFaultsTest {
 
   /** As if nodes 3 to 5 ran a release that cannot read the stop sign of the upgrade. */
   @Test
-  void nodesAreNotReadyWhileAStopSignLacksAQuorum() throws IOException {
-    start(5, DEFAULTS);
+  void nodesAreNotReadyWhileAStopSignLacksAQuorum() {
+    start(5, PaxosConfig.builder().upgradeDelay(Duration.ZERO).build());
     load(1000);
     pass(20_000);
     assertThat(cluster.node(1).status().stalled()).isZero();
@@ -177,7 +175,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void aChangeWithoutAQuorumIsRejectedAndDoesNotWaitForTheMissingVoters() throws IOException {
+  void aChangeWithoutAQuorumIsRejectedAndDoesNotWaitForTheMissingVoters() {
     start(3, DEFAULTS);
     cluster.kill(2);
     cluster.kill(3);
@@ -199,7 +197,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void theLeaderDoesNotCountAVoterThatIsConnectedButSilent() throws IOException {
+  void theLeaderDoesNotCountAVoterThatIsConnectedButSilent() {
     start(3, DEFAULTS);
 
     stall(3);
@@ -217,7 +215,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void aNodeThatFindsNoLeaderNamesTheVoterThatIsDown() throws IOException {
+  void aNodeThatFindsNoLeaderNamesTheVoterThatIsDown() {
     start(3, DEFAULTS);
     stall(3);
 
@@ -229,15 +227,15 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void anInitialMemberThatHasBecomeAWitnessVotesAfterItsRestartAsOne() throws IOException {
+  void anInitialMemberThatHasBecomeAWitnessVotesAfterItsRestartAsOne() {
     start(3, DEFAULTS);
     change(1, to -> to.addWitness(3, "memory:3"));
     pass(3000);
 
     cluster.kill(3);
-    cluster.startWitness(3);
+    startWitness(3);
     cluster.kill(2);
-    var command = cluster.propose(1, 7, Duration.ofSeconds(10));
+    var command = cluster.node(1).propose(7L, Duration.ofSeconds(10));
     pass(10_000);
 
     assertThat(command).isCompletedWithValue(7L);
@@ -245,7 +243,7 @@ class MembershipFaultsTest {
 
   /** On a slow link, heartbeats wait for seconds behind the accepts. */
   @Test
-  void theLeaderCountsAVoterWhoseVotesArriveWithoutAcknowledgements() throws IOException {
+  void theLeaderCountsAVoterWhoseVotesArriveWithoutAcknowledgements() {
     start(3, DEFAULTS);
 
     cluster.network().loseIf(it -> it.message() instanceof HeartbeatAck);
@@ -256,7 +254,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void aVoterDoesNotBecomeAWitnessWhileMembersJoin() throws IOException {
+  void aVoterDoesNotBecomeAWitnessWhileMembersJoin() {
     start(3, DEFAULTS);
 
     assertThatIllegalArgumentException()
@@ -265,7 +263,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void aChangeDoesNotWaitForVotersThatAreConnectedButSilent() throws IOException {
+  void aChangeDoesNotWaitForVotersThatAreConnectedButSilent() {
     start(3, DEFAULTS);
     cluster.network().loseIf(it -> it.from().value() > 1 && !(it.message() instanceof Routing));
     pass(3000);
@@ -279,7 +277,7 @@ class MembershipFaultsTest {
   }
 
   @Test
-  void theDryRunOfALeaderThatHasJustLostItsQuorumFails() throws IOException {
+  void theDryRunOfALeaderThatHasJustLostItsQuorumFails() {
     start(3, DEFAULTS);
     cluster.kill(2);
     cluster.kill(3);

@@ -10,23 +10,25 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +40,10 @@ class NameAgreementTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SETTLING = Duration.ofSeconds(6);
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
+  private PaxosConfig config;
   private History newest;
+  private final Map<Integer, Release> releases = new HashMap<>();
   private final Map<Integer, History> histories = new LinkedHashMap<>();
 
   private static final class History implements StateMachine<Long, Long> {
@@ -73,48 +77,51 @@ class NameAgreementTest {
     }
   }
 
-  private void start(Duration upgradeDelay, Release... releases) throws IOException {
-    PaxosConfig config =
-        PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(upgradeDelay).build();
-    cluster = new SteppedCluster(releases.length, config, () -> newest = new History());
-    cluster.pass(SETTLING);
-    for (int id = 1; id <= releases.length; id++) {
-      deploy(id, releases[id - 1]);
+  private void start(Duration upgradeDelay, Release... deployed) {
+    config = PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(upgradeDelay).build();
+    cluster = new DrivenCluster<>(deployed.length, this::builder).startAll();
+    cluster.advance(SETTLING);
+    for (int id = 1; id <= deployed.length; id++) {
+      deploy(id, deployed[id - 1]);
     }
   }
 
-  private void start(Release... releases) throws IOException {
-    start(Duration.ofMillis(500), releases);
+  private PaxosNode.Builder<Long, Long> builder(int id) {
+    newest = new History();
+    return PaxosNode.builder(newest, releases.getOrDefault(id, SILENT)).config(config);
   }
 
-  private void restart(int id, Release release) throws IOException {
+  private void start(Release... deployed) {
+    start(Duration.ofMillis(500), deployed);
+  }
+
+  private void restart(int id, Release release) {
     cluster.kill(id);
-    cluster.useCodec(id, release);
+    releases.put(id, release);
     cluster.start(id);
     histories.put(id, newest);
   }
 
-  private void deploy(int id, Release release) throws IOException {
+  private void deploy(int id, Release release) {
     restart(id, release);
-    cluster.pass(SETTLING);
+    cluster.advance(SETTLING);
   }
 
-  private void join(int id, Release release) throws IOException {
-    cluster.useCodec(id, release);
-    cluster.start(id, SteppedCluster.members(id), true);
+  private void join(int id, Release release) {
+    releases.put(id, release);
+    cluster.start(id);
   }
 
-  private CompletableFuture<?> change(int at, UnaryOperator<MembershipEdit> edit) {
-    var changed =
-        cluster.node(at).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
-    cluster.pass(SETTLING);
+  private CompletableFuture<?> change(int at, Consumer<MembershipEdit> edit) {
+    var changed = cluster.node(at).changeMembers(edit);
+    cluster.advance(SETTLING);
     return changed;
   }
 
   private CompletableFuture<Long> propose(int at, long command) {
-    CompletableFuture<Long> result = cluster.propose(at, command, TIMEOUT);
+    CompletableFuture<Long> result = cluster.node(at).propose(command, TIMEOUT);
     for (int tick = 0; tick < 200 && !result.isDone(); tick++) {
-      cluster.pass(Duration.ofMillis(50));
+      cluster.advance(Duration.ofMillis(50));
     }
     return result;
   }
@@ -132,18 +139,14 @@ class NameAgreementTest {
   }
 
   private void assertRunning(int... ids) {
-    cluster.pass(Duration.ofSeconds(1));
+    cluster.advance(Duration.ofSeconds(1));
     for (int id : ids) {
-      assertThat(cluster.node(id).failure()).isEmpty();
+      assertThat(cluster.node(id).status().failure()).isEmpty();
     }
   }
 
-  private void isolate(int id) {
-    cluster.network().isolate(NodeId.of(id), SteppedCluster.members(4).ids());
-  }
-
   @Test
-  void rejectsANewNameUntilTheLastMemberIsUpgraded() throws IOException {
+  void rejectsANewNameUntilTheLastMemberIsUpgraded() {
     start(OLD, OLD, NEW);
     long chosen = cluster.node(3).status().chosenSlot();
 
@@ -162,13 +165,13 @@ class NameAgreementTest {
   }
 
   @Test
-  void remembersAMemberThatIsDownAcrossSnapshotsAndRestartsUntilItIsRemoved() throws IOException {
+  void remembersAMemberThatIsDownAcrossSnapshotsAndRestartsUntilItIsRemoved() {
     start(OLD, OLD, OLD);
     cluster.kill(1);
     deploy(2, NEW);
     deploy(3, NEW);
     var snapshot = cluster.node(3).snapshot();
-    cluster.pass(SETTLING);
+    cluster.advance(SETTLING);
     assertThat(snapshot).isCompleted();
 
     restart(3, NEW);
@@ -179,7 +182,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void doesNotWaitForAnUpgradedMemberThatIsDown() throws IOException {
+  void doesNotWaitForAnUpgradedMemberThatIsDown() {
     start(NEW, NEW, NEW);
 
     cluster.kill(1);
@@ -188,12 +191,12 @@ class NameAgreementTest {
   }
 
   @Test
-  void checksWhatIsProposedBeforeTheNodeHasCaughtUp() throws IOException {
+  void checksWhatIsProposedBeforeTheNodeHasCaughtUp() {
     start(OLD, OLD, OLD);
 
     restart(3, NEW);
-    var first = cluster.propose(3, 1, TIMEOUT);
-    var unreadable = cluster.propose(3, -2, TIMEOUT);
+    var first = cluster.node(3).propose(1L, TIMEOUT);
+    var unreadable = cluster.node(3).propose(-2L, TIMEOUT);
     var last = propose(3, 3);
 
     assertUnreadable(unreadable, "member 1 and member 2");
@@ -202,13 +205,13 @@ class NameAgreementTest {
   }
 
   @Test
-  void rejectsAHeldCommandAtItsDeadline() throws IOException {
+  void rejectsAHeldCommandAtItsDeadline() {
     start(OLD, OLD, OLD);
-    isolate(3);
+    cluster.isolate(3);
     restart(3, NEW);
 
-    var result = cluster.propose(3, 1, Duration.ofSeconds(1));
-    cluster.pass(Duration.ofSeconds(2));
+    var result = cluster.node(3).propose(1L, Duration.ofSeconds(1));
+    cluster.advance(Duration.ofSeconds(2));
 
     assertThat(failureOf(result))
         .isInstanceOfSatisfying(
@@ -217,7 +220,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void protectsAMemberThatIsRolledBackBeforeTheNameIsUsed() throws IOException {
+  void protectsAMemberThatIsRolledBackBeforeTheNameIsUsed() {
     start(NEW, NEW, NEW);
 
     deploy(1, OLD);
@@ -228,14 +231,14 @@ class NameAgreementTest {
   }
 
   @Test
-  void keepsUsingANameThatAnOlderJoinerCannotReplay() throws IOException {
+  void keepsUsingANameThatAnOlderJoinerCannotReplay() {
     start(NEW, NEW, NEW);
     assertThat(propose(3, -1)).isCompleted();
 
     join(4, OLD);
     var unused = change(3, to -> to.add(4, "memory:4"));
 
-    assertThat(cluster.node(4).failure())
+    assertThat(cluster.node(4).status().failure())
         .get()
         .asString()
         .contains("need the new release", "member 3 has proposed with another release")
@@ -245,9 +248,9 @@ class NameAgreementTest {
   }
 
   @Test
-  void protectsAnOlderLearnerAndIgnoresAWitness() throws IOException {
+  void protectsAnOlderLearnerAndIgnoresAWitness() {
     start(NEW, NEW, NEW);
-    cluster.startWitness(4);
+    cluster.start(4, PaxosNode.<Long, Long>witness().config(config));
     assertThat(change(3, to -> to.addWitness(4, "memory:4"))).isCompleted();
     join(5, OLD);
     assertThat(change(3, to -> to.addLearner(5, "memory:5"))).isCompleted();
@@ -259,7 +262,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void presumesThatAMemberWhichNeverSpokeRunsTheEarlierRelease() throws IOException {
+  void presumesThatAMemberWhichNeverSpokeRunsTheEarlierRelease() {
     start(OLD, OLD, OLD);
     assertThat(change(3, to -> to.addLearner(4, "memory:4"))).isCompleted();
     assertThat(propose(3, 1)).isCompleted();
@@ -270,25 +273,25 @@ class NameAgreementTest {
 
     assertUnreadable(propose(3, -1), "member 4");
     join(4, NEW);
-    cluster.pass(SETTLING);
+    cluster.advance(SETTLING);
     assertThat(propose(3, -1)).isCompletedWithValue(-1L);
   }
 
   @Test
-  void dropsACommandThatWasCheckedBeforeAnOlderMemberJoined() throws IOException {
+  void dropsACommandThatWasCheckedBeforeAnOlderMemberJoined() {
     start(NEW, NEW, NEW);
     int leader = cluster.leader();
     int follower = leader % 3 + 1;
-    cluster.holdStateMachine(follower, true);
+    cluster.process(follower).holdStateMachine(true);
     join(4, OLD);
     assertThat(change(leader, to -> to.add(4, "memory:4"))).isCompleted();
 
-    var unreadable = cluster.propose(follower, -1, TIMEOUT);
-    var readable = cluster.propose(follower, 2, TIMEOUT);
-    cluster.pass(SETTLING);
+    var unreadable = cluster.node(follower).propose(-1L, TIMEOUT);
+    var readable = cluster.node(follower).propose(2L, TIMEOUT);
+    cluster.advance(SETTLING);
     assertThat(unreadable).isNotDone();
-    cluster.holdStateMachine(follower, false);
-    cluster.pass(SETTLING);
+    cluster.process(follower).holdStateMachine(false);
+    cluster.advance(SETTLING);
 
     assertUnreadable(unreadable, "member 4");
     assertThat(readable).isCompletedWithValue(2L);
@@ -297,22 +300,22 @@ class NameAgreementTest {
   }
 
   @Test
-  void dropsTheSameCommandsAfterRestoringAFenceFromASnapshot() throws IOException {
+  void dropsTheSameCommandsAfterRestoringAFenceFromASnapshot() {
     start(NEW, NEW, NEW);
     int leader = cluster.leader();
     int follower = leader % 3 + 1;
-    cluster.holdStateMachine(follower, true);
+    cluster.process(follower).holdStateMachine(true);
     deploy(follower % 3 + 1, OLD);
     var snapshot = cluster.node(leader).snapshot();
-    cluster.pass(SETTLING);
+    cluster.advance(SETTLING);
     assertThat(snapshot).isCompleted();
-    var unreadable = cluster.propose(follower, -1, TIMEOUT);
-    var readable = cluster.propose(follower, 2, TIMEOUT);
-    cluster.pass(SETTLING);
+    var unreadable = cluster.node(follower).propose(-1L, TIMEOUT);
+    var readable = cluster.node(follower).propose(2L, TIMEOUT);
+    cluster.advance(SETTLING);
 
     deploy(leader, NEW);
-    cluster.holdStateMachine(follower, false);
-    cluster.pass(SETTLING);
+    cluster.process(follower).holdStateMachine(false);
+    cluster.advance(SETTLING);
 
     assertUnreadable(unreadable, "member " + (follower % 3 + 1));
     assertThat(readable).isCompletedWithValue(2L);
@@ -320,7 +323,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void liftsTheFenceOfAMemberThatWasDown() throws IOException {
+  void liftsTheFenceOfAMemberThatWasDown() {
     start(NEW, NEW, NEW);
     int leader = cluster.leader();
     int rolledBack = leader % 3 + 1;
@@ -335,7 +338,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void forgetsTheNamesOfAMemberWhoseCodecHasNoneAfterARestart() throws IOException {
+  void forgetsTheNamesOfAMemberWhoseCodecHasNoneAfterARestart() {
     start(OLD, NEW, NEW);
     assertUnreadable(propose(3, -1), "member 1");
 
@@ -346,7 +349,7 @@ class NameAgreementTest {
   }
 
   @Test
-  void announcesNothingAtALevelThatEarlierReleasesSupport() throws IOException {
+  void announcesNothingAtALevelThatEarlierReleasesSupport() {
     start(Duration.ZERO, SILENT, NEW, NEW);
 
     assertThat(propose(3, 1)).isCompletedWithValue(1L);
@@ -362,7 +365,7 @@ class NameAgreementTest {
   /** Node 1 changes its release again and again, while the others lag, restart and lose links. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void appliesEachCommandOnceAndNoneThatASettledMemberCannotRead(int seed) throws IOException {
+  void appliesEachCommandOnceAndNoneThatASettledMemberCannotRead(int seed) {
     start(NEW, NEW, NEW);
     Random random = new Random(seed);
     Map<Long, CompletableFuture<Long>> results = new LinkedHashMap<>();
@@ -373,21 +376,21 @@ class NameAgreementTest {
       restart(1, isOld ? TOLERANT : NEW);
       History first = newest;
       long own = ++number;
-      results.put(own, cluster.propose(1, own, TIMEOUT));
+      results.put(own, cluster.node(1).propose(own, TIMEOUT));
       for (int step = 0; step < 30; step++) {
         int node = 2 + random.nextInt(2);
         switch (random.nextInt(14)) {
-          case 0 -> isolate(node);
+          case 0 -> cluster.isolate(node);
           case 1, 2, 3 -> cluster.network().healAll();
-          case 4, 5, 6 -> cluster.holdStateMachine(node, random.nextBoolean());
-          case 7 -> cluster.node(node).handOverLeadership();
+          case 4, 5, 6 -> cluster.process(node).holdStateMachine(random.nextBoolean());
+          case 7 -> cluster.process(node).stepped().handOverLeadership();
           case 8 -> restart(node, NEW);
           case 9 -> assertThat(cluster.node(node).snapshot()).isNotCancelled();
           default -> {}
         }
         long command = ++number * (random.nextBoolean() ? 1 : -1);
-        results.put(command, cluster.propose(node, command, TIMEOUT));
-        cluster.pass(Duration.ofMillis(50L * random.nextInt(8)));
+        results.put(command, cluster.node(node).propose(command, TIMEOUT));
+        cluster.advance(Duration.ofMillis(50L * random.nextInt(8)));
       }
       if (isOld && first.applied.contains(own)) {
         assertThat(first.applied.subList(first.applied.indexOf(own), first.applied.size()))
@@ -395,8 +398,8 @@ class NameAgreementTest {
       }
     }
     cluster.network().healAll();
-    cluster.holdStateMachine(2, false);
-    cluster.holdStateMachine(3, false);
+    cluster.process(2).holdStateMachine(false);
+    cluster.process(3).holdStateMachine(false);
     deploy(1, NEW);
 
     for (int id = 3; id >= 1; id--) {

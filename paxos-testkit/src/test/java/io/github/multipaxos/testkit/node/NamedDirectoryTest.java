@@ -13,11 +13,12 @@ import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,52 +34,47 @@ class NamedDirectoryTest {
   private static final String ANOTHER_DIRECTORY =
       "the cluster knows another data directory of node 3";
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
 
   @BeforeEach
-  void startFirstMembers() throws IOException {
-    cluster = new SteppedCluster(3);
-    cluster.pass(SETTLED);
+  void startFirstMembers() {
+    cluster = Echo.cluster(3);
+    cluster.advance(SETTLED);
     requireServing(1); // without a command, node 3 could not compare its history (rule N12)
   }
 
-  private void change(UnaryOperator<MembershipEdit> edit) {
-    CompletableFuture<?> change =
-        cluster.node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
-    cluster.pass(SETTLED);
+  private void change(Consumer<MembershipEdit> edit) {
+    CompletableFuture<?> change = cluster.node(1).changeMembers(edit);
+    cluster.advance(SETTLED);
     assertThat(change).isCompleted();
   }
 
-  private void join(int id) throws IOException {
-    cluster.start(id, SteppedCluster.members(id), true);
-  }
-
-  private void replaceTwoWhileThreeIsDown() throws IOException {
+  private void replaceTwoWhileThreeIsDown() {
     cluster.kill(3);
-    join(4);
+    cluster.start(4);
     change(to -> to.replace(2, 4, "memory:4"));
     cluster.kill(2);
   }
 
   private void requireServing(int id) {
-    CompletableFuture<Long> write = cluster.propose(id, 7, SETTLED);
-    cluster.pass(SETTLED);
+    CompletableFuture<Long> write = cluster.node(id).propose(7L, SETTLED);
+    cluster.advance(SETTLED);
     assertThat(write).isCompletedWithValue(7L);
   }
 
   /** Node 3 keeps running, because node 4 is not a voter among the members that it knows (N9). */
   private void requireThreeRefusedByFour() {
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     assertThat(cluster.node(4).status().peers().get(NodeId.of(3)).isConnected()).isFalse();
   }
 
   private String failureOf(int id) {
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     return cluster.node(id).status().failure().orElse("still running");
   }
 
   @Test
-  void aMemberThatNeverMetAVoterRefusesItsEmptyDirectoryAndAcceptsTheRealOne() throws IOException {
+  void aMemberThatNeverMetAVoterRefusesItsEmptyDirectoryAndAcceptsTheRealOne() {
     replaceTwoWhileThreeIsDown();
     cluster.kill(1);
     MemoryDisk real = cluster.swapDisk(3, new MemoryDisk(33));
@@ -93,47 +89,47 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void theConfigurationCountsFromTheFirstHandshakeAfterARestart() throws IOException {
+  void theConfigurationCountsFromTheFirstHandshakeAfterARestart() {
     replaceTwoWhileThreeIsDown();
     cluster.kill(1);
     cluster.kill(4);
     cluster.swapDisk(3, new MemoryDisk(33));
     cluster.start(3);
 
-    join(4);
+    cluster.start(4);
 
     requireThreeRefusedByFour();
   }
 
   @Test
-  void theSameHoldsForAVoterThatJoinedLater() throws IOException {
-    join(4);
+  void theSameHoldsForAVoterThatJoinedLater() {
+    cluster.start(4);
     change(to -> to.replace(3, 4, "memory:4"));
     cluster.kill(3);
     cluster.kill(4);
-    join(5);
+    cluster.start(5);
     change(to -> to.replace(2, 5, "memory:5"));
     cluster.kill(2);
     cluster.kill(1);
     MemoryDisk real = cluster.swapDisk(4, new MemoryDisk(44));
 
-    join(4);
+    cluster.start(4);
     assertThat(failureOf(4)).contains("node 5 permanently rejects");
 
     cluster.kill(4);
     cluster.swapDisk(4, real);
-    join(4);
+    cluster.start(4);
     requireServing(5);
   }
 
   /** Node 4 meets the empty directory before it knows any configuration. */
-  private MemoryDisk meetEmptyDirectoryWhileJoining() throws IOException {
+  private MemoryDisk meetEmptyDirectoryWhileJoining() {
     cluster.kill(3);
     MemoryDisk real = cluster.swapDisk(3, new MemoryDisk(33));
     cluster.network().cutBoth(NodeId.of(3), NodeId.of(1));
     cluster.network().cutBoth(NodeId.of(3), NodeId.of(2));
     cluster.start(3);
-    join(4);
+    cluster.start(4);
     change(to -> to.replace(2, 4, "memory:4"));
     cluster.kill(2);
     cluster.kill(1);
@@ -141,7 +137,7 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void theConfigurationOverridesWhatAMemberHasNotedBefore() throws IOException {
+  void theConfigurationOverridesWhatAMemberHasNotedBefore() {
     MemoryDisk real = meetEmptyDirectoryWhileJoining();
     cluster.kill(3);
 
@@ -152,25 +148,25 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void aMemberIgnoresAConnectionThatItAcceptedBeforeItKnewTheConfiguration() throws IOException {
+  void aMemberIgnoresAConnectionThatItAcceptedBeforeItKnewTheConfiguration() {
     meetEmptyDirectoryWhileJoining();
 
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
 
     assertThat(cluster.node(3).status().chosenSlot()).isZero();
   }
 
   /** Node 2 meets a stranger with id 4, and is cut off while the real node 4 becomes a voter. */
-  private void addFourWhileTwoKnowsAStranger() throws IOException {
+  private void addFourWhileTwoKnowsAStranger() {
     cut(2, 1, 3);
     cut(4, 1, 3);
-    join(4);
-    cluster.pass(SETTLED);
+    cluster.start(4);
+    cluster.advance(SETTLED);
     cluster.kill(4);
     cluster.swapDisk(4, new MemoryDisk(44));
     cluster.network().healAll();
     cut(2, 1, 3, 4);
-    join(4);
+    cluster.start(4);
     change(to -> to.add(4, "memory:4"));
     requireServing(4);
   }
@@ -191,7 +187,7 @@ class NamedDirectoryTest {
   }
 
   @Test
-  void aNamedVoterOutlastsTheRefusalOfALaggingVoter() throws IOException {
+  void aNamedVoterOutlastsTheRefusalOfALaggingVoter() {
     addFourWhileTwoKnowsAStranger();
 
     letTwoReachOnlyFour();
@@ -199,27 +195,27 @@ class NamedDirectoryTest {
     assertThat(isFourConnectedWithTwo()).isFalse();
 
     cluster.network().healAll();
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     assertThat(isFourConnectedWithTwo()).isTrue();
     cluster.kill(1);
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     requireServing(4); // needs the vote of node 2
   }
 
   @Test
-  void itDoesSoFromTheFirstHandshakeAfterARestart() throws IOException {
+  void itDoesSoFromTheFirstHandshakeAfterARestart() {
     addFourWhileTwoKnowsAStranger();
     cluster.kill(4);
     letTwoReachOnlyFour();
 
-    join(4);
+    cluster.start(4);
 
     assertThat(failureOf(4)).isEqualTo("still running");
     assertThat(isFourConnectedWithTwo()).isFalse();
   }
 
   @Test
-  void aNodeStopsWhenItsLogNamesAnotherDirectoryAndDoesNotStartAgain() throws IOException {
+  void aNodeStopsWhenItsLogNamesAnotherDirectoryAndDoesNotStartAgain() {
     replaceTwoWhileThreeIsDown();
     cluster.kill(1);
     cluster.kill(4);
@@ -231,22 +227,22 @@ class NamedDirectoryTest {
     assertThat(failureOf(3)).contains(ANOTHER_DIRECTORY, "replace it by a new member");
 
     cluster.kill(3);
-    assertThatThrownBy(() -> cluster.start(3, THREE_AND_FOUR, false))
-        .isInstanceOf(IOException.class)
+    assertThatThrownBy(() -> cluster.startAsFirstOf(3, THREE_AND_FOUR))
+        .hasCauseInstanceOf(IOException.class)
         .hasMessageContaining(ANOTHER_DIRECTORY);
   }
 
   /** Rule N4. An upgrade ends the first epoch, and names no directory. */
   @Test
-  void aShorterMemberListDoesNotReplaceAConfirmation() throws IOException {
+  void aShorterMemberListDoesNotReplaceAConfirmation() {
     cluster =
-        new SteppedCluster(
+        Echo.cluster(
             3,
             PaxosConfig.builder()
                 .tick(Duration.ofMillis(50))
                 .upgradeDelay(Duration.ofSeconds(1))
                 .build());
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     cluster.kill(1);
     cluster.kill(2);
     cluster.kill(3);
@@ -254,13 +250,13 @@ class NamedDirectoryTest {
     cluster.start(1);
     cluster.swapDisk(3, new MemoryDisk(33));
     cluster.start(3);
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     assertThat(cluster.node(3).status().members().epoch()).isPositive();
     cluster.kill(3);
 
-    cluster.start(3, Members.parse("1=memory:1,3=memory:3"), false);
-    CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
-    cluster.pass(SETTLED.multipliedBy(2));
+    cluster.startAsFirstOf(3, Members.parse("1=memory:1,3=memory:3"));
+    CompletableFuture<Long> write = cluster.node(1).propose(7L, SETTLED);
+    cluster.advance(SETTLED.multipliedBy(2));
 
     assertThat(write).isCompletedExceptionally();
     assertThat(cluster.node(3).status().awaited()).containsExactly(NodeId.of(2));

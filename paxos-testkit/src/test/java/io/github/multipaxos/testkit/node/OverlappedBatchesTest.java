@@ -3,9 +3,10 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.node.host.SteppedNode;
-import java.io.IOException;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,27 +17,27 @@ class OverlappedBatchesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int BATCH = 4;
 
-  private final SteppedCluster cluster =
-      new SteppedCluster(
+  private final DrivenCluster<Long, Long> cluster =
+      Echo.cluster(
           1, PaxosConfig.builder().batchBytes((int) Command.bytes(BATCH, BATCH * 8L)).build());
-  private final SteppedNode<Long, Long> node = cluster.node(1);
+  private final PaxosNode<Long, Long> node = cluster.node(1);
   private final List<Long> results = new ArrayList<>();
-
-  OverlappedBatchesTest() throws IOException {}
 
   /**
    * Returns the number of results after each step, from the one that finds three batches chosen.
    */
   private List<Integer> resultsAfterSteps(Runnable caller) {
-    cluster.pass(TIMEOUT);
+    cluster.advance(TIMEOUT);
+    cluster.process(1).pause(); // the test takes the steps
+    SteppedNode<?, ?> steps = cluster.process(1).stepped();
     for (long command = 0; command < 3 * BATCH; command++) {
       var unused = node.propose(command, TIMEOUT).thenAccept(results::add).thenRun(caller);
     }
-    node.runOnce();
-    cluster.sync(1);
+    steps.runOnce();
+    cluster.driver().settle(); // syncs the log
     List<Integer> counts = new ArrayList<>();
     for (int step = 0; step < 3; step++) {
-      node.runOnce();
+      steps.runOnce();
       counts.add(results.size());
     }
     return counts;

@@ -2,8 +2,10 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.model.NodeId;
-import java.io.IOException;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -133,10 +135,10 @@ class PartialConnectivityTest {
   }
 
   /** Returns the nodes of a topology that are not served although they should be. */
-  private static Set<Integer> unserved(Topology topology) throws IOException {
-    SteppedCluster cluster = new SteppedCluster(topology.size);
+  private static Set<Integer> unserved(Topology topology) {
+    DrivenCluster<Long, Long> cluster = Echo.cluster(topology.size);
     while (cluster.leader() == 0) {
-      cluster.pass(ANSWER);
+      cluster.advance(ANSWER);
     }
     int leader = cluster.leader();
     for (int from = 0; from < topology.size; from++) {
@@ -148,14 +150,17 @@ class PartialConnectivityTest {
         }
       }
     }
-    cluster.pass(SETTLING);
+    cluster.advance(SETTLING);
     TreeMap<Integer, CompletableFuture<?>> answers = new TreeMap<>();
     for (int node : topology.served()) {
       int id = id(node, leader, topology);
-      CompletableFuture<Long> proposal = cluster.propose(id, id, ANSWER);
-      answers.put(node, CompletableFuture.allOf(proposal, cluster.read(id, ANSWER)));
+      CompletableFuture<Long> proposal = cluster.node(id).propose((long) id, ANSWER);
+      answers.put(
+          node,
+          CompletableFuture.allOf(
+              proposal, cluster.node(id).read(Consistency.LINEARIZABLE, Moment::slot, ANSWER)));
     }
-    cluster.pass(ANSWER);
+    cluster.advance(ANSWER);
     Set<Integer> unserved = new TreeSet<>(answers.keySet());
     unserved.removeIf(
         node -> answers.get(node).isDone() && !answers.get(node).isCompletedExceptionally());
@@ -167,7 +172,7 @@ class PartialConnectivityTest {
     return (leader - 1 + node) % topology.size + 1;
   }
 
-  private static void requireAllServed(Iterable<Topology> topologies) throws IOException {
+  private static void requireAllServed(Iterable<Topology> topologies) {
     TreeMap<String, Set<Integer>> unserved = new TreeMap<>();
     for (Topology topology : topologies) {
       Set<Integer> nodes = unserved(topology);
@@ -192,7 +197,7 @@ class PartialConnectivityTest {
   }
 
   @Test
-  void servesWhoeverIsConnectedWithAMajorityOfThree() throws IOException {
+  void servesWhoeverIsConnectedWithAMajorityOfThree() {
     List<Topology> topologies = all(3, 6, true);
 
     assertThat(topologies).hasSize(36);
@@ -200,7 +205,7 @@ class PartialConnectivityTest {
   }
 
   @Test
-  void servesWhoeverIsConnectedWithAMajorityOfFive() throws IOException {
+  void servesWhoeverIsConnectedWithAMajorityOfFive() {
     List<Topology> topologies = all(5, 10, false);
 
     assertThat(topologies).hasSize(90);
@@ -249,7 +254,7 @@ class PartialConnectivityTest {
 
   @Test
   @Tag("full")
-  void servesWhoeverIsConnectedWithAMajorityOfFiveWhereLinksBreakOneWay() throws IOException {
+  void servesWhoeverIsConnectedWithAMajorityOfFiveWhereLinksBreakOneWay() {
     List<Integer> shapes = shapesOfFive();
     List<Topology> topologies = new ArrayList<>();
     for (int i = FIRST; i < shapes.size(); i += EACH) {

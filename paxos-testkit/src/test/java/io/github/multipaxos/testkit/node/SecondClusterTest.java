@@ -1,16 +1,19 @@
 package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
-import java.io.IOException;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +37,7 @@ class SecondClusterTest {
 
   private final Map<Integer, Transport.Receiver> receivers = new HashMap<>();
   private final Map<Integer, MemoryDisk> realDisks = new HashMap<>();
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
   private int first;
   private int size;
 
@@ -50,11 +53,11 @@ class SecondClusterTest {
   }
 
   /** Founds a cluster, and restarts its members with a transport whose peers need time to call. */
-  private void found(int firstMembers) throws IOException {
+  private void found(int firstMembers) {
     first = firstMembers;
     size = firstMembers;
-    cluster = new SteppedCluster(first);
-    cluster.pass(SETTLED);
+    cluster = Echo.cluster(first);
+    cluster.advance(SETTLED);
     for (int id = 1; id <= first; id++) {
       int node = id;
       cluster.wrapTransport(
@@ -71,22 +74,19 @@ class SecondClusterTest {
   }
 
   /** Adds members until the first ones are a minority. */
-  private void grow() throws IOException {
+  private void grow() {
     size = 2 * first + 1;
     for (int id = first + 1; id <= size; id++) {
-      cluster.start(id, SteppedCluster.members(id), true);
+      cluster.start(id);
     }
     CompletableFuture<?> change =
         cluster
             .node(1)
             .changeMembers(
-                now -> {
-                  MembershipEdit edit = new MembershipEdit(now);
-                  IntStream.rangeClosed(first + 1, size)
-                      .forEach(id -> edit.add(id, "memory:" + id));
-                  return edit.wanted();
-                });
-    cluster.pass(SETTLED);
+                to ->
+                    IntStream.rangeClosed(first + 1, size)
+                        .forEach(id -> to.add(id, "memory:" + id)));
+    cluster.advance(SETTLED);
     assertThat(change).isCompleted();
   }
 
@@ -102,26 +102,26 @@ class SecondClusterTest {
     }
   }
 
-  private void startFirstMembers() throws IOException {
+  private void startFirstMembers() {
     for (int id = 1; id <= first; id++) {
       cluster.start(id);
     }
   }
 
   private boolean acknowledges(int node) {
-    CompletableFuture<Long> write = cluster.propose(node, 7, SETTLED);
-    cluster.pass(SETTLED);
+    CompletableFuture<Long> write = cluster.node(node).propose(7L, SETTLED);
+    cluster.advance(SETTLED);
     return write.isDone() && !write.isCompletedExceptionally();
   }
 
-  private void requireStoppedForGoodUntilMounted() throws IOException {
+  private void requireStoppedForGoodUntilMounted() {
     for (int id = 1; id <= first; id++) {
-      assertThat(cluster.node(id).failure().orElse("running")).contains(SECOND_CLUSTER);
+      assertThat(cluster.node(id).status().failure().orElse("running")).contains(SECOND_CLUSTER);
       cluster.kill(id);
     }
     cutOffFirstMembers();
     for (int restart = 0; restart < 3; restart++) {
-      assertThatIOException()
+      assertThatExceptionOfType(UncheckedIOException.class)
           .isThrownBy(() -> cluster.start(1))
           .withMessageContaining(SECOND_CLUSTER);
     }
@@ -134,25 +134,26 @@ class SecondClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void emptiedFirstMembersAnswerNothingBeforeAPeerHasHadTimeToCall(int members) throws IOException {
+  void emptiedFirstMembersAnswerNothingBeforeAPeerHasHadTimeToCall(int members) {
     found(members);
     grow();
     emptyFirstMembers();
     cutOffFirstMembers();
     startFirstMembers();
-    CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
-    CompletableFuture<Long> read = cluster.read(1, SETTLED);
+    CompletableFuture<Long> write = cluster.node(1).propose(7L, SETTLED);
+    CompletableFuture<Long> read =
+        cluster.node(1).read(Consistency.LINEARIZABLE, Moment::slot, SETTLED);
 
-    cluster.pass(REDIAL.minusMillis(100));
+    cluster.advance(REDIAL.minusMillis(100));
     cluster.network().healAll();
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
 
     assertThat(write).isCompletedExceptionally();
     assertThat(read).isCompletedExceptionally();
     requireStoppedForGoodUntilMounted();
   }
 
-  private void foundSecondCluster(int members) throws IOException {
+  private void foundSecondCluster(int members) {
     found(members);
     grow();
     emptyFirstMembers();
@@ -163,71 +164,67 @@ class SecondClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aPeerThatCallsLateStopsTheSecondClusterEvenAfterItsUpgradeAndRestart(int members)
-      throws IOException {
+  void aPeerThatCallsLateStopsTheSecondClusterEvenAfterItsUpgradeAndRestart(int members) {
     foundSecondCluster(members);
-    cluster.pass(Duration.ofMinutes(6));
     assertThat(cluster.node(1).status().members().epoch()).isPositive();
     cluster.kill(1);
     cluster.start(1);
 
     cluster.network().healAll();
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
 
     requireStoppedForGoodUntilMounted();
   }
 
   @Test
-  void aRestartDoesNotShortenTheListening() throws IOException {
+  void aRestartDoesNotShortenTheListening() {
     found(2);
     emptyFirstMembers();
     startFirstMembers();
-    cluster.pass(REDIAL.dividedBy(2));
+    cluster.advance(REDIAL.dividedBy(2));
     assertThat(cluster.node(1).status().awaited()).isEmpty();
     cluster.kill(1);
     cluster.kill(2);
     startFirstMembers();
 
-    cluster.pass(REDIAL.minusMillis(100));
+    cluster.advance(REDIAL.minusMillis(100));
 
     assertThat(cluster.leader()).isZero();
     assertThat(acknowledges(1)).isTrue();
   }
 
   @Test
-  void theOptionDoesNotMakeAStoppedSecondClusterServe() throws IOException {
+  void theOptionDoesNotMakeAStoppedSecondClusterServe() {
     foundSecondCluster(1);
     cluster.network().healAll();
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
     cluster.kill(1);
     cutOffFirstMembers();
 
-    cluster.requireExisting(1);
-    cluster.start(1);
-    CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
-    cluster.pass(REDIAL.minusMillis(100));
+    cluster.start(1, PaxosNode.Builder::existing);
+    CompletableFuture<Long> write = cluster.node(1).propose(7L, SETTLED);
+    cluster.advance(REDIAL.minusMillis(100));
     cluster.network().healAll();
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
 
     assertThat(write).isCompletedExceptionally();
-    assertThat(cluster.node(1).failure().orElse("running")).contains(SECOND_CLUSTER);
+    assertThat(cluster.node(1).status().failure().orElse("running")).contains(SECOND_CLUSTER);
   }
 
   /** A memory log cannot say that it is absent, so the first attempt creates it. */
   @Test
-  void theOptionRefusesAnEmptyLogAtEveryStart() throws IOException {
+  void theOptionRefusesAnEmptyLogAtEveryStart() {
     found(1);
     emptyFirstMembers();
-    cluster.requireExisting(1);
 
     for (int restart = 0; restart < 3; restart++) {
-      assertThatIOException()
-          .isThrownBy(() -> cluster.start(1))
+      assertThatExceptionOfType(UncheckedIOException.class)
+          .isThrownBy(() -> cluster.start(1, PaxosNode.Builder::existing))
           .withMessageContaining("the log of node 1 is empty");
     }
 
     realDisks.forEach(cluster::swapDisk);
-    cluster.start(1);
+    cluster.start(1, PaxosNode.Builder::existing);
     assertThat(acknowledges(1)).isTrue();
   }
 
@@ -235,7 +232,7 @@ class SecondClusterTest {
   private void callFromAnotherCluster(int caller, int itsFirstMembers, int itsVoters) {
     SortedMap<NodeId, Long> directories = new TreeMap<>();
     IntStream.rangeClosed(1, itsVoters).forEach(id -> directories.put(NodeId.of(id), 900L + id));
-    Members founders = SteppedCluster.members(itsFirstMembers);
+    Members founders = DrivenCluster.members(itsFirstMembers);
     receivers
         .get(1)
         .mistaken(
@@ -243,11 +240,11 @@ class SecondClusterTest {
             901,
             caller <= itsFirstMembers ? new TreeSet<>(founders.ids()) : new TreeSet<>(),
             new VoterDirectories(directories));
-    cluster.pass(SETTLED);
+    cluster.advance(SETTLED);
   }
 
   @Test
-  void strangersDoNotStopThreeFirstMembers() throws IOException {
+  void strangersDoNotStopThreeFirstMembers() {
     found(3);
 
     callFromAnotherCluster(2, 3, 3);
@@ -255,41 +252,40 @@ class SecondClusterTest {
     callFromAnotherCluster(5, 3, 5);
     callFromAnotherCluster(7, 7, 7);
 
-    assertThat(cluster.node(1).failure()).isEmpty();
+    assertThat(cluster.node(1).status().failure()).isEmpty();
   }
 
   @Test
-  void aStrangerDoesNotStopAClusterThatHasGrown() throws IOException {
+  void aStrangerDoesNotStopAClusterThatHasGrown() {
     found(1);
     grow();
 
     callFromAnotherCluster(5, 1, 5);
 
-    assertThat(cluster.node(1).failure()).isEmpty();
+    assertThat(cluster.node(1).status().failure()).isEmpty();
   }
 
   @Test
-  void aStrangerDoesNotStopANodeThatNeverFounds() throws IOException {
+  void aStrangerDoesNotStopANodeThatNeverFounds() {
     found(1);
     cluster.kill(1);
-    cluster.requireExisting(1);
-    cluster.start(1);
+    cluster.start(1, PaxosNode.Builder::existing);
 
     callFromAnotherCluster(2, 1, 3);
 
-    assertThat(cluster.node(1).failure()).isEmpty();
+    assertThat(cluster.node(1).status().failure()).isEmpty();
   }
 
   @Test
-  void aClusterThatWasTakenForASecondOneContinuesWithTheOption() throws IOException {
+  void aClusterThatWasTakenForASecondOneContinuesWithTheOption() {
     found(1);
     long chosen = cluster.node(1).status().chosenSlot();
     callFromAnotherCluster(2, 1, 3);
-    assertThat(cluster.node(1).failure().orElse("running")).contains("correct its addresses");
+    assertThat(cluster.node(1).status().failure().orElse("running"))
+        .contains("correct its addresses");
     cluster.kill(1);
 
-    cluster.requireExisting(1);
-    cluster.start(1);
+    cluster.start(1, PaxosNode.Builder::existing);
 
     assertThat(acknowledges(1)).isTrue();
     assertThat(cluster.node(1).status().chosenSlot()).isGreaterThan(chosen);

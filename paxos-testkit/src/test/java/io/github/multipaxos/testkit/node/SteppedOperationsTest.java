@@ -7,6 +7,8 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -26,16 +28,16 @@ class SteppedOperationsTest {
   /** Shorter than the two election timeouts after which a leader gives a transfer up. */
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-  private SteppedCluster cluster;
+  private DrivenCluster<Long, Long> cluster;
   private int leader;
   private int follower;
 
   @BeforeEach
-  void elect() throws IOException {
+  void elect() {
     PaxosConfig config =
         PaxosConfig.builder().tick(Duration.ofMillis(50)).operationTimeout(TIMEOUT).build();
-    cluster = new SteppedCluster(3, config, Sum::new);
-    cluster.pass(Duration.ofSeconds(5));
+    cluster = Echo.cluster(3, config, Sum::new);
+    cluster.advance(Duration.ofSeconds(5));
     leader = cluster.leader();
     follower = leader % 3 + 1;
   }
@@ -55,7 +57,7 @@ class SteppedOperationsTest {
   void showsTheProgressOfANewLeaderInTheTickOfItsElection() {
     CompletableFuture<Void> transfer = transfer();
     while (cluster.leader() != follower && !transfer.isDone()) {
-      cluster.pass(Duration.ofMillis(50));
+      cluster.advance(Duration.ofMillis(50));
     }
 
     assertThat(cluster.node(follower).status().supported()).containsKey(NodeId.of(follower));
@@ -64,7 +66,7 @@ class SteppedOperationsTest {
   @Test
   void completesATransferWhenTheTargetLeads() {
     CompletableFuture<Void> transfer = transfer();
-    cluster.pass(TIMEOUT);
+    cluster.advance(TIMEOUT);
 
     assertThat(transfer).isCompleted();
     assertThat(cluster.leader()).isEqualTo(follower);
@@ -76,9 +78,9 @@ class SteppedOperationsTest {
     cluster.kill(follower);
 
     CompletableFuture<Void> transfer = transfer();
-    cluster.pass(TIMEOUT);
+    cluster.advance(TIMEOUT);
     assertThat(transfer).isNotDone();
-    cluster.pass(Duration.ofMillis(50));
+    cluster.advance(Duration.ofMillis(50));
 
     assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
     assertThat(transfer.handle((nothing, e) -> e).join()).isInstanceOf(CompletionException.class);
@@ -88,8 +90,9 @@ class SteppedOperationsTest {
   void failsATransferInTimeWhileTheNodeTakesNoSteps() {
     CompletableFuture<Void> transfer = transfer();
 
-    cluster.passWithoutSteps(SECOND);
-    cluster.node(leader).failOverdue();
+    cluster.process(leader).pause();
+    cluster.advance(SECOND);
+    cluster.process(leader).stepped().failOverdue();
 
     assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
   }
@@ -110,21 +113,21 @@ class SteppedOperationsTest {
   @Test
   void backsUpWhatWasAcknowledgedOnANodeThatHasNotAppliedIt(@TempDir Path directory)
       throws IOException {
-    cluster.holdStateMachine(follower, true);
-    CompletableFuture<Long> acknowledged = cluster.propose(leader, 42, SECOND);
-    cluster.pass(SECOND);
+    cluster.process(follower).holdStateMachine(true);
+    CompletableFuture<Long> acknowledged = cluster.node(leader).propose(42L, SECOND);
+    cluster.advance(SECOND);
     assertThat(acknowledged).isCompleted();
 
     CompletableFuture<InputStream> backup = cluster.node(follower).backup();
-    cluster.holdStateMachine(follower, false);
-    cluster.pass(TIMEOUT);
+    cluster.process(follower).holdStateMachine(false);
+    cluster.advance(TIMEOUT);
 
     assertThat(backup).isCompleted();
     try (InputStream in = backup.join()) {
       Backup saved = Backup.save(in, directory.resolve("backup"));
       assertThat(saved.node()).isEqualTo(NodeId.of(follower));
       assertThat(saved.slot()).isEqualTo(cluster.node(leader).status().appliedSlot());
-      assertThat(saved.taken()).isEqualTo(Instant.ofEpochMilli(6_050));
+      assertThat(saved.taken()).isEqualTo(Instant.ofEpochMilli(Driver.BEGIN_MILLIS + 6_000));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +47,15 @@ public final class DrivenCluster<C, R> {
     this.builders = builders;
   }
 
+  /** Prepares a cluster whose nodes are all started with builders of their own. */
+  public DrivenCluster(int founders) {
+    this(
+        founders,
+        id -> {
+          throw new IllegalStateException("node " + id + " needs a builder");
+        });
+  }
+
   /** Returns the list of the nodes 1 to {@code size}. */
   public static Members members(int size) {
     return Members.of(
@@ -67,23 +77,31 @@ public final class DrivenCluster<C, R> {
 
   /** Starts a node after {@code change} has had the last word on its builder. */
   public void start(int id, Consumer<PaxosNode.Builder<C, R>> change) {
-    start(id, builders.apply(id), change);
+    PaxosNode.Builder<C, R> builder = equipped(id, builders.apply(id));
+    change.accept(id > founders ? builder.joins() : builder);
+    launch(id, builder);
   }
 
   /** Starts a node with a builder of its own, such as that of a witness. */
   public void start(int id, PaxosNode.Builder<C, R> builder) {
-    start(id, builder, it -> {});
+    launch(id, equipped(id, id > founders ? builder.joins() : builder));
   }
 
-  private void start(
-      int id, PaxosNode.Builder<C, R> builder, Consumer<PaxosNode.Builder<C, R>> change) {
+  /** Starts a node as a first member with this list, whether it is one or not. */
+  public void startAsFirstOf(int id, Members members) {
+    launch(id, equipped(id, builders.apply(id)).members(members));
+  }
+
+  private PaxosNode.Builder<C, R> equipped(int id, PaxosNode.Builder<C, R> builder) {
     UnaryOperator<Transport> around = transports.getOrDefault(id, UnaryOperator.identity());
-    builder
+    return builder
         .self(id)
         .members(members(Math.max(id, founders)))
         .log(driver.newLog(disk(id)))
         .transport(around.apply(network().newTransport()));
-    change.accept(id > founders ? builder.joins() : builder);
+  }
+
+  private void launch(int id, PaxosNode.Builder<C, R> builder) {
     DrivenNode process = driver.place(builder);
     try {
       started.put(id, new Started<>(builder.start(), process));
@@ -106,10 +124,11 @@ public final class DrivenCluster<C, R> {
     }
   }
 
-  /** Kills a node, whose disk loses what was not synced. */
+  /** Kills a node, whose disk loses what was not synced, and is no longer stalled. */
   public void cutPower(int id) {
     kill(id);
     disk(id).cutPower();
+    disk(id).resumeSyncs();
   }
 
   /** Cuts all links of a node. */
@@ -122,6 +141,11 @@ public final class DrivenCluster<C, R> {
     MemoryDisk before = disk(id);
     disks.put(id, other);
     return before;
+  }
+
+  /** Lets time pass, and settles. */
+  public void advance(Duration duration) {
+    driver.advance(duration);
   }
 
   public Driver driver() {

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ public final class DrivenNode {
   private BooleanSupplier isHalted = () -> false;
   private Runnable onHalt = () -> {};
   private long wallShiftMillis;
-  private boolean throwsErrors = true;
+  private Predicate<Throwable> isThrown = any -> true;
   private boolean holdsStateMachine;
   private boolean isPaused;
   private boolean isWorking;
@@ -107,7 +108,12 @@ public final class DrivenNode {
 
   /** Lets an unexpected exception only stop the node, as in production, and not fail the test. */
   public void stopOnErrors() {
-    throwsErrors = false;
+    stopOn(Throwable.class);
+  }
+
+  /** Does the same for one type of exception. */
+  public void stopOn(Class<? extends Throwable> type) {
+    isThrown = thrown -> !type.isInstance(thrown);
   }
 
   /** Sets how long it takes until the node reacts, and how long each background task takes. */
@@ -223,7 +229,7 @@ public final class DrivenNode {
     try {
       task.run();
     } catch (RuntimeException | Error e) {
-      if (throwsErrors) {
+      if (isThrown.test(e)) {
         wake(); // to shut down
         throw e;
       }
@@ -359,7 +365,7 @@ public final class DrivenNode {
 
     @Override
     public void onUnexpected(Throwable thrown) {
-      if (throwsErrors) {
+      if (isThrown.test(thrown)) {
         throw new IllegalStateException("node " + id() + " has failed unexpectedly", thrown);
       }
     }

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +21,9 @@ final class Changes {
 
   private static final int MOST_VOTERS = 5;
 
-  private final Site site;
+  private final Machines site;
 
-  Changes(Site site) {
+  Changes(Machines site) {
     this.site = site;
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,12 +13,12 @@ import java.util.function.Predicate;
  */
 final class Clients {
 
-  private final Site site;
+  private final Machines site;
   private final Map<Cluster, Long> acknowledged = new HashMap<>();
   private long requested;
   private long answered;
 
-  Clients(Site site) {
+  Clients(Machines site) {
     this.site = site;
   }
 
@@ -31,7 +32,7 @@ final class Clients {
 
   /** Sends a write or a linearizable read to a node, and runs {@code then} if it succeeds. */
   void ask(Machine machine, boolean isWrite, Runnable then) {
-    Optional<NodeProcess> process = machine.process();
+    Optional<LedgerNode> process = machine.process();
     if (process.isEmpty()) {
       return;
     }

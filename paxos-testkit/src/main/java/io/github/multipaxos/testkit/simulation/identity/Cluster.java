@@ -19,7 +19,7 @@ import java.util.Set;
 /** One cluster as only the simulator knows it: what it has chosen, and who its members are. */
 final class Cluster {
 
-  private final Site site;
+  private final Machines site;
   private final String label;
   private final PaxosConfig config;
   private final Map<Long, Decree> decrees = new HashMap<>();
@@ -35,7 +35,7 @@ final class Cluster {
    * @param label begins the names of its hosts; the nodes do not know it
    * @param hasId whether it gets an id at once, rather than when it is asked to upgrade
    */
-  Cluster(Site site, String label, boolean hasId) {
+  Cluster(Machines site, String label, boolean hasId) {
     this.site = site;
     this.label = label;
     RandomSource random = site.random();
@@ -43,6 +43,7 @@ final class Cluster {
         PaxosConfig.builder()
             .tick(Duration.ofMillis(50)) // long, because idle nodes cost most of the time
             .heartbeat(Duration.ofMillis(200))
+            .applyApart(true) // so that a decree is seen to be chosen before its state is reached
             .upgradeDelay(Duration.ofMinutes(hasId ? 5 : 0))
             .snapshotBytes(random.pick(List.of(1L << 10, 1L << 13, 1L << 28)))
             .build();

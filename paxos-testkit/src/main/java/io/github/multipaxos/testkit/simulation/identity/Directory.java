@@ -25,7 +25,7 @@ final class Directory {
   private long incarnation;
   private boolean knowsMembership;
 
-  private Directory(Site site, @Nullable Cluster founded, boolean isUsurper) {
+  private Directory(Machines site, @Nullable Cluster founded, boolean isUsurper) {
     this.random = site.random().fork();
     this.files = new SimulatedDirectory("/data", random.fork()::nextLong);
     this.founded = founded;
@@ -34,19 +34,19 @@ final class Directory {
   }
 
   /** Returns the directory of a first member. */
-  static Directory founding(Site site, Cluster cluster) {
+  static Directory founding(Machines site, Cluster cluster) {
     return new Directory(site, cluster, false);
   }
 
   /**
    * Returns the directory of a new node. It will belong to the first cluster that gives it state.
    */
-  static Directory joining(Site site) {
+  static Directory joining(Machines site) {
     return new Directory(site, null, false);
   }
 
   /** Returns a directory that exists by mistake, and on which no cluster may count. */
-  static Directory usurping(Site site) {
+  static Directory usurping(Machines site) {
     return new Directory(site, null, true);
   }
 

@@ -1,9 +1,11 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,7 +26,7 @@ public final class IdentitySearch {
   private static final long LOOK_NANOS = 500 * Site.MILLIS;
 
   private final long seed;
-  private final Site site;
+  private final Machines site;
   private final RandomSource random;
   private final Clients clients;
   private final Changes changes;
@@ -49,7 +51,7 @@ public final class IdentitySearch {
   private IdentitySearch(long seed) {
     this.seed = seed;
     this.random = new RandomSource(seed);
-    this.site = new Site(random.fork());
+    this.site = new Machines(random.fork());
     this.clients = new Clients(site);
     this.changes = new Changes(site);
     this.mishaps = new Mishaps(site);
@@ -58,9 +60,9 @@ public final class IdentitySearch {
         List.of(new Cluster(site, "a", withIds > 0), new Cluster(site, "b", withIds > 1));
   }
 
-  /** Runs a seed. */
+  /** Runs a seed. The nodes log nothing: the story says why they stop. */
   public static Outcome run(long seed) {
-    return new IdentitySearch(seed).run();
+    return AsyncLogger.diverted(line -> {}, () -> new IdentitySearch(seed).run());
   }
 
   private Outcome run() {
@@ -178,7 +180,7 @@ public final class IdentitySearch {
               .filter(
                   it ->
                       !served.contains(it)
-                          || it.process().filter(NodeProcess::isAwaitingPeers).isPresent())
+                          || it.process().filter(LedgerNode::isAwaitingPeers).isPresent())
               .toList();
       if (waiting.isEmpty()) {
         return;

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.identity;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,21 +16,21 @@ final class Machine {
 
   private static final String SECOND_CLUSTER = "must not found a second cluster";
 
-  private final Site site;
+  private final Machines site;
   private final Member self;
   private final PaxosConfig config;
   private final Directory own;
   private Options usual;
   private Options options;
   private Directory directory;
-  private @Nullable NodeProcess process;
+  private @Nullable LedgerNode process;
   private @Nullable Usurpation usurpation;
   private boolean isSwitchedOff;
   private boolean wasMistakenForUsurper;
   private String lastProblem = "";
 
   /** Adds a machine to the site. Its node is not started yet. */
-  Machine(Site site, Member self, PaxosConfig config, Options usual, Directory own) {
+  Machine(Machines site, Member self, PaxosConfig config, Options usual, Directory own) {
     this.site = site;
     this.self = self;
     this.config = config;
@@ -76,7 +77,7 @@ final class Machine {
     return directory;
   }
 
-  Optional<NodeProcess> process() {
+  Optional<LedgerNode> process() {
     return Optional.ofNullable(process);
   }
 
@@ -95,7 +96,7 @@ final class Machine {
     if (process != null || isSwitchedOff) {
       return;
     }
-    NodeProcess started = new NodeProcess(site, this);
+    LedgerNode started = new LedgerNode(site, this);
     process = started;
     if (usurpation != null) {
       usurpation.onStart(started);
@@ -146,7 +147,7 @@ final class Machine {
   }
 
   private void kill() {
-    NodeProcess ended = process;
+    LedgerNode ended = process;
     if (ended != null) {
       process = null;
       ended.end();
@@ -194,7 +195,7 @@ final class Machine {
    */
   private boolean mayBeMistakenForUsurper() {
     return (options.mayFound() || wasMistakenForUsurper)
-        && process().filter(NodeProcess::knowsLaterVoter).isEmpty();
+        && process().filter(LedgerNode::knowsLaterVoter).isEmpty();
   }
 
   /** Returns whether a node that no cluster counts on has this address in its list for good. */

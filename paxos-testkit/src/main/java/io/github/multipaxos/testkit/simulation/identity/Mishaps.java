@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,10 +16,10 @@ import java.util.Optional;
 /** Things that go wrong with machines and addresses. Each is corrected after some seconds. */
 final class Mishaps {
 
-  private final Site site;
+  private final Machines site;
   private final List<Runnable> corrections = new ArrayList<>();
 
-  Mishaps(Site site) {
+  Mishaps(Machines site) {
     this.site = site;
   }
 

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class Origins {
 
-  private final Site site;
+  private final Machines site;
 
   /** The origin of each decree and state; empty if that is a cluster founded by mistake. */
   private final Map<Object, Optional<Cluster>> origins = new HashMap<>();
@@ -26,7 +26,7 @@ final class Origins {
   /** The new nodes that hold state of two clusters, as they may if neither has an id. */
   private final Set<Directory> mixed = new HashSet<>();
 
-  Origins(Site site) {
+  Origins(Machines site) {
     this.site = site;
   }
 

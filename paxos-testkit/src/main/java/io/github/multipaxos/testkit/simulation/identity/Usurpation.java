@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +21,25 @@ final class Usurpation {
   /** Enough for a peer to give up a dead stream, and to try both addresses that it knows. */
   private static final long CALL_NANOS = 3 * Site.SECONDS;
 
-  private final Site site;
+  private final Machines site;
   private final Cluster cluster;
   private final Machine machine;
 
   /** Since when each process of a voter has been able to call the node. */
-  private final Map<NodeProcess, Long> callers = new HashMap<>();
+  private final Map<LedgerNode, Long> callers = new HashMap<>();
 
   private long startNanos;
   private boolean wasAlone;
   private boolean wasTold;
   private boolean hasActed;
 
-  Usurpation(Site site, Cluster cluster, Machine machine) {
+  Usurpation(Machines site, Cluster cluster, Machine machine) {
     this.site = site;
     this.cluster = cluster;
     this.machine = machine;
   }
 
-  void onStart(NodeProcess process) {
+  void onStart(LedgerNode process) {
     startNanos = site.timeline().nanos();
     callers.clear();
     keepLooking(process);
@@ -49,7 +50,7 @@ final class Usurpation {
     wasTold = true;
   }
 
-  private void keepLooking(NodeProcess process) {
+  private void keepLooking(LedgerNode process) {
     if (!process.isOver()) {
       look();
       site.timeline().after(LOOK_NANOS, () -> keepLooking(process));
@@ -57,7 +58,7 @@ final class Usurpation {
   }
 
   private void look() {
-    List<NodeProcess> current =
+    List<LedgerNode> current =
         cluster.voters().stream()
             .filter(it -> it.runsFor(cluster) && !site.isCut(it.id(), machine.id()))
             .flatMap(it -> it.process().stream())
@@ -68,7 +69,7 @@ final class Usurpation {
     wasAlone |= !callers.containsValue(startNanos);
   }
 
-  private boolean callsTheNode(NodeProcess peer) {
+  private boolean callsTheNode(LedgerNode peer) {
     return peer.addressOfVoter(machine.id())
         .map(site.network()::resolve)
         .filter(machine.self().address()::equals)

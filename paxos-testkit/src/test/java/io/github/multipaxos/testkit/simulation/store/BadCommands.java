@@ -20,7 +20,7 @@ final class BadCommands {
   private static final Pattern SETTING = Pattern.compile("skip-commands=(\\S+)");
   private static final int MOST_PER_CLUSTER = 3;
 
-  private final Site site;
+  private final StoreSite site;
   private final RandomSource random;
   private final boolean isEnabled;
   private final Set<CommandName> printed = new LinkedHashSet<>();
@@ -31,7 +31,7 @@ final class BadCommands {
   private int left;
 
   /** Has a random source of its own, so that the other runs stay as they are. */
-  BadCommands(Site site, long seed, boolean isEnabled) {
+  BadCommands(StoreSite site, long seed, boolean isEnabled) {
     this.site = site;
     this.random = new RandomSource(~seed);
     this.isEnabled = isEnabled;

@@ -1,23 +1,20 @@
 package io.github.multipaxos.testkit.simulation.store;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.filesystem.SimulatedFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,7 +24,7 @@ final class Cluster {
   private static final int BLOCK_BYTES = 512;
   private static final long RECOVERY_NANOS = 60 * Site.SECONDS;
 
-  private final Site site;
+  private final StoreSite site;
   private final char label;
   private final History history;
   private final TableStore.Kind kind;
@@ -37,26 +34,26 @@ final class Cluster {
   private final List<Machine> machines = new ArrayList<>();
 
   /** Draws the settings of a cluster that has no machines yet. */
-  Cluster(Site site, char label, History history, TableStore.Kind kind) {
+  Cluster(StoreSite site, char label, History history, TableStore.Kind kind) {
     this.site = site;
     this.label = label;
     this.history = history;
     this.kind = kind;
-    this.hasTwoMounts = site.random.chance(0.5);
+    this.hasTwoMounts = site.random().chance(0.5);
     this.config =
         PaxosConfig.builder()
             .tick(Duration.ofMillis(50)) // long, because idle nodes cost most of the time
             .heartbeat(Duration.ofMillis(200))
             .upgradeDelay(Duration.ofSeconds(2)) // snapshots with files wait for the level
-            .snapshotBytes(site.random.pick(List.of(1L << 12, 1L << 13, 1L << 16)))
+            .snapshotBytes(site.random().pick(List.of(1L << 12, 1L << 13, 1L << 16)))
             .build();
     this.logOptions =
         new FileLogOptions(
-            site.random.pick(List.of(8, 32)) * (long) BLOCK_BYTES,
+            site.random().pick(List.of(8, 32)) * (long) BLOCK_BYTES,
             BLOCK_BYTES,
             Durability.FSYNC,
             1L << 30);
-    site.coverage.mark(kind.hasMarks() ? "with marks" : "without marks", 1);
+    site.count(kind.hasMarks() ? "with marks" : "without marks");
     site.count(name() + ", " + kind, hasTwoMounts ? "two file systems" : "one file system");
   }
 
@@ -90,7 +87,7 @@ final class Cluster {
   }
 
   SimulatedFileSystem newDisks() {
-    return new SimulatedFileSystem(site.random.fork(), "one", "two");
+    return new SimulatedFileSystem(site.random().fork(), "one", "two");
   }
 
   Path dataPath(SimulatedFileSystem disks) {
@@ -115,8 +112,8 @@ final class Cluster {
   void continueAs(NodeId id, SimulatedFileSystem disks) {
     Member self = member(id.value());
     add(self, Members.of(List.of(self)), false, disks);
-    if (site.random.chance(0.6)) { // before it has a snapshot of its own
-      site.run(site.random.below(Site.SECONDS));
+    if (site.random().chance(0.6)) { // before it has a snapshot of its own
+      site.run(site.random().below(Site.SECONDS));
       machines.get(0).crash();
     }
   }
@@ -124,10 +121,10 @@ final class Cluster {
   private void add(Member self, Members members, boolean isJoining, SimulatedFileSystem disks) {
     Machine machine = new Machine(site, this, self, members, isJoining, disks);
     machines.add(machine);
-    if (kind.namesDirectory() && site.random.chance(0.1)) {
+    if (kind.namesDirectory() && site.random().chance(0.1)) {
       machine.addUsersFile();
     }
-    site.timeline.after(0, machine::start);
+    site.timeline().after(0, machine::start);
   }
 
   /** Adds two voters to a healthy cluster of one. */
@@ -137,18 +134,11 @@ final class Cluster {
       Member self = member(first.self().id().value() + i);
       add(self, Members.of(List.of(first.self(), self)), true, newDisks());
     }
-    await(first, "add members", it -> it.node().changeMembers(this::allAsVoters));
+    await(first, "add members", it -> it.node().changeMembers(this::addOthers));
   }
 
-  private WantedMembers allAsVoters(ClusterConfiguration now) {
-    SortedMap<NodeId, ConfiguredMember> wanted = new TreeMap<>(now.members());
-    for (Machine machine : machines) {
-      wanted.putIfAbsent(
-          machine.self().id(),
-          new ConfiguredMember(ConfiguredMember.Kind.VOTER, machine.self().address(), 0));
-    }
-    wanted.replaceAll((id, member) -> member.as(ConfiguredMember.Kind.VOTER));
-    return new WantedMembers(wanted);
+  private void addOthers(MembershipEdit edit) {
+    machines.stream().skip(1).forEach(it -> edit.add(it.self().id().value(), it.self().address()));
   }
 
   /** Checks that every member writes, has all commands in its store, and takes a snapshot. */
@@ -165,11 +155,11 @@ final class Cluster {
 
   /** Repeats an operation until it succeeds, and checks invariant I17. */
   private void await(
-      Machine machine, String what, Function<NodeProcess, CompletableFuture<?>> operation) {
-    long end = site.nanos() + RECOVERY_NANOS;
+      Machine machine, String what, Function<StoreNode, CompletableFuture<?>> operation) {
+    long end = site.timeline().nanos() + RECOVERY_NANOS;
     CompletableFuture<?> attempt = CompletableFuture.failedFuture(new IOException("it is down"));
     while (!attempt.isDone() || attempt.isCompletedExceptionally()) {
-      if (site.nanos() > end) {
+      if (site.timeline().nanos() > end) {
         String cause = attempt.handle((result, e) -> String.valueOf(e)).getNow("no answer");
         site.fail(
             "I17", machine + " does not " + what + ", although the faults are over: " + cause);

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The commands of a cluster in the order in which they were applied. Each has a new number. */
 final class History {
-  private final Site site;
+  private final StoreSite site;
   private final List<Long> commands;
   private final long lastInherited;
   private long lastIssued;
@@ -14,11 +14,11 @@ final class History {
   /** Whether it is still unknown how many commands of the old cluster this one has. */
   private boolean isInheriting;
 
-  History(Site site) {
+  History(StoreSite site) {
     this(site, List.of(), 0, 0);
   }
 
-  private History(Site site, List<Long> inherited, long lastIssued, int acknowledged) {
+  private History(StoreSite site, List<Long> inherited, long lastIssued, int acknowledged) {
     this.site = site;
     this.commands = new ArrayList<>(inherited);
     this.lastInherited = lastIssued;

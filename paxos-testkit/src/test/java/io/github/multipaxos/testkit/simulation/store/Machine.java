@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.store;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.filesystem.SimulatedFileSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The disks of one member, and a supervisor that starts its node again whenever it has ended. */
 final class Machine {
-  private final Site site;
+  private final StoreSite site;
   private final Cluster cluster;
   private final Member self;
   private final Members members;
   private final boolean isJoining;
   private final SimulatedFileSystem disks;
-  private @Nullable NodeProcess process;
+  private @Nullable StoreNode process;
   private BiConsumer<Machine, Boolean> atDelicateStep = (it, isFetch) -> {};
   private Consumer<Machine> whenDown = it -> {};
   private long downUntilNanos;
@@ -30,7 +31,7 @@ final class Machine {
   private boolean isOff;
 
   Machine(
-      Site site,
+      StoreSite site,
       Cluster cluster,
       Member self,
       Members members,
@@ -64,7 +65,7 @@ final class Machine {
     return cluster.storePath(disks);
   }
 
-  Optional<NodeProcess> process() {
+  Optional<StoreNode> process() {
     return Optional.ofNullable(process);
   }
 
@@ -136,12 +137,12 @@ final class Machine {
     if (isOff || process != null) {
       return;
     }
-    if (site.nanos() < downUntilNanos) {
-      site.timeline.after(downUntilNanos - site.nanos(), this::start);
+    if (site.timeline().nanos() < downUntilNanos) {
+      site.timeline().after(downUntilNanos - site.timeline().nanos(), this::start);
       return;
     }
     site.tell(this + " starts");
-    process = new NodeProcess(site, this);
+    process = new StoreNode(site, this);
     try {
       new DiskDirectory(storePath()).create();
     } catch (IOException e) {
@@ -169,7 +170,7 @@ final class Machine {
   private void onEnded(String why, boolean isExplained) {
     if (!disks.isHalted()) {
       site.tell(this + " " + why);
-      downUntilNanos = site.nanos() + Site.SECONDS;
+      downUntilNanos = site.timeline().nanos() + Site.SECONDS;
       if (!isExplained && !process().orElseThrow().store().hasFailed()) {
         site.fail("I18", this + " " + why);
       }
@@ -179,10 +180,10 @@ final class Machine {
 
   /** Kills the process or cuts the power. */
   void crash() {
-    process().ifPresent(NodeProcess::end);
+    process().ifPresent(StoreNode::end);
     process = null;
-    site.network.kill(self.address());
-    if (site.random.chance(0.5)) {
+    site.network().kill(self.address());
+    if (site.random().chance(0.5)) {
       site.count(this, "power cut");
       disks.losePower();
     } else {
@@ -190,11 +191,11 @@ final class Machine {
       disks.killProcess();
     }
     whenDown.accept(this);
-    site.timeline.after(site.random.tailed(50 * Site.MILLIS, 300 * Site.MILLIS), this::start);
+    site.timeline().after(site.random().tailed(50 * Site.MILLIS, 300 * Site.MILLIS), this::start);
   }
 
   void crashFor(long nanos) {
-    downUntilNanos = site.nanos() + nanos;
+    downUntilNanos = site.timeline().nanos() + nanos;
     crash();
   }
 

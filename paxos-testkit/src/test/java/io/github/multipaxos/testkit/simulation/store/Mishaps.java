@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.store;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults and the load of one cluster, from its creation until {@link #end}. */
 final class Mishaps {
-  private final Site site;
+  private final StoreSite site;
   private final RandomSource random;
   private final Cluster cluster;
   private final List<Consumer<Machine>> kinds = new ArrayList<>();
@@ -32,9 +33,9 @@ final class Mishaps {
   }
 
   /** Leaves out about a third of the kinds of fault, so that the others meet more often. */
-  Mishaps(Site site, Cluster cluster) {
+  Mishaps(StoreSite site, Cluster cluster) {
     this.site = site;
-    this.random = site.random;
+    this.random = site.random();
     this.cluster = cluster;
     this.haltChance = random.pick(List.of(0.0, 0.03, 0.15));
     this.victim = random.chance(0.7) ? random.pick(cluster.machines()) : null;
@@ -63,7 +64,7 @@ final class Mishaps {
                   var unused = random.chance(0.01) ? process.read() : process.write();
                 }
               });
-      site.timeline.after(random.tailed(0, meanPauseNanos), () -> ask(meanPauseNanos));
+      site.timeline().after(random.tailed(0, meanPauseNanos), () -> ask(meanPauseNanos));
     }
   }
 
@@ -77,7 +78,7 @@ final class Mishaps {
   /** Ends the load, and all faults but the damage. */
   void end() {
     isOver = true;
-    site.isolated.clear();
+    site.isolated().clear();
     cluster.machines().forEach(it -> it.disks().enlarge());
     site.tell("the faults are over");
   }
@@ -108,13 +109,14 @@ final class Mishaps {
   }
 
   private void unlessOver(long nanos, Runnable fault) {
-    site.timeline.after(
-        nanos,
-        () -> {
-          if (!isOver) {
-            fault.run();
-          }
-        });
+    site.timeline()
+        .after(
+            nanos,
+            () -> {
+              if (!isOver) {
+                fault.run();
+              }
+            });
   }
 
   private void whenDown(Machine machine) {
@@ -145,20 +147,21 @@ final class Mishaps {
   private void isolate(Machine machine) {
     NodeId id = machine.self().id();
     site.count(machine, "cut off");
-    site.isolated.add(id);
-    site.timeline.after(random.below(8 * Site.SECONDS), () -> site.isolated.remove(id));
+    site.isolated().add(id);
+    site.timeline().after(random.below(8 * Site.SECONDS), () -> site.isolated().remove(id));
   }
 
   private void fill(Machine machine) {
     Path path = random.chance(0.7) ? machine.dataPath() : machine.storePath();
     site.count(machine + ", " + path, "disk full");
     machine.disks().fill(path, random.pick(List.of(0, 0, 2_000, 20_000)));
-    site.timeline.after(
-        random.below(5 * Site.SECONDS),
-        () -> {
-          site.tell(machine + " has space");
-          machine.disks().enlarge();
-        });
+    site.timeline()
+        .after(
+            random.below(5 * Site.SECONDS),
+            () -> {
+              site.tell(machine + " has space");
+              machine.disks().enlarge();
+            });
   }
 
   private void snapshot(Machine machine) {

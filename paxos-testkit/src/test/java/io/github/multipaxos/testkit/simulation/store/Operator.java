@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes backups, and continues a lost cluster from one of them or from a surviving directory. */
 final class Operator {
-  private final Site site;
+  private final StoreSite site;
   private @Nullable Saved newest;
 
   /** A backup, and how many commands were acknowledged before it was requested. */
@@ -54,7 +54,7 @@ final class Operator {
     }
   }
 
-  Operator(Site site) {
+  Operator(StoreSite site) {
     this.site = site;
   }
 
@@ -86,11 +86,11 @@ final class Operator {
   /** Ends a cluster, and returns its successor; empty if nothing is left of it. */
   Optional<Cluster> replace(Cluster lost) {
     lost.machines().forEach(Machine::switchOff);
-    Machine survivor = site.random.pick(lost.machines());
+    Machine survivor = site.random().pick(lost.machines());
     Saved backup = newest;
     newest = null;
     try {
-      if (backup != null && (survivor.isDamaged() || site.random.chance(0.5))) {
+      if (backup != null && (survivor.isDamaged() || site.random().chance(0.5))) {
         return Optional.of(restore(lost.successor(backup.commands), backup));
       }
       return survivor.isDamaged()
@@ -103,7 +103,7 @@ final class Operator {
 
   private Cluster restore(Cluster next, Saved backup) throws IOException {
     site.count(next.name(), "restored");
-    Instant now = Instant.ofEpochMilli(site.wallMillis());
+    Instant now = Instant.ofEpochMilli(site.driver().wallMillis());
     return begin(next, commands(next, backup.disks).restore(backup.file, now), backup.disks);
   }
 
@@ -114,20 +114,20 @@ final class Operator {
   }
 
   private SimulatedCommands commands(Cluster next, SimulatedFileSystem disks) throws IOException {
-    if (site.random.chance(0.5)) {
+    if (site.random().chance(0.5)) {
       new DiskDirectory(next.dataPath(disks))
           .create(); // the commands fill an existing one in another way
     }
     return new SimulatedCommands(
         next.logOptions(),
         new Immediate(),
-        site.random::nextLong,
+        site.random()::nextLong,
         next.name(),
         next.dataPath(disks));
   }
 
   private Cluster begin(Cluster next, NodeId first, SimulatedFileSystem disks) {
-    if (site.random.chance(0.5)) {
+    if (site.random().chance(0.5)) {
       disks.losePower();
     }
     next.continueAs(first, disks);

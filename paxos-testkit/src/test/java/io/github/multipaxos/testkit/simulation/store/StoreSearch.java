@@ -4,6 +4,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.testkit.simulation.Coverage;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public final class StoreSearch {
   private static final int CLUSTERS = 2;
   private static final int STEPS = 8;
 
-  private final Site site;
+  private final StoreSite site;
   private final Operator operator;
 
   /**
@@ -33,7 +34,7 @@ public final class StoreSearch {
   }
 
   private StoreSearch(long seed, boolean hasBadCommands) {
-    this.site = new Site(seed, hasBadCommands);
+    this.site = new StoreSite(seed, hasBadCommands);
     this.operator = new Operator(site);
   }
 
@@ -44,9 +45,9 @@ public final class StoreSearch {
 
   static Outcome run(long seed, boolean hasBadCommands) {
     StoreSearch search = new StoreSearch(seed, hasBadCommands);
-    Site site = search.site;
+    StoreSite site = search.site;
     return new Outcome(
-        AsyncLogger.diverted(site::tell, search::attempt), site.story, site.coverage);
+        AsyncLogger.diverted(site::tell, search::attempt), site.story(), site.coverage());
   }
 
   private Optional<SimulationFailure> attempt() {
@@ -59,7 +60,7 @@ public final class StoreSearch {
   }
 
   private void live() {
-    RandomSource random = site.random;
+    RandomSource random = site.random();
     TableStore.Kind kind =
         new TableStore.Kind(
             random.chance(0.7),
@@ -86,9 +87,9 @@ public final class StoreSearch {
     site.badCommands.begin(cluster);
     Mishaps mishaps = new Mishaps(site, cluster);
     for (int step = 0; step < STEPS; step++) {
-      site.run(site.random.tailed(0, Site.SECONDS));
-      if (site.random.chance(0.2)) {
-        operator.backUp(site.random.pick(cluster.machines()));
+      site.run(site.random().tailed(0, Site.SECONDS));
+      if (site.random().chance(0.2)) {
+        operator.backUp(site.random().pick(cluster.machines()));
       }
       mishaps.strike();
     }

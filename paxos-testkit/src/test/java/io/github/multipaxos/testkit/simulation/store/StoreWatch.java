@@ -13,7 +13,7 @@ import java.util.Optional;
  * Checks, during one process, what a node does to its store. Looks at files without side effects.
  */
 final class StoreWatch implements TableStore.Observer {
-  private final Site site;
+  private final StoreSite site;
   private final Machine machine;
   private final RecoveredState log = new RecoveredState();
 
@@ -26,7 +26,7 @@ final class StoreWatch implements TableStore.Observer {
   private boolean isSetBack;
   private long restoredSlot;
 
-  StoreWatch(Site site, Machine machine) {
+  StoreWatch(StoreSite site, Machine machine) {
     this.site = site;
     this.machine = machine;
     this.intactCommands =
@@ -89,7 +89,7 @@ final class StoreWatch implements TableStore.Observer {
 
   @Override
   public void onLinked() {
-    site.coverage.mark("files linked", 1);
+    site.count("files linked");
     if (machine.isDamaged()) {
       requireNoCertifiedDamage();
     }
