@@ -132,6 +132,8 @@ public final class ProtocolCore {
       roles.elections().onTransferLeadership(transferLeadership);
     } else if (event instanceof Event.LinksChanged links) {
       roles.elections().onLinksChanged(links);
+    } else if (event instanceof Event.PeersUnreachable unreachable) {
+      retainedLog.onUnreachable(unreachable.peers());
     } else if (event instanceof Event.Admitted) {
       votingRight.grant();
       campaignIfSuccessor();

@@ -59,6 +59,7 @@ final class Replica<C, R> implements StepLoop.Steps {
   private final Group<C, R> group;
   private final Stepper stepper;
   private SortedSet<NodeId> isolated = Collections.emptySortedSet();
+  private SortedSet<NodeId> unreachable = Collections.emptySortedSet();
 
   /**
    * Opens the log, recovers the group and starts listening. If it throws an exception, nothing is
@@ -224,6 +225,11 @@ final class Replica<C, R> implements StepLoop.Steps {
     if (!isSame) {
       isolated = now;
       group.put(new Event.LinksChanged(isolated));
+    }
+    SortedSet<NodeId> before = unreachable;
+    unreachable = relays.unreachable();
+    if (!unreachable.equals(before)) {
+      group.put(new Event.PeersUnreachable(unreachable));
     }
   }
 

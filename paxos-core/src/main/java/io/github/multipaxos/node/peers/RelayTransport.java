@@ -138,6 +138,11 @@ public final class RelayTransport extends ForwardingTransport {
     flush();
   }
 
+  /** Returns the members to which no route leads. */
+  public SortedSet<NodeId> unreachable() {
+    return routes.unreachable();
+  }
+
   /** Returns the members that are unsuitable as leader; see {@link Routes#isolated}. */
   public SortedSet<NodeId> isolated() {
     return routes.isolated();

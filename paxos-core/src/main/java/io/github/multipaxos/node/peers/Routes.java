@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * by distance-vector routing as in RIP (rule K1). A link counts only if it works in both
  * directions.
  *
- * <p>One thread calls {@link #update} and {@link #isolated}; any thread may call the other methods.
+ * <p>One thread calls {@link #update}, {@link #isolated} and {@link #unreachable}; any thread may
+ * call the other methods.
  */
 final class Routes {
 
@@ -31,6 +32,7 @@ final class Routes {
   private volatile long tick;
   private Reachability ownReport = Reachability.NONE;
   private SortedSet<NodeId> isolated = Collections.emptySortedSet();
+  private SortedSet<NodeId> unreachable = Collections.emptySortedSet();
 
   /**
    * The route to a member.
@@ -146,6 +148,8 @@ final class Routes {
       neighbours.get(via).used.hops().forEach((to, hops) -> consider(found, to, via, hops + 1));
     }
     routes = found;
+    unreachable = new TreeSet<>(neighbours.keySet());
+    unreachable.removeAll(found.keySet());
     isolated = findIsolated(direct, new TreeSet<>(found.keySet()));
     SortedMap<NodeId, Integer> hops = new TreeMap<>();
     found.forEach((to, route) -> hops.put(to, route.hops));
@@ -201,5 +205,10 @@ final class Routes {
    */
   SortedSet<NodeId> isolated() {
     return isolated;
+  }
+
+  /** Returns the members without a route; none until a first member has made contact. */
+  SortedSet<NodeId> unreachable() {
+    return unreachable;
   }
 }

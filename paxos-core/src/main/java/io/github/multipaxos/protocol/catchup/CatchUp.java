@@ -8,6 +8,7 @@ import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class CatchUp {
   private final DecreeFetch decrees;
   private final NodeId self;
   private final List<NodeId> peers = new ArrayList<>();
+  private final UnreachablePeers unreachable = new UnreachablePeers();
 
   /** The peers whose logs no longer contain the next slot that this node needs. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
@@ -105,6 +107,11 @@ final class CatchUp {
     unknownPeers.add(peer);
   }
 
+  /** Records to which members this node has no route. */
+  void onUnreachable(Set<NodeId> members) {
+    unreachable.set(members);
+  }
+
   /**
    * Starts fetching from a peer outside this node's configuration, if the peer has a higher commit
    * index than this node.
@@ -142,7 +149,8 @@ final class CatchUp {
 
   /**
    * Polls the peers round-robin for the next decree. Needed only while no leader is known, because
-   * a leader broadcasts its commit index.
+   * a leader broadcasts its commit index. Includes those without a route: they may have changed the
+   * members without this node.
    */
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
@@ -175,6 +183,7 @@ final class CatchUp {
       boolean helps =
           first <= chosenThrough + 1 && first + response.decrees().size() > chosenThrough + 1;
       if (isRequested || helps) {
+        unreachable.onAnswer(from);
         source = isRequested && peers.contains(from) ? from : source;
         isSearching = false;
         isPausing = false;
@@ -207,12 +216,14 @@ final class CatchUp {
     decrees.giveUp();
     isPausing = false;
     skipsGracePeriod = false;
-    if (peers.indexOf(source) == peers.size() - 1) {
-      isPausing = true;
-      isSearching = true;
-    } else {
+    while (peers.indexOf(source) < peers.size() - 1) {
       rotate();
+      if (!unreachable.passOver(source, peers)) {
+        return;
+      }
     }
+    isPausing = true;
+    isSearching = true;
   }
 
   /**
@@ -234,7 +245,11 @@ final class CatchUp {
    * @param gapThrough the end of the first range of missing slots above the commit index
    */
   void requestMissing(long chosenThrough, long gapThrough, long tick) {
+    unreachable.onPrefix(chosenThrough);
     snapshots.requestNextPart(tick);
+    if (snapshots.isStalled() && unreachable.passOver(snapshots.source(), peers)) {
+      snapshots.abandon();
+    }
     watchSnapshot(chosenThrough);
     if (chosenThrough >= targetSlot || peers.isEmpty() || snapshots.isCatchingUp()) {
       decrees.reset();
@@ -258,7 +273,7 @@ final class CatchUp {
     } else if (!skipsGracePeriod && isInGracePeriod(chosenThrough + 1, tick)) {
       return;
     }
-    if (source.equals(NodeId.NOBODY)) {
+    while (source.equals(NodeId.NOBODY) || unreachable.passOver(source, peers)) {
       rotate();
     }
     if (lacking.contains(source)) { // all other peers were asked before

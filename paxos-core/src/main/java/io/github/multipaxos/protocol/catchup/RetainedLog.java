@@ -24,6 +24,7 @@ import io.github.multipaxos.protocol.step.ProtocolLimits;
 import io.github.multipaxos.protocol.step.StorageTask;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Sends chosen decrees to lagging peers, fetches those that this node lacks, and compacts the log
@@ -82,6 +83,11 @@ public final class RetainedLog {
   /** Records that a node which is not a member has made contact. */
   public void onUnknownPeer(NodeId peer) {
     catchUp.onUnknownPeer(peer);
+  }
+
+  /** Records to which members this node has no route, so that it fetches from others (rule L5). */
+  public void onUnreachable(Set<NodeId> members) {
+    catchUp.onUnreachable(members);
   }
 
   /** Returns the first slot whose decree this node can send to peers. */

@@ -74,6 +74,12 @@ final class SnapshotFetch {
   /** The rate of the latest download, in bytes per tick. */
   private long rate;
 
+  /**
+   * Whether a source was left after one timeout, because it had sent nothing. Later ones get the
+   * full time until a snapshot is complete: the line may be too slow for a part to come earlier.
+   */
+  private boolean hasLeftEarly;
+
   private int unanswered;
   private long notBeforeTick;
   private long budgetBytes;
@@ -152,6 +158,22 @@ final class SnapshotFetch {
    */
   boolean isCatchingUp() {
     return isInProgress() && !isInBackground;
+  }
+
+  /** Returns the peer that is being asked, or {@link NodeId#NOBODY}. */
+  NodeId source() {
+    return source;
+  }
+
+  /** Returns whether catching up waits for the source's first part, or for an overdue one. */
+  boolean isStalled() {
+    return isCatchingUp() && storing == 0 && (!hasBegun || unanswered > 0);
+  }
+
+  /** Leaves the source. The stored bytes stay, so that another peer can send the rest. */
+  void abandon() {
+    outbox.notice(new AbandonsTransfer(source, snapshot, offset));
+    end();
   }
 
   /**
@@ -282,6 +304,7 @@ final class SnapshotFetch {
     storedTick = tick;
     lacking.clear();
     if (bytes == snapshot.bytes()) {
+      hasLeftEarly = false;
       discard();
       end();
       return true;
@@ -308,14 +331,21 @@ final class SnapshotFetch {
     refill(tick);
     boolean isOverdue = window.expire(tick);
     if (isOverdue && storing == 0 && ++unanswered >= MAX_UNANSWERED) {
-      outbox.notice(new AbandonsTransfer(source, snapshot, offset));
-      end();
+      abandon();
+    } else if (isOverdue && mayLeaveEarly()) {
+      hasLeftEarly = true;
+      abandon();
     } else if (partBytes > 0) {
       fillWindow(tick);
     } else if (storing == 0 && !window.isWaiting() && (budgetBytes > 0 || isOverdue)) {
       window.onRequest(offset, Long.MAX_VALUE, 0, tick);
       outbox.send(source, new SnapshotRequest(snapshot.slot(), offset));
     }
+  }
+
+  private boolean mayLeaveEarly() {
+    boolean hasOtherPeer = peers.size() > (peers.contains(source) ? 1 : 0);
+    return !hasBegun && !hasLeftEarly && !isInBackground && hasOtherPeer;
   }
 
   private void fillWindow(long tick) {

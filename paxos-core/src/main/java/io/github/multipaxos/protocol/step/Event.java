@@ -108,6 +108,19 @@ public sealed interface Event {
   }
 
   /**
+   * Reports to which members this node has no route, because they are down, deaf or cut off (rules
+   * K1 and L5).
+   *
+   * @param peers all such members
+   */
+  record PeersUnreachable(SortedSet<NodeId> peers) implements Event {
+    /** Takes an unmodifiable copy of the set. */
+    public PeersUnreachable {
+      peers = SortedSets.copyOf(peers);
+    }
+  }
+
+  /**
    * Requests a leadership transfer, which this node starts if it leads (rule E5).
    *
    * @param target a voter, or {@link NodeId#NOBODY} for the reachable voter with the highest commit

@@ -51,6 +51,7 @@ class RoutesTest {
 
     assertThat(routes.update(1).hops()).isEqualTo(Map.of(TWO, 1));
     assertThat(routes.to(THREE)).isNull();
+    assertThat(routes.unreachable()).containsExactly(THREE, FOUR, FIVE);
   }
 
   @Test
@@ -62,6 +63,7 @@ class RoutesTest {
     assertThat(routes.update(1).hops()).isEqualTo(Map.of(TWO, 1, THREE, 1, FOUR, 2, FIVE, 2));
     assertThat(routes.to(FOUR)).isEqualTo(new Route(THREE, 2));
     assertThat(routes.to(FIVE)).isEqualTo(new Route(TWO, 2));
+    assertThat(routes.unreachable()).isEmpty();
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -252,7 +253,82 @@ class CatchUpTest {
     catchUp.onPrefix(NODE_3, 90);
 
     assertThat(pursue(0, 11)).isEmpty();
-    assertThat(pursue(0, 10 + 4 * RETRANSMIT_TICKS)).containsExactly(askSnapshot(NODE_2));
+    receiveFirstPart(11);
+    assertThat(pursue(0, 11 + 4 * RETRANSMIT_TICKS))
+        .containsExactly(new Envelope<>(NODE_2, new SnapshotRequest(3, 8)));
+  }
+
+  private void receiveFirstPart(long tick) {
+    SnapshotId three = new SnapshotId(3, 16, 1);
+    snapshots.onPart(NODE_2, new SnapshotPart(three, 0, Bytes.wrap(new byte[8])), 0, tick);
+    snapshots.onStored(three, 8, false, tick);
+    outbox.drain();
+  }
+
+  /** Large parts can delay the reports of routes, so a source that sends is not left at once. */
+  @Test
+  void leavesASourceWithoutARouteWhenAPartIsOverdue() {
+    findThatAllLack(10);
+    receiveFirstPart(10);
+    catchUp.onUnreachable(Set.of(NODE_2));
+
+    assertThat(pursue(0, 11)).isEmpty();
+    assertThat(pursue(0, 10 + RETRANSMIT_TICKS)).endsWith(fetch(NODE_3, 1, 5));
+  }
+
+  /** Returns the peers that are asked for slot 1, while all answer that they do not have it. */
+  private List<Integer> askedInVain(int times) {
+    List<Integer> asked = new ArrayList<>();
+    for (long tick = 0; asked.size() < times; tick++) {
+      for (Envelope<Message> request : pursue(0, tick)) {
+        asked.add(request.to().value());
+        catchUp.onNothing();
+      }
+    }
+    return asked;
+  }
+
+  @Test
+  void passesOverAPeerWithoutARouteButNotForEver() {
+    catchUp.onPrefix(NODE_2, 5);
+    catchUp.onUnreachable(Set.of(NODE_2));
+
+    assertThat(askedInVain(5)).containsExactly(3, 3, 3, 2, 3);
+    pursue(1, 100);
+    assertThat(pursue(1, 200)).containsExactly(fetch(NODE_3, 2, 5));
+  }
+
+  @Test
+  void asksAllPeersInTurnIfItHasNoRouteToAny() {
+    catchUp.onPrefix(NODE_2, 5);
+    catchUp.onUnreachable(Set.of(NODE_2, NODE_3));
+
+    assertThat(askedInVain(3)).containsExactly(2, 3, 2);
+  }
+
+  @Test
+  void pausesAfterTheLastPeerToWhichItHasARoute() {
+    catchUp.onPrefix(NODE_2, 5);
+    catchUp.onUnreachable(Set.of(NODE_3));
+    pursue(0, 0);
+    pursue(0, 10);
+
+    catchUp.onNothing();
+
+    assertThat(pursue(0, 10 + RETRANSMIT_TICKS - 1)).isEmpty();
+    assertThat(pursue(0, 10 + RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 1, 5));
+  }
+
+  @Test
+  void staysWithAPeerThatAnswersAlthoughItHasNoRoute() {
+    catchUp.onPrefix(NODE_2, 500);
+    pursue(0, 0);
+    pursue(0, 10);
+    catchUp.onUnreachable(Set.of(NODE_2));
+
+    catchUp.onDecrees(NODE_2, hundred(), 0, 10);
+
+    assertThat(pursue(100, 10)).containsExactly(fetch(NODE_2, 101, 500));
   }
 
   @Test

@@ -405,7 +405,34 @@ class SnapshotFetchTest {
   }
 
   @Test
+  void leavesASilentSourceSoonButAllowsTheNextForASlowLine() {
+    assertThat(timeoutsUntilItLeaves(NODE_2)).isEqualTo(1);
+    assertThat(timeoutsUntilItLeaves(NODE_3)).isEqualTo(4);
+    State.KEEPING.reach(this);
+    fetch.onStored(FIVE, FIVE.bytes(), false, NOW);
+
+    assertThat(timeoutsUntilItLeaves(NODE_2)).isEqualTo(1);
+  }
+
+  @Test
+  void waitsTheFullTimeForItsOnlyPeer() {
+    fetch.begin(members(2));
+
+    assertThat(timeoutsUntilItLeaves(NODE_2)).isEqualTo(4);
+  }
+
+  private long timeoutsUntilItLeaves(NodeId silent) {
+    fetch.begin(silent, NOW);
+    long tick = NOW;
+    while (fetch.isInProgress()) {
+      fetch.requestNextPart(++tick);
+    }
+    return (tick - NOW) / (4 * RETRANSMIT_TICKS);
+  }
+
+  @Test
   void resetsItsRetriesAfterEachPart() {
+    fetch.begin(members(2));
     State.ASKED.reach(this);
     long tick = NOW;
     for (int i = 0; i < 3; i++) {

@@ -1,11 +1,13 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.testkit.network.Link;
 import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Directives for messages and links. */
@@ -19,7 +21,8 @@ final class NetworkDirectives {
           new Directive("hold " + Selection.USAGE, NetworkDirectives::hold),
           new Directive("release " + Selection.USAGE, NetworkDirectives::release),
           new Directive("cut A->B | A B | A,B C,D", NetworkDirectives::cut),
-          new Directive("heal [A->B | A B | A,B C,D]", NetworkDirectives::heal));
+          new Directive("heal [A->B | A B | A,B C,D]", NetworkDirectives::heal),
+          new Directive("unreachable A,B from N", NetworkDirectives::unreachable));
 
   private NetworkDirectives() {}
 
@@ -99,6 +102,17 @@ final class NetworkDirectives {
     } else {
       links(run.cluster(), words).forEach(run.cluster().network()::heal);
     }
+  }
+
+  /** Tells a node what its routes would, which scenarios do not compute. */
+  private static void unreachable(ScenarioRun run, Words words) {
+    Set<NodeId> peers = Words.nodes(words.next("the peers"));
+    if (!words.take("from")) {
+      throw new UsageException("`from` is missing");
+    }
+    ScriptedNode node = run.cluster().nodeUp(words.nextNode());
+    words.end();
+    node.step(List.of(new Event.PeersUnreachable(new TreeSet<>(peers))));
   }
 
   /** Parses links in one direction, {@code 1->2,3}, or in both, {@code 1 2,3}. */
