@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
 
+  /** Enough for a test of the simulator itself, which searches for nothing. */
+  private static final Duration SHORT = Duration.ofSeconds(15);
+
   /** As in the documentation. */
   static final class Counter implements StateMachine<Long, Long> {
     private long total;
@@ -67,7 +70,7 @@ class SimulationTest {
 
   @Test
   void answersEverythingWhileNothingGoesWrong() {
-    Report report = counters(5).seed(1).faults(Faults.none()).run();
+    Report report = counters(5).seed(1).duration(SHORT).faults(Faults.none()).run();
 
     assertThat(report.unknown()).isLessThan(report.requested() / 50); // local reads, and the last
     assertThat(report.rejected()).isLessThan(report.requested() / 50);
@@ -78,7 +81,7 @@ class SimulationTest {
   @ParameterizedTest
   @EnumSource
   void letsTheProtocolThreadSyncAndApply(Tier tier) {
-    Report report = counters(1).seed(1).tier(tier).faults(Faults.none()).run();
+    Report report = counters(1).seed(1).tier(tier).duration(SHORT).faults(Faults.none()).run();
 
     assertThat(report.coverage().counts())
         .containsKeys(
@@ -102,7 +105,7 @@ class SimulationTest {
     Faults faults = Faults.none().with(Fault.WRONG_ADDRESS, 1);
 
     Report report =
-        counters(3).seed(2).tier(Tier.FULL).duration(Duration.ofMinutes(1)).faults(faults).run();
+        counters(3).seed(2).tier(Tier.FULL).duration(SHORT).faults(faults).run();
 
     assertThat(report.coverage().counts()).containsKeys("stranger refused", "fault WRONG_ADDRESS");
   }
@@ -193,9 +196,9 @@ class SimulationTest {
 
   @Test
   void doesTheSameForTheSameSeed() {
-    Report first = counters(0).seed(7).run();
-    Report second = counters(0).seed(7).run();
-    Report other = counters(0).seed(8).run();
+    Report first = counters(0).seed(7).duration(SHORT).run();
+    Report second = counters(0).seed(7).duration(SHORT).run();
+    Report other = counters(0).seed(8).duration(SHORT).run();
 
     assertThat(second.traceHash()).isEqualTo(first.traceHash());
     assertThat(second.events()).isEqualTo(first.events());
@@ -233,7 +236,7 @@ class SimulationTest {
             .digest(machine -> machine.number)
             .faults(Faults.none());
 
-    assertThatThrownBy(simulation::run).hasMessageStartingWith("I9");
+    assertThat(simulation.attempt().finding().orElseThrow().failure()).hasMessageStartingWith("I9");
   }
 
   /** Answers alike everywhere, but is not alike. */
@@ -357,7 +360,7 @@ class SimulationTest {
     Simulation<AddingBoth, Opaque, Long> simulation =
         Simulation.of(3, AddingBoth::new).commands(forgetful, random -> new Opaque(5, 7));
 
-    assertThatThrownBy(simulation::run)
+    assertThat(simulation.attempt().finding().orElseThrow().failure())
         .hasMessageStartingWith("I9")
         .hasMessageContaining("answers 5 to command #")
         .hasMessageContaining("add 5 and 7, and another replica 12")
