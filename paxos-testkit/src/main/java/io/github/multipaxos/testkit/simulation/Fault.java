@@ -24,7 +24,10 @@ public enum Fault {
   PARTITION,
   /** Bits flip on the network. */
   CORRUPTION,
-  /** Processes are killed, and restarted after a while. */
+  /**
+   * Processes are killed, and restarted after a while. With {@link #LOSS}, a node may also miss all
+   * decrees for some seconds, and is killed when it has installed a snapshot instead.
+   */
   CRASH,
   /** The power of all nodes fails at once. */
   POWER_CUT,
@@ -67,7 +70,9 @@ public enum Fault {
   /**
    * In runs with leases, a node that has long been cut off from the leader campaigns at the moment
    * when the other nodes lose the leader too, while their answers to the leader are late or they
-   * restart.
+   * restart. In other runs, elections happen at the worst moments: a leader is elected again while
+   * votes of its earlier term are held back, does not hear of its successor, or, with {@link
+   * #LOG_ROT}, disappears when another voter has lost the latest votes.
    */
   COMPETING_CANDIDATE,
   /**

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ final class FaultInjector<C, R> {
   private final World<C, R> world;
   private final RandomSource random;
   private final MembershipChanger<C, R> members;
+  private NodeId starved = NodeId.NOBODY;
   private boolean isOver;
 
   FaultInjector(World<C, R> world, RandomSource random, MembershipChanger<C, R> members) {
@@ -49,8 +52,16 @@ final class FaultInjector<C, R> {
     every(20 * MILLIS, Fault.REPLAY, () -> world.network().replay());
     every(2 * SECONDS, Fault.MEMBERSHIP_CHANGE, members::change);
     every(3 * SECONDS, Fault.UPGRADE, this::replaceRelease);
+    if (world.faults().has(Fault.LOSS)) {
+      world.linkFaults().loseIf(this::isWithheld);
+      every(2 * SECONDS, Fault.CRASH, this::starve);
+    }
     if (!world.config().leaseDuration().isZero()) {
-      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, this::startCompetingCandidate);
+      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> atLeader(this::startCompetingCandidate));
+    } else if (world.faults().has(Fault.COMPETING_CANDIDATE)) {
+      ElectionFaults elections = new ElectionFaults(world, random.fork(), () -> isOver);
+      world.linkFaults().loseIf(elections::isLost);
+      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> atLeader(elections::depose));
     }
     if (world.faults().has(Fault.MEMBERSHIP_CHANGE)
         && world.faults().has(Fault.INTERRUPTED_CHANGE)) {
@@ -108,6 +119,37 @@ final class FaultInjector<C, R> {
     SimulatedNode<C, R> node = pick();
     node.crash(random.chance(0.5));
     node.startAfter(random.tailed(20 * MILLIS, random.chance(0.2) ? 10 * SECONDS : 500 * MILLIS));
+  }
+
+  /**
+   * Withholds all decrees from a node, so that it needs a snapshot, and crashes it when it has
+   * installed one. No vote in its log then repeats its promise (rules L7 and L8).
+   */
+  private void starve() {
+    SimulatedNode<C, R> node = random.pick(world.nodes());
+    if (starved.equals(NodeId.NOBODY) && !node.isLeading()) {
+      starved = node.id();
+      node.afterInstalling(
+          () -> {
+            if (starved.equals(node.id())) {
+              after(random.tailed(0, 5 * MILLIS), () -> crashStarved(node));
+            }
+          });
+      after(random.between(SECONDS, 12 * SECONDS), () -> starved = NodeId.NOBODY);
+    }
+  }
+
+  private boolean isWithheld(NodeId to, Message message) {
+    return !isOver
+        && to.equals(starved)
+        && (message instanceof Message.Accept
+            || (message instanceof Decrees answer && !answer.decrees().isEmpty()));
+  }
+
+  private void crashStarved(SimulatedNode<C, R> node) {
+    world.coverage().mark("crash after a snapshot was installed");
+    node.crash(random.chance(0.5));
+    node.startAfter(random.tailed(20 * MILLIS, 100 * MILLIS));
   }
 
   private void cutPower() {
@@ -217,11 +259,8 @@ final class FaultInjector<C, R> {
     }
   }
 
-  private void startCompetingCandidate() {
-    world.nodes().stream()
-        .filter(SimulatedNode::isLeading)
-        .findFirst()
-        .ifPresent(this::startCompetingCandidate);
+  private void atLeader(Consumer<SimulatedNode<C, R>> fault) {
+    world.nodes().stream().filter(SimulatedNode::isLeading).findFirst().ifPresent(fault);
   }
 
   /**

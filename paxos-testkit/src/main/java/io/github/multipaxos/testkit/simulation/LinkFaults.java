@@ -152,9 +152,9 @@ final class LinkFaults implements Links {
     };
   }
 
-  /** Loses the messages that this test selects by their receiver and their content. */
+  /** Also loses the messages that this test selects by their receiver and their content. */
   void loseIf(BiPredicate<NodeId, Message> test) {
-    selectedLoss = test;
+    selectedLoss = selectedLoss.or(test);
   }
 
   /**

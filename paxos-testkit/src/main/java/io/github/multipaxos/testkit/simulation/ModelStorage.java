@@ -33,6 +33,9 @@ final class ModelStorage implements Storage {
   /** A sync that takes no longer may run on the thread that appends. */
   private static final long QUICK_NANOS = 100 * MICROS;
 
+  /** Half of all damage begins among these newest records, which peers may be unable to replace. */
+  private static final int RECENT_RECORDS = 12;
+
   private final Timeline timeline;
   private final RandomSource random;
   private final MemoryDisk disk;
@@ -98,7 +101,8 @@ final class ModelStorage implements Storage {
     if (records.isEmpty()) {
       return false;
     }
-    int first = random.below(records.size());
+    int among = random.chance(0.5) ? records.size() : Math.min(records.size(), RECENT_RECORDS);
+    int first = records.size() - 1 - random.below(among);
     int most = random.chance(0.2) ? records.size() : 8;
     int end = first + 1 + random.below(Math.min(most, records.size() - first));
     while (end < records.size() && records.get(end) instanceof LogRecord.Reached) {

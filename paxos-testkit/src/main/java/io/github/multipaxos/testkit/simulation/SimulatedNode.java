@@ -49,6 +49,7 @@ final class SimulatedNode<C, R> {
   private final DiskReplacement<C, R> diskReplacement;
   private final long applyNanos;
   private @Nullable SimulatedProcess<C, R> process;
+  private Runnable afterInstalling = () -> {};
   private long pausedUntilNanos;
   private long slowUntilNanos;
   private long slowness = 1;
@@ -278,6 +279,15 @@ final class SimulatedNode<C, R> {
     if (!isFaultFree && random.chance(world.faults().degree(Fault.REPLAY))) {
       world.network().replayTo(id);
     }
+  }
+
+  /** Sets what happens whenever the node has installed the snapshot of a peer. */
+  void afterInstalling(Runnable task) {
+    afterInstalling = task;
+  }
+
+  void onInstalls() {
+    afterInstalling.run();
   }
 
   /**

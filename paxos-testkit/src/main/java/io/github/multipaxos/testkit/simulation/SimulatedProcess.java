@@ -409,6 +409,8 @@ final class SimulatedProcess<C, R> {
       world.coverage().mark("notice " + notice.getClass().getSimpleName());
       if (notice instanceof Notice.Leads) {
         machine.onLeads();
+      } else if (notice instanceof Notice.Installs) {
+        machine.onInstalls();
       }
     }
   }

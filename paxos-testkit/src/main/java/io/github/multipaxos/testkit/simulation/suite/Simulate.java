@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -23,8 +24,7 @@ import java.util.function.LongFunction;
  * at least one seed.
  *
  * <p>Settings are system properties: {@code minutes} (1), {@code threads} (one per core), {@code
- * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code empty-mounts}, {@code
- * identity}, {@code mixed}, {@code storm}, {@code full}, {@code leases} or {@code sessions}),
+ * profile} (one of {@link Suite#PROFILES}, {@code identity} or {@code sessions}; {@code busy}),
  * {@code first}, the first seed (by default taken from the clock, and printed), and {@code keep},
  * the file to which failed runs are added ({@code regressions.txt} in the working directory). Exits
  * with status 1 if any run failed.
@@ -92,29 +92,15 @@ public final class Simulate {
   }
 
   private static LongFunction<Trial> trials(String name) {
-    return switch (name) {
-      case "busy" -> keyValue(Suite::busy);
-      case "members" -> keyValue(Suite::members);
-      case "stop-signs" -> keyValue(Suite::stopSigns);
-      case "empty-mounts" -> keyValue(Suite::emptyMounts);
-      case "mixed" -> keyValue(Suite::mixed);
-      case "storm" -> keyValue(Suite::storm);
-      case "full" -> keyValue(Suite::full);
-      case "leases" -> keyValue(Suite::leases);
-      case "sessions" -> seed -> new SessionTrial(Suite.sessions(seed));
-      default -> {
-        System.err.println(
-            "no profile '"
-                + name
-                + "'; there are busy, members, stop-signs, empty-mounts, mixed, storm, full,"
-                + " leases, sessions and identity");
-        System.exit(64);
-        yield keyValue(Suite::busy);
-      }
-    };
-  }
-
-  private static LongFunction<Trial> keyValue(LongFunction<SeedLine> profile) {
+    if (name.equals("sessions")) {
+      return seed -> new SessionTrial(Suite.sessions(seed));
+    }
+    LongFunction<SeedLine> profile = Suite.PROFILES.get(name);
+    if (profile == null) {
+      String known = String.join(", ", new TreeSet<>(Suite.PROFILES.keySet()));
+      System.err.println("no profile '" + name + "'; there are " + known + ", sessions and identity");
+      System.exit(64);
+    }
     return seed -> {
       Simulation<?, ?, ?> simulation = Suite.of(profile.apply(seed));
       return () -> simulation;

@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /** The simulations with which this library is tested. */
@@ -25,6 +27,20 @@ public final class Suite {
 
   /** The resource that lists the runs that once failed. */
   public static final String REGRESSIONS = "regressions.txt";
+
+  /** The profiles whose runs a {@link SeedLine} describes, by name. */
+  public static final Map<String, LongFunction<SeedLine>> PROFILES =
+      Map.of(
+          "busy", Suite::busy,
+          "members", Suite::members,
+          "stop-signs", Suite::stopSigns,
+          "empty-mounts", Suite::emptyMounts,
+          "elections", Suite::elections,
+          "crashes", Suite::crashes,
+          "mixed", Suite::mixed,
+          "storm", Suite::storm,
+          "full", Suite::full,
+          "leases", Suite::leases);
 
   private Suite() {}
 
@@ -91,6 +107,40 @@ public final class Suite {
         .withDuration(Duration.ofSeconds(40))
         .withWithout(
             allBut(Fault.MEMBERSHIP_CHANGE, Fault.LOST_DIRECTORY, Fault.DELAY, Fault.CRASH));
+  }
+
+  /**
+   * Returns a short run of five nodes in which leaders are deposed at the worst moments; another one
+   * for each number.
+   */
+  public static SeedLine elections(long number) {
+    long seed =
+        seedFrom(
+            number * 1000,
+            faults ->
+                faults.degree(Fault.COMPETING_CANDIDATE) > 0.5
+                    && faults.has(Fault.LOG_ROT)
+                    && faults.degree(Fault.CLOCK_RATE) > 0.5); // too wrong for leases
+    return SeedLine.of(seed)
+        .withNodes(5)
+        .withClients(2, Duration.ofMillis(150))
+        .withDuration(Duration.ofSeconds(20))
+        .withWithout(allBut(Fault.COMPETING_CANDIDATE, Fault.LOG_ROT, Fault.DELAY, Fault.CLOCK_RATE));
+  }
+
+  /**
+   * Returns a short run in which nodes fall behind, and crash while they catch up; another one for each
+   * number.
+   */
+  public static SeedLine crashes(long number) {
+    long seed =
+        seedFrom(
+            number * 1000,
+            faults ->
+                Math.abs(faults.degree(Fault.CRASH) - 0.25) < 0.05 // the cluster makes progress
+                    && faults.has(Fault.LOSS)
+                    && faults.degree(Fault.LOSS) < 0.1);
+    return storm(seed).withNodes(3).withDuration(Duration.ofSeconds(20)).withWithout(allBut(Fault.CRASH, Fault.LOSS));
   }
 
   /** Returns the lowest seed, from {@code first} on, that draws suitable faults. */

@@ -52,6 +52,15 @@ class SampledSeedsTest {
   }
 
   @Test
+  @Tag("full")
+  void findNothingWhenElectionsHappenAtTheWorstMoments() {
+    RunTotals totals = run(Suite::elections, Math.max(6, SEEDS / 4));
+
+    assertThat(totals.coverage())
+        .contains("votes are held back", "bare majority damaged", "leader does not see end");
+  }
+
+  @Test
   void findNothingOnTheRealLogAndTheRealCodec() {
     run(Suite::full, SEEDS);
   }
