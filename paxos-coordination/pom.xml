@@ -93,7 +93,8 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pmutants, from the root: the testkit's runner, for the bugs that need real clients. -->
+      <!-- mvn -Pmutants, from the root: puts bugs into copies of the product and looks for them.
+           The runner is the test kit's, but only this module has the code of all mutants. -->
       <id>mutants</id>
       <properties>
         <mutants />
@@ -101,6 +102,13 @@
         <seconds>60</seconds>
         <first>1</first>
       </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -118,7 +126,7 @@
                   <workingDirectory>${project.basedir}/..</workingDirectory>
                   <classpathScope>test</classpathScope>
                   <inheritIo>true</inheritIo>
-                  <commandlineArgs>-Dcoordination=true -Dmutants=${mutants} -Dseeds=${seeds}
+                  <commandlineArgs>-Dmutants=${mutants} -Dseeds=${seeds}
                     -Dseconds=${seconds} -Dfirst=${first}
                     -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes"
                     io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>

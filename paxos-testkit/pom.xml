@@ -201,49 +201,6 @@
     </profile>
 
     <profile>
-      <!-- mvn -Pmutants, from the root: puts bugs into copies of the product and looks for them. -->
-      <id>mutants</id>
-      <properties>
-        <mutants />
-        <seeds>2000</seeds>
-        <seconds>60</seconds>
-        <first>1</first>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>mutants</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <arguments>
-                    <argument>-Droot=${project.basedir}/..</argument>
-                    <argument>-Dmutants=${mutants}</argument>
-                    <argument>-Dseeds=${seeds}</argument>
-                    <argument>-Dseconds=${seconds}</argument>
-                    <argument>-Dfirst=${first}</argument>
-                    <argument>-classpath</argument>
-                    <classpath />
-                    <argument>io.github.multipaxos.testkit.simulation.mutants.Mutants</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <profile>
       <!-- mvn -Pspec verify: model-checks docs/spec, and checks runs of replicas against it. -->
       <id>spec</id>
       <properties>

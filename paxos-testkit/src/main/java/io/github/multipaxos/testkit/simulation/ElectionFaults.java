@@ -99,7 +99,8 @@ final class ElectionFaults {
   private void loseVotes(SimulatedNode<?, ?> leader, List<SimulatedNode<?, ?>> others, int size) {
     List<SimulatedNode<?, ?>> all = new ArrayList<>(others);
     all.add(random.below(all.size() + 1), leader);
-    SimulatedNode<?, ?> damaged = all.stream().filter(SimulatedNode::mayRot).findFirst().orElse(null);
+    SimulatedNode<?, ?> damaged =
+        all.stream().filter(SimulatedNode::mayRot).findFirst().orElse(null);
     if (damaged == null) {
       return;
     }

@@ -104,8 +104,7 @@ class SimulationTest {
   void harmsNeitherOfTwoClustersWhoseAddressesAreMixedUp() {
     Faults faults = Faults.none().with(Fault.WRONG_ADDRESS, 1);
 
-    Report report =
-        counters(3).seed(2).tier(Tier.FULL).duration(SHORT).faults(faults).run();
+    Report report = counters(3).seed(2).tier(Tier.FULL).duration(SHORT).faults(faults).run();
 
     assertThat(report.coverage().counts()).containsKeys("stranger refused", "fault WRONG_ADDRESS");
   }

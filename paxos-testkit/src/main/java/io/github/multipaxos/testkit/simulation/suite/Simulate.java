@@ -98,7 +98,8 @@ public final class Simulate {
     LongFunction<SeedLine> profile = Suite.PROFILES.get(name);
     if (profile == null) {
       String known = String.join(", ", new TreeSet<>(Suite.PROFILES.keySet()));
-      System.err.println("no profile '" + name + "'; there are " + known + ", sessions and identity");
+      System.err.println(
+          "no profile '" + name + "'; there are " + known + ", sessions and identity");
       System.exit(64);
     }
     return seed -> {

@@ -110,8 +110,8 @@ public final class Suite {
   }
 
   /**
-   * Returns a short run of five nodes in which leaders are deposed at the worst moments; another one
-   * for each number.
+   * Returns a short run of five nodes in which leaders are deposed at the worst moments; another
+   * one for each number.
    */
   public static SeedLine elections(long number) {
     long seed =
@@ -125,12 +125,13 @@ public final class Suite {
         .withNodes(5)
         .withClients(2, Duration.ofMillis(150))
         .withDuration(Duration.ofSeconds(20))
-        .withWithout(allBut(Fault.COMPETING_CANDIDATE, Fault.LOG_ROT, Fault.DELAY, Fault.CLOCK_RATE));
+        .withWithout(
+            allBut(Fault.COMPETING_CANDIDATE, Fault.LOG_ROT, Fault.DELAY, Fault.CLOCK_RATE));
   }
 
   /**
-   * Returns a short run in which nodes fall behind, and crash while they catch up; another one for each
-   * number.
+   * Returns a short run in which nodes fall behind, and crash while they catch up; another one for
+   * each number.
    */
   public static SeedLine crashes(long number) {
     long seed =
@@ -140,7 +141,10 @@ public final class Suite {
                 Math.abs(faults.degree(Fault.CRASH) - 0.25) < 0.05 // the cluster makes progress
                     && faults.has(Fault.LOSS)
                     && faults.degree(Fault.LOSS) < 0.1);
-    return storm(seed).withNodes(3).withDuration(Duration.ofSeconds(20)).withWithout(allBut(Fault.CRASH, Fault.LOSS));
+    return storm(seed)
+        .withNodes(3)
+        .withDuration(Duration.ofSeconds(20))
+        .withWithout(allBut(Fault.CRASH, Fault.LOSS));
   }
 
   /** Returns the lowest seed, from {@code first} on, that draws suitable faults. */

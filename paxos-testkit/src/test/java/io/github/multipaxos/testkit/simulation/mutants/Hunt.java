@@ -7,8 +7,8 @@ import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.store.StoreSearch;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
@@ -17,24 +17,20 @@ import java.util.function.LongFunction;
  */
 final class Hunt {
 
-  /** The mutants that do harm only if leaders fail around a stop sign. */
-  private static final Set<String> AT_STOP_SIGNS = Set.of("S2", "S4", "S5", "S8", "S10", "S12");
-
   /** The profile of the mutants that do harm only between two clusters. */
-  static final String IDENTITY = "identity";
+  private static final String IDENTITY = "identity";
 
   /** The profile of the mutants that need the tests of paxos-coordination on the class path. */
-  static final String COORDINATION = "coordination";
+  private static final String COORDINATION = "coordination";
 
   /** The profile of the mutants that do harm only to a store on disk. */
-  static final String STORE = "store";
+  private static final String STORE = "store";
 
   private Hunt() {}
 
   /**
    * Takes the tier, the first seed, the most seeds and seconds to spend, the invariant that is
-   * expected to notice, the name of the mutant, and its profile. Some invariants need runs of their
-   * own, and so do some mutants.
+   * expected to notice, and the profile.
    */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     Tier tier = Tier.valueOf(arguments[0]);
@@ -43,13 +39,7 @@ final class Hunt {
     long limitNanos = Long.parseLong(arguments[3]) * 1_000_000_000L;
     long began = System.nanoTime();
     for (int spent = 1; spent <= seeds; spent++) {
-      Optional<String> failure =
-          switch (arguments[6]) {
-            case IDENTITY -> IdentitySearch.run(first + spent).failure().map(Throwable::getMessage);
-            case STORE -> StoreSearch.run(first + spent).failure().map(Throwable::getMessage);
-            case COORDINATION -> coordination().apply(first + spent);
-            default -> run(arguments[5], arguments[4], tier, first + spent);
-          };
+      Optional<String> failure = run(tier, arguments[4], arguments[5], first + spent);
       long nanos = System.nanoTime() - began;
       if (failure.isPresent()) {
         print("found", spent, nanos, failure.get());
@@ -71,19 +61,19 @@ final class Hunt {
         .newInstance();
   }
 
-  private static Optional<String> run(String name, String expected, Tier tier, long seed)
+  /** Runs one seed, and returns what it finds. Some invariants need runs of their own. */
+  private static Optional<String> run(Tier tier, String expected, String profile, long seed)
       throws ReflectiveOperationException {
-    if (expected.equals("I25")) {
-      return countWork(seed);
-    }
-    Simulation<?, ?, ?> simulation;
-    if (name.startsWith("N10-")) {
-      simulation = Suite.of(Suite.emptyMounts(seed));
-    } else if (AT_STOP_SIGNS.contains(name.split("-")[0])) {
-      simulation = Suite.of(Suite.stopSigns(seed));
-    } else {
-      simulation = simulation(expected, tier, seed);
-    }
+    return switch (profile) {
+      case IDENTITY -> IdentitySearch.run(seed).failure().map(Throwable::getMessage);
+      case STORE -> StoreSearch.run(seed).failure().map(Throwable::getMessage);
+      case COORDINATION -> coordination().apply(seed);
+      case "" -> expected.equals("I25") ? countWork(seed) : run(simulation(expected, tier, seed));
+      default -> run(Suite.of(Suite.PROFILES.get(profile).apply(seed)));
+    };
+  }
+
+  private static Optional<String> run(Simulation<?, ?, ?> simulation) {
     return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
   }
 
@@ -118,6 +108,11 @@ final class Hunt {
 
   private static void print(String verdict, int seeds, long nanos, String sentence) {
     System.out.printf(
-        "%s %d %.1f %s%n", verdict, seeds, nanos / 1e9, sentence.replaceAll("\\s+", " "));
+        Locale.ROOT,
+        "%s %d %.1f %s%n",
+        verdict,
+        seeds,
+        nanos / 1e9,
+        sentence.replaceAll("\\s+", " "));
   }
 }

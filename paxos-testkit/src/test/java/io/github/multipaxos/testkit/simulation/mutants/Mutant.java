@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  * @param expected which invariant is expected to notice
  * @param tier on which tier it can be noticed
  * @param mustBeCaught whether a run of all mutants fails if it is not
- * @param profile {@code identity}, {@code store} or {@code coordination} if only that profile can
- *     notice it; otherwise empty
+ * @param profile the profile of the simulator that notices it soonest; empty for a mix of them
  */
 record Mutant(
     String name,
@@ -69,12 +68,16 @@ record Mutant(
         header.getOrDefault("Profile", ""));
   }
 
-  /** Returns the modules whose source it changes. */
-  List<String> modules() throws IOException {
+  /** Returns its profile, or else its tier. */
+  String kindOfRun() {
+    return profile.isEmpty() ? tier.name() : profile;
+  }
+
+  /** Returns the files that it changes, relative to the checkout. */
+  List<String> files() throws IOException {
     return Files.readAllLines(patch).stream()
         .filter(line -> line.startsWith("+++ b/"))
-        .map(line -> line.substring("+++ b/".length(), line.indexOf("/src/")))
-        .distinct()
+        .map(line -> line.substring("+++ b/".length()))
         .toList();
   }
 }

@@ -1,19 +1,23 @@
 package io.github.multipaxos.testkit.simulation.mutants;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/** Copies the product's source, puts one bug into the copy and compiles it. */
+/**
+ * Copies the files that a mutant changes, puts the bug into the copies and compiles them. A mutant
+ * therefore cannot change a signature or a constant that other files use.
+ */
 final class MutantBuild implements AutoCloseable {
-
-  private static final String SOURCE = "src/main/java";
 
   private final Path root;
   private final Path copy;
@@ -24,68 +28,34 @@ final class MutantBuild implements AutoCloseable {
     this.copy = Files.createTempDirectory("mutant");
   }
 
-  /** Returns the classes of the modules that the mutant changes. */
+  /** Returns the directory with the classes that the mutant changes. */
   Path classesOf(Mutant mutant) throws IOException, InterruptedException {
-    List<Path> sources = new ArrayList<>();
-    for (String module : mutant.modules()) {
-      copy(module);
+    Path classes = Files.createDirectory(copy.resolve("classes"));
+    List<String> arguments = new ArrayList<>(List.of("-d", classes.toString(), "-proc:none"));
+    for (String file : mutant.files()) {
+      Files.createDirectories(copy.resolve(file).getParent());
+      arguments.add(Files.copy(root.resolve(file), copy.resolve(file)).toString());
     }
     apply(mutant);
-    try (Stream<Path> files = Files.walk(copy)) {
-      files
-          .filter(file -> file.toString().endsWith(".java"))
-          .filter(file -> !file.endsWith("module-info.java"))
-          .forEach(sources::add);
-    }
-    return compile(mutant, sources);
-  }
-
-  private void copy(String module) throws IOException {
-    Path from = root.resolve(module).resolve(SOURCE);
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path target = copy.resolve(module).resolve(SOURCE).resolve(from.relativize(file));
-        Files.createDirectories(target.getParent());
-        Files.copy(file, target);
-      }
-    }
-  }
-
-  private void apply(Mutant mutant) throws IOException, InterruptedException {
-    String failure = run("git", "apply", mutant.patch().toAbsolutePath().toString());
-    if (!failure.isEmpty()) {
-      throw new IOException(
-          mutant.patch() + " does not apply any more; create it again: " + failure);
-    }
-  }
-
-  private Path compile(Mutant mutant, List<Path> sources) throws IOException, InterruptedException {
-    Path classes = Files.createDirectory(copy.resolve("classes"));
-    Path list = copy.resolve("sources");
-    Files.write(list, sources.stream().map(Path::toString).toList());
-    String failure =
-        run(
-            Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
-            "-d",
-            classes.toString(),
-            "-classpath",
-            System.getProperty("java.class.path"),
-            "-proc:none",
-            "-nowarn",
-            "@" + list);
-    if (!failure.isEmpty()) {
-      throw new IOException(mutant.patch() + " does not compile: " + failure);
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow(); // has this class path
+    if (javac.run(writer, writer, arguments.toArray(String[]::new)) != 0) {
+      throw new IOException("it does not compile: " + output);
     }
     return classes;
   }
 
-  /** Returns what the command had to say when it failed, or nothing. */
-  private String run(String... command) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(command).directory(copy.toFile()).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    boolean isOver = process.waitFor(2, TimeUnit.MINUTES);
-    return isOver && process.exitValue() == 0 ? "" : "it says: " + output.strip();
+  private void apply(Mutant mutant) throws IOException, InterruptedException {
+    Process git =
+        new ProcessBuilder("git", "apply", mutant.patch().toAbsolutePath().toString())
+            .directory(copy.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
+    if (git.waitFor() != 0) {
+      throw new IOException("it does not apply any more; create it again: " + output);
+    }
   }
 
   @Override

@@ -2,13 +2,14 @@ package io.github.multipaxos.testkit.simulation.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.multipaxos.testkit.simulation.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,20 +21,21 @@ import java.util.concurrent.TimeUnit;
  * goes, and ends with status 1 if one that must be caught was not.
  *
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
- * those to run, with commas between (all); {@code seeds}, how many each may take (2000); {@code
- * seconds}, how long (60), unless it must be caught; {@code first}, the first seed (1); {@code
- * coordination}, whether to run the mutants of that profile, instead of all others (false).
+ * those to run, with commas between, or {@code required} for those that must be caught (all);
+ * {@code seeds}, how many each may take (2000); {@code seconds}, how long (60), unless it must be
+ * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination.
  */
 final class Mutants {
 
   private static final String ROW = "%-48s %-8s %6s %7s  %-5s %-5s %s%n";
 
-  private static final boolean IS_COORDINATION = Boolean.getBoolean(Hunt.COORDINATION);
+  /** Most hunts end within this many seeds, before the optimising compiler would pay for itself. */
+  private static final int FEW_SEEDS = 40;
 
   private final Path root;
-  private final String first = setting("first", "1");
-  private final String seeds = setting("seeds", "2000");
-  private final String seconds = setting("seconds", "60");
+  private final long first = Long.parseLong(setting("first", "1"));
+  private final int seeds = Integer.parseInt(setting("seeds", "2000"));
+  private final int seconds = Integer.parseInt(setting("seconds", "60"));
 
   /** A property that a build passes on may be there and empty. */
   private static String setting(String name, String otherwise) {
@@ -46,7 +48,9 @@ final class Mutants {
   }
 
   /** What a hunt came to. */
-  private record Catch(boolean isCaught, String seeds, String seconds, String sentence) {
+  private record Catch(boolean isCaught, int seeds, double seconds, String sentence) {
+    static final Catch NOTHING = new Catch(false, 0, 0, "");
+
     String invariant() {
       return sentence.isEmpty() ? "" : sentence.substring(0, Math.max(0, sentence.indexOf(':')));
     }
@@ -60,7 +64,8 @@ final class Mutants {
     List<Mutant> mutants = new ArrayList<>();
     for (Mutant mutant : Mutant.in(root.resolve("paxos-testkit/src/test/mutants"))) {
       String number = mutant.name().split("-")[0];
-      if (wanted.equals(Set.of("")) || wanted.contains(number)) {
+      boolean isRequired = wanted.contains("required") && mutant.mustBeCaught();
+      if (wanted.equals(Set.of("")) || wanted.contains(number) || isRequired) {
         mutants.add(mutant);
       }
     }
@@ -68,8 +73,7 @@ final class Mutants {
       System.err.println("no mutant is called any of " + wanted + "; see src/test/mutants");
       System.exit(64);
     }
-    mutants.removeIf(it -> it.profile().equals(Hunt.COORDINATION) != IS_COORDINATION);
-    System.exit(mutants.isEmpty() || new Mutants(root).run(mutants) ? 0 : 1);
+    System.exit(new Mutants(root).run(mutants) ? 0 : 1);
   }
 
   private boolean run(List<Mutant> mutants) throws InterruptedException, ExecutionException {
@@ -78,18 +82,9 @@ final class Mutants {
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
       List<Future<Boolean>> hunts = new ArrayList<>();
-      if (IS_COORDINATION) {
-        hunts.add(hunters.submit(() -> showControl(Tier.MODEL, Hunt.COORDINATION)));
-      } else {
-        for (Tier tier : Tier.values()) {
-          hunts.add(hunters.submit(() -> showControl(tier, "")));
-        }
-      }
-      for (String profile : List.of(Hunt.IDENTITY, Hunt.STORE)) {
-        if (mutants.stream().anyMatch(it -> it.profile().equals(profile))) {
-          hunts.add(hunters.submit(() -> showControl(Tier.FULL, profile)));
-        }
-      }
+      Map<String, Mutant> kinds = new TreeMap<>();
+      mutants.forEach(it -> kinds.putIfAbsent(it.kindOfRun(), it));
+      kinds.values().forEach(example -> hunts.add(hunters.submit(() -> showControl(example))));
       for (Mutant mutant : mutants) {
         hunts.add(hunters.submit(() -> show(mutant)));
       }
@@ -104,24 +99,27 @@ final class Mutants {
     }
   }
 
-  /** In the product as it is, nothing is found. */
-  private boolean showControl(Tier tier, String profile) throws IOException, InterruptedException {
-    String name = "none, " + (profile.isEmpty() ? tier : profile);
-    Catch came = hunt(name, tier, profile, "-", seconds, System.getProperty("java.class.path"));
-    row(name, came.isCaught ? "FOUND" : "good", came, "");
-    return !came.isCaught;
+  /** In the product as it is, the runs that look for this mutant find nothing. */
+  private boolean showControl(Mutant example) throws InterruptedException {
+    String name = "none, " + example.kindOfRun();
+    try {
+      Catch came = hunt(example, "-", seconds, System.getProperty("java.class.path"));
+      row(name, came.isCaught ? "FOUND" : "good", came, "");
+      return !came.isCaught;
+    } catch (IOException e) {
+      return showError(name, e);
+    }
   }
 
-  private boolean show(Mutant mutant) throws IOException, InterruptedException {
+  private boolean show(Mutant mutant) throws InterruptedException {
     try (MutantBuild build = new MutantBuild(root)) {
       String classPath =
           build.classesOf(mutant)
               + System.getProperty("path.separator")
               + System.getProperty("java.class.path");
       // Only the seeds limit these, so that the verdict does not depend on the machine's speed.
-      String limit = mutant.mustBeCaught() ? Integer.toString(Integer.MAX_VALUE) : seconds;
-      Catch came =
-          hunt(mutant.name(), mutant.tier(), mutant.profile(), mutant.expected(), limit, classPath);
+      int limit = mutant.mustBeCaught() ? Integer.MAX_VALUE : seconds;
+      Catch came = hunt(mutant, mutant.expected(), limit, classPath);
       boolean isGood = came.isCaught || !mutant.mustBeCaught();
       row(
           mutant.name(),
@@ -129,7 +127,15 @@ final class Mutants {
           came,
           mutant.expected());
       return isGood;
+    } catch (IOException e) {
+      return showError(mutant.name(), e);
     }
+  }
+
+  /** An error fails the run, but only after the other mutants had their turn. */
+  private static boolean showError(String name, IOException error) {
+    System.out.printf("%-48s ERROR    %s%n", name, error.getMessage());
+    return false;
   }
 
   private static void row(String name, String verdict, Catch came, String expected) {
@@ -139,47 +145,57 @@ final class Mutants {
         name,
         verdict,
         came.seeds,
-        came.seconds,
+        Math.round(came.seconds),
         came.invariant(),
         expected,
         came.sentence.substring(0, Math.min(90, came.sentence.length())));
   }
 
-  private Catch hunt(
-      String name, Tier tier, String profile, String expected, String limit, String classPath)
+  private Catch hunt(Mutant mutant, String expected, int limit, String classPath)
       throws IOException, InterruptedException {
-    Process hunt =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx768m",
-                "-XX:+UseSerialGC",
-                "-classpath",
-                classPath,
-                Hunt.class.getName(),
-                tier.name(),
-                first,
-                seeds,
-                limit,
-                expected,
-                name,
-                profile)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    Catch came = Catch.NOTHING;
+    while (!came.isCaught && came.seeds < seeds && came.seconds < limit) {
+      boolean isFirst = came.seeds == 0;
+      ProcessBuilder jvm =
+          new ProcessBuilder(
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              "-Xmx768m",
+              "-XX:+UseSerialGC",
+              "-XX:TieredStopAtLevel=" + (isFirst ? 1 : 4),
+              "-classpath",
+              classPath,
+              Hunt.class.getName(),
+              mutant.tier().name(),
+              String.valueOf(first + came.seeds),
+              String.valueOf(isFirst ? Math.min(seeds, FEW_SEEDS) : seeds - came.seeds),
+              String.valueOf(limit - (int) came.seconds),
+              expected,
+              mutant.profile());
+      came = add(came, lastLineOf(jvm));
+    }
+    return came;
+  }
+
+  private static String lastLineOf(ProcessBuilder jvm) throws IOException, InterruptedException {
+    Process hunt = jvm.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     try {
       String output = new String(hunt.getInputStream().readAllBytes(), UTF_8).strip();
       hunt.waitFor(1, TimeUnit.MINUTES);
-      return read(name, output.substring(output.lastIndexOf('\n') + 1));
+      return output.substring(output.lastIndexOf('\n') + 1);
     } finally {
       hunt.destroyForcibly();
     }
   }
 
-  private static Catch read(String name, String line) throws IOException {
+  private static Catch add(Catch before, String line) throws IOException {
     String[] words = line.split(" ", 4);
-    if (words.length < 3) {
-      throw new IOException("the hunt for " + name + " ended without a word");
+    if (words.length < 3 || !Set.of("found", "nothing").contains(words[0])) {
+      throw new IOException("the hunt ended without a verdict");
     }
     return new Catch(
-        words[0].equals("found"), words[1], words[2], words.length > 3 ? words[3] : "");
+        words[0].equals("found"),
+        before.seeds + Integer.parseInt(words[1]),
+        before.seconds + Double.parseDouble(words[2]),
+        words.length > 3 ? words[3] : "");
   }
 }
