@@ -43,6 +43,7 @@ final class SimulatedProcess<C, R> {
   private final SteppedNode<NumberedCommand<C>, PlacedResult<R>> node;
   private final DelayCheck delays;
   private final TransferCheck transfers;
+  private final FoundingCheck founding;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
@@ -66,6 +67,7 @@ final class SimulatedProcess<C, R> {
     this.machine = machine;
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
+    this.founding = new FoundingCheck(machine.id(), world.config(), world.coverage());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
     this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
@@ -378,6 +380,7 @@ final class SimulatedProcess<C, R> {
     }
     if (leaderToken != ended && leaderToken != 0) {
       world.leaderTokens().onTerm(machine.id(), ballot, leaderToken);
+      founding.onServes();
       world.observer().onTermStart(machine.id(), leaderToken);
     }
   }
@@ -398,6 +401,7 @@ final class SimulatedProcess<C, R> {
     world.steps().onStep(machine.id(), effects);
     machine.memory().requirePromised(core.promised());
     machine.requireBoundedMemory(core.heldBytes());
+    founding.onStep(events, effects);
     delays.onStep(events, effects, core.chosenThrough());
     for (Effects.ChosenDecree chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);
