@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Grant;
+import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
@@ -23,6 +26,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,18 +229,28 @@ class FoundingTest {
     assertThat(cluster.leader()).isPositive();
   }
 
+  /** A task that saw its grant lapse would return, and not be run again in the same term. */
   @Test
-  void aSoleVoterKeepsItsTermAfterAPause() {
+  void theFirstTaskOfASoleVoterOutlastsTheFoundingAndAPause() {
     prepare(1);
     greet();
-    driver.elect(1);
-    long token = cluster.process(1).leaderToken();
+    List<Grant> grants = new CopyOnWriteArrayList<>();
+    LeaderTask task =
+        grant -> {
+          grants.add(grant);
+          new CountDownLatch(1).await();
+        };
 
-    cluster.process(1).pause();
-    driver.advance(Duration.ofSeconds(30));
-    cluster.process(1).resume();
-    driver.advance(Duration.ofSeconds(5));
+    Registration registration = cluster.node(1).whileLeading(task);
+    try (registration) {
+      driver.await(() -> !grants.isEmpty());
+      cluster.process(1).pause();
+      driver.advance(Duration.ofSeconds(30));
+      assertThat(grants).singleElement().matches(Grant::isValid);
 
-    assertThat(cluster.process(1).leaderToken()).isEqualTo(token);
+      cluster.process(1).resume();
+      driver.advance(Duration.ofSeconds(5));
+      assertThat(grants).singleElement().matches(Grant::isValid);
+    }
   }
 }
