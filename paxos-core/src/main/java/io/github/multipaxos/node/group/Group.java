@@ -85,6 +85,7 @@ public final class Group<C, R> {
   private final Stepper stepper;
   private final GroupStatus status;
   private final ReadyWaiters ready = new ReadyWaiters(this::isReady);
+  private long ledEpoch = -1; // used by the protocol thread only
 
   /**
    * Recovers a group, and connects its components.
@@ -122,7 +123,7 @@ public final class Group<C, R> {
         new StatusView(
             settings.startingIds(),
             settings.self(),
-            host.events().andThen(transfers::observe).andThen(this::tellFounding));
+            host.events().andThen(transfers::observe).andThen(this::tellFounding).andThen(this::handOverAgain));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
     Snapshots snapshots =
         new Snapshots(
@@ -234,6 +235,22 @@ public final class Group<C, R> {
       greeting.ifPresent(it -> inbox.put(new Event.PeerGreeted(opened.member(), it)));
     } else if (event instanceof NodeEvent.MemberDisconnected lost && isFounding()) {
       inbox.put(new Event.PeerDisconnected(lost.member()));
+    }
+  }
+
+  /**
+   * A change of the members ends the leader's term, and a transfer with it, but usually gives the
+   * next term to the same node. Once in an epoch is enough: nodes that all want to hand over would
+   * otherwise pass the leadership around without end.
+   */
+  private void handOverAgain(NodeEvent event) {
+    if (event instanceof NodeEvent.RoleChanged changed
+        && changed.role() == Role.LEADER
+        && changed.ballot().epoch() > ledEpoch) {
+      ledEpoch = changed.ballot().epoch();
+      if (limiter.refusal() != null || limiter.shortage().isPresent()) {
+        handOverLeadership();
+      }
     }
   }
 
