@@ -123,7 +123,10 @@ public final class Group<C, R> {
         new StatusView(
             settings.startingIds(),
             settings.self(),
-            host.events().andThen(transfers::observe).andThen(this::tellFounding).andThen(this::handOverAgain));
+            host.events()
+                .andThen(transfers::observe)
+                .andThen(this::tellFounding)
+                .andThen(this::handOverAgain));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
     Snapshots snapshots =
         new Snapshots(

@@ -2,20 +2,15 @@ package io.github.multipaxos.testkit.node;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.model.Role;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 
 /** Sets an alarm for each command "name millis", and publishes its name when it rings. */
 final class Alarms implements StateMachine<String, Long> {
@@ -33,35 +28,15 @@ final class Alarms implements StateMachine<String, Long> {
   volatile boolean isFragile;
   volatile boolean hasBrokenDeadline;
 
-  static MemoryCluster<Alarms, String, Long> cluster(int nodes) {
-    return MemoryCluster.start(
+  static Replicas<Alarms, String, Long> cluster(int nodes) {
+    return new Replicas<>(
         nodes,
         Alarms::new,
-        Codec.strings(),
-        (alarms, node) -> node.wakeUp(alarms::nextDeadlineMillis, TICK).feed(alarms.feed));
-  }
-
-  static void await(Callable<Boolean> condition) {
-    Awaitility.await()
-        .pollInSameThread()
-        .pollInterval(Duration.ofMillis(5))
-        .atMost(Duration.ofMinutes(1))
-        .until(condition);
-  }
-
-  /** Waits until one of these nodes leads, and returns it. */
-  static int leaderOf(MemoryCluster<?, ?, ?> cluster, int... ids) {
-    int[] leader = new int[1];
-    await(
-        () -> {
-          leader[0] =
-              Arrays.stream(ids)
-                  .filter(id -> cluster.node(id).status().role() == Role.LEADER)
-                  .findFirst()
-                  .orElse(0);
-          return leader[0] != 0;
-        });
-    return leader[0];
+        Replicas.CONFIG,
+        alarms ->
+            PaxosNode.builder(alarms, Codec.strings())
+                .wakeUp(alarms::nextDeadlineMillis, TICK)
+                .feed(alarms.feed));
   }
 
   static int[] allBut(int id) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Forward;
@@ -46,10 +47,10 @@ class AtMostOnceTest {
   @ParameterizedTest
   @EnumSource
   void aCallerOnAFollowerGetsItsResultWhenTheLeaderDies(Death death) {
-    try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.stubborn(3).startLed()) {
       Journals.stabilize(cluster);
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
-      Observations<SentMessage> reached = new Observations<>();
+      Observations<SentMessage> reached = cluster.observations();
       cluster
           .network()
           .loseIf(

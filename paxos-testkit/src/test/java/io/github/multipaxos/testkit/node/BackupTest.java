@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BackupTest {
+class BackupTest implements Form.Repeated {
 
   @TempDir private Path directory;
 
@@ -27,7 +28,7 @@ class BackupTest {
 
   @Test
   void isTakenOnAnyNodeAndContainsWhatWasAcknowledgedOnAnother() throws IOException {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(3).start()) {
       cluster.testMember(1).write();
       long written = cluster.testMember(1).node().status().appliedSlot();
 
@@ -45,7 +46,7 @@ class BackupTest {
   @Test
   void neverReplacesAFile() throws IOException {
     Files.writeString(file(), "precious");
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1).start()) {
       cluster.testMember(1).write();
 
       assertThatThrownBy(() -> cluster.testMember(1).node().backup(file()).join())
@@ -59,7 +60,7 @@ class BackupTest {
   @Test
   void isRejectedByAClosedNode() {
     PaxosNode<?, ?> node;
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1).start()) {
       node = cluster.testMember(1).node();
     }
 
@@ -69,7 +70,7 @@ class BackupTest {
   }
 
   private byte[] backup() throws IOException {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1).start()) {
       cluster.testMember(1).write();
       try (InputStream in = cluster.testMember(1).node().backup().join()) {
         return in.readAllBytes();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node may be closed from the threads that its shutdown waits for. */
-class CallbackTest {
+class CallbackTest implements Form.Repeated {
 
   /** Has the action run on one of the node's own threads. */
   private interface Place extends BiConsumer<PaxosNode<String, String>, Runnable> {}
@@ -42,7 +43,7 @@ class CallbackTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("places")
   void closesFromACallback(Place place) {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
       place.accept(testMember.node(), testMember.node()::close);
@@ -56,7 +57,7 @@ class CallbackTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void closesFromTheListener(boolean whenItLeads) {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1)) {
       TestMember<Journal> testMember = cluster.testMember(1);
       Gate started = new Gate();
       testMember.listener(

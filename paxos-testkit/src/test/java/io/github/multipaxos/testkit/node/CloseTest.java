@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeEvent;
@@ -31,7 +33,7 @@ class CloseTest {
 
   @Test
   void handsLeadershipOverWithoutAnElectionTimeout() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = THREADS.steady(3)) {
       TestMember<Journal> leader =
           cluster.testMember(Cluster.LEADER).config(it -> it.closeTimeout(LONG));
       cluster.startLed();
@@ -52,10 +54,26 @@ class CloseTest {
     }
   }
 
+  @Test
+  void handsLeadershipOverAlthoughAChangeOfTheMembersBeginsAnotherTerm() {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
+      TestMember<Journal> leader =
+          cluster.testMember(Cluster.LEADER).config(it -> it.closeTimeout(LONG));
+      cluster.startLed().beginChange();
+      leader.propose("keeps it from closing between the terms");
+      cluster.runner().after(Duration.ofMillis(10), () -> cluster.network().loseIf(sent -> false));
+
+      leader.close();
+
+      assertThat(Duration.ofNanos(cluster.runner().nanos())).isLessThan(LONG);
+      cluster.awaitLeader(1, 3).write();
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {Cluster.LEADER, 3})
   void finishesWhatIsUnderWayWhetherItLeadsOrNot(int id) {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = THREADS.steady(3)) {
       TestMember<Journal> closing = cluster.testMember(id).config(it -> it.closeTimeout(LONG));
       cluster.startLed();
       List<CompletableFuture<?>> underWay = new ArrayList<>();
@@ -75,7 +93,7 @@ class CloseTest {
   @Test
   @Tag("full")
   void waitsLongerThanByDefaultForWhatIsUnderWayIfToldTo() throws InterruptedException {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = THREADS.quick(1)) {
       TestMember<Journal> testMember = cluster.testMember(1).config(it -> it.closeTimeout(LONG));
       cluster.start();
       testMember.write();
@@ -94,14 +112,14 @@ class CloseTest {
 
   @Test
   void rejectsWhatNoLeaderHasAndDoesNotKnowWhatBecameOfWhatOneHas() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       TestMember<Journal> leaderless = cluster.testMember(1);
       TestMember<Journal> follower = cluster.testMember(3);
       leaderless.close();
       cluster.isolate(leaderless.id());
       leaderless.start();
-      Observations<Message> commands = new Observations<>();
+      Observations<Message> commands = cluster.observations();
       cluster.network().loseIf(sent -> isVote(sent.message(), commands));
 
       CompletableFuture<String> waiting = leaderless.propose("waiting");
@@ -129,7 +147,7 @@ class CloseTest {
 
   @Test
   void rejectsWhateverIsAskedAfterwards() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = THREADS.steady(3).startLed()) {
       TestMember<Journal> testMember = cluster.testMember(3);
       testMember.node().close();
 
@@ -146,7 +164,7 @@ class CloseTest {
 
   @Test
   void answersEveryProposalMadeWhileItCloses() throws InterruptedException {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = THREADS.steady(3).startLed()) {
       TestMember<Journal> testMember = cluster.testMember(3);
       List<Load> loads = new ArrayList<>();
       for (int i = 0; i < 8; i++) {
@@ -170,7 +188,7 @@ class CloseTest {
 
   @Test
   void mayBeClosedAgainAndBySeveralThreadsAtOnce() throws InterruptedException {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = THREADS.steady(3).startLed()) {
       TestMember<Journal> testMember = cluster.testMember(Cluster.LEADER);
       List<Thread> closers = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
@@ -189,29 +207,10 @@ class CloseTest {
     }
   }
 
-  @Test
-  void leavesNoThreadBehindAndLetsGoOfLogAndTransport() throws InterruptedException {
-    Set<Thread> before = Threads.named("paxos-");
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Journals.stabilize(cluster);
-
-      cluster.running().forEach(TestMember::close);
-
-      for (Thread thread : Threads.named("paxos-")) {
-        if (!before.contains(thread)) {
-          thread.join(1000); // an executor has terminated a moment before its last thread ends
-          assertThat(thread.isAlive()).as("%s is alive", thread).isFalse();
-        }
-      }
-      cluster.startLed(); // on the same disks and under the same names
-      assertThat(cluster.testMember(1).node().status().identity().boot()).isEqualTo(2);
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {Cluster.LEADER, 3})
   void showsThatItHasStoppedWhateverItWasBefore(int id) {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = THREADS.steady(3).startLed()) {
       PaxosNode<String, String> node = cluster.testMember(id).node();
 
       node.close();
@@ -225,7 +224,7 @@ class CloseTest {
 
   @Test
   void letsAThreadWaitUntilItHasStopped() throws InterruptedException {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = THREADS.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       AtomicReference<Optional<String>> reason = new AtomicReference<>();
       Thread waiting = new Thread(() -> reason.set(awaitStop(testMember)), "waiting");
@@ -250,7 +249,7 @@ class CloseTest {
 
   @Test
   void refusesToWaitForItsOwnEndOnItsOwnThread() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = THREADS.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
       OperationResult answer =
@@ -263,7 +262,7 @@ class CloseTest {
 
   @Test
   void isClosedWhenCloseReturnsEvenToAThreadThatIsInterrupted() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = THREADS.quick(1).start()) {
       Thread.currentThread().interrupt();
       cluster.testMember(1).close();
       boolean isInterrupted = Thread.interrupted();

@@ -39,7 +39,7 @@ class ClosedLogTest {
             .self(1)
             .members("1=a:1")
             .log(FileLog.in(directory, SMALL))
-            .transport(new WithoutIds(MemoryNetwork.threaded().newTransport()))
+            .transport(MemoryNetwork.threaded().newTransport())
             .start()) {
       node.propose(1L, Duration.ofMinutes(1)).join();
       node.propose(2L, Duration.ofMinutes(1)).join();
@@ -50,7 +50,7 @@ class ClosedLogTest {
       NodeId self = NodeId.of(1);
       log.open(new ClusterId("shop"), self, Set.of(self), state::add, (reason, cause) -> {});
     }
-    assertThat(state.chosenThrough()).isGreaterThanOrEqualTo(3); // the barrier and two commands
+    assertThat(state.chosenThrough()).isGreaterThanOrEqualTo(5); // the founding and two commands
     assertThat(state.votes()).isEmpty();
   }
 }

@@ -3,14 +3,14 @@ package io.github.multipaxos.testkit.node;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.host.Guest;
-import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.memory.MemoryNetwork.SentMessage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -31,78 +32,40 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   /** Leads a steady cluster of more than one node. */
   static final int LEADER = 2;
 
-  private static final AtomicInteger NAMES = new AtomicInteger();
-  private static final Duration QUICK = Duration.ofMillis(150);
-  private static final Duration CALM = Duration.ofMinutes(10);
+  /** Of one width, so that no name is a prefix of another: tests find threads by their names. */
+  private static final AtomicInteger NAMES = new AtomicInteger(100_000);
 
-  /** Whether the members of the clusters that are created share their threads. */
-  static volatile boolean sharesThreads;
-
-  private final String name = "cluster" + NAMES.incrementAndGet();
-  private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final Observations<NodeEvent> events = new Observations<>();
+  private final String name;
+  private final Runner runner;
   private final SortedMap<NodeId, TestMember<M>> testMembers = new TreeMap<>();
-  private final Optional<SharedThreads> host =
-      sharesThreads
-          ? Optional.of(new SharedThreads("host-of-" + name, PaxosConfig.defaults(), why -> {}))
-          : Optional.empty();
 
-  Cluster(int size, Function<NodeId, M> machines) {
+  Cluster(Runner runner, int size, Function<NodeId, M> machines) {
+    this.runner = runner;
+    this.name = runner instanceof Runner.Virtual ? "virtual" : "cluster" + NAMES.incrementAndGet();
     for (int number = 1; number <= size; number++) {
       NodeId id = NodeId.of(number);
       testMembers.put(id, new TestMember<>(id, this, machines, shortTimes()));
-      host.ifPresent(it -> testMember(id.value()).hostedBy(it.tenancy("n" + id, new Guest<>() {})));
     }
   }
 
-  private static PaxosConfig.Builder shortTimes() {
+  /** Only for nodes whose clock waits for them. */
+  static PaxosConfig.Builder shortTimes() {
     return PaxosConfig.builder()
         .tick(Duration.ofMillis(5))
         .heartbeat(Duration.ofMillis(20))
-        .electionTimeout(QUICK)
+        .electionTimeout(Duration.ofMillis(150))
         .retransmit(Duration.ofMillis(50))
         .operationTimeout(Duration.ofSeconds(50))
         .closeTimeout(Duration.ZERO);
   }
 
-  /** A cluster in which a silent leader is soon replaced. Not started yet. */
-  static Cluster<Journal> quick(int size) {
-    Cluster<Journal> cluster = new Cluster<>(size, Journal::new);
-    cluster
-        .testMembers()
-        .forEach(testMember -> testMember.config(it -> it.applyApart(true))); // it may be held up
-    return cluster;
-  }
-
-  /**
-   * A cluster in which {@link #LEADER} leads for as long as the test runs, even if threads of this
-   * process stall: node 1 campaigns early and transfers leadership, and the others have election
-   * timeouts of minutes. Not started yet.
-   */
-  static Cluster<Journal> steady(int size) {
-    Cluster<Journal> cluster = quick(size);
-    cluster.testMembers().stream()
-        .skip(size == 1 ? 0 : 1) // a sole voter campaigns at once
-        .forEach(testMember -> testMember.config(it -> it.electionTimeout(CALM)));
-    return cluster;
-  }
-
-  /** As {@link #quick}, but {@link #LEADER} goes on believing that it leads for minutes. */
-  static Cluster<Journal> stubborn(int size) {
-    Cluster<Journal> cluster = quick(size);
-    cluster
-        .testMembers()
-        .forEach(testMember -> testMember.config(it -> it.electionTimeout(QUICK.multipliedBy(4))));
-    cluster.testMember(LEADER).config(it -> it.electionTimeout(CALM));
-    return cluster;
-  }
-
   // Starting and stopping
 
-  /** Starts every node, and waits for a leader. */
+  /** Starts every node, and waits until all are ready. */
   Cluster<M> start() {
     testMembers().forEach(TestMember::start);
-    awaitLeader();
+    await("all nodes to be ready", () -> testMembers().stream().allMatch(TestMember::isReady));
+    runner.settle();
     return this;
   }
 
@@ -123,6 +86,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
     testMember(id)
         .events()
         .awaitOne("node " + id + " to be told so", event -> isLeadBy(NodeId.of(id), event));
+    runner.settle();
   }
 
   private static boolean isLeadBy(NodeId id, NodeEvent event) {
@@ -130,28 +94,56 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
         && changed.leader().equals(Optional.of(id));
   }
 
-  /** Closes what is still up, all at the same time. */
+  /** Closes what is still up. */
   @Override
   public void close() {
-    network.healAll();
-    List<Thread> closers = new ArrayList<>();
-    for (TestMember<M> testMember : testMembers()) {
-      testMember.disk().resumeSyncs();
-      if (testMember.isUp()) {
-        closers.add(new Thread(testMember::close, "closer-" + testMember.id()));
-      }
-    }
-    closers.forEach(Thread::start);
-    closers.forEach(Cluster::join);
-    host.ifPresent(SharedThreads::close);
+    network().healAll();
+    testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
+    runner.runAll(running().stream().<Runnable>map(it -> it::close).toList());
+    runner.close();
   }
 
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      throw new AssertionError("interrupted while closing", e);
-    }
+  // Waiting
+
+  Runner runner() {
+    return runner;
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    runner.await(what, condition);
+  }
+
+  /** Returns an empty list for whose entries the test can wait. */
+  <T> Observations<T> observations() {
+    return new Observations<>(runner);
+  }
+
+  /** Returns the messages that are sent from now on. None is lost any more. */
+  Observations<SentMessage> sentMessages() {
+    Observations<SentMessage> seen = observations();
+    network()
+        .loseIf(
+            sent -> {
+              seen.add(sent);
+              return false;
+            });
+    return seen;
+  }
+
+  /** Begins a change of the members that cannot end before messages are no longer lost. */
+  void beginChange() {
+    Observations<Message> stopSigns = observations();
+    network()
+        .loseIf(
+            sent -> {
+              if (sent.message() instanceof Message.Accept accept
+                  && accept.decree() instanceof Decree.StopSign) {
+                stopSigns.add(accept);
+              }
+              return sent.message() instanceof Message.Accepted;
+            });
+    awaitLeader().node().changeMembers(to -> to.addLearner(9, "memory:9"));
+    stopSigns.awaitOne("the stop sign", it -> true);
   }
 
   // Members
@@ -161,7 +153,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   }
 
   MemoryNetwork network() {
-    return network;
+    return runner.network();
   }
 
   Members members() {
@@ -187,11 +179,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
 
   /** Isolates that node from all others. */
   void isolate(NodeId id) {
-    network.isolate(id, testMembers.keySet());
-  }
-
-  void happened(NodeEvent event) {
-    events.add(event);
+    network().isolate(id, testMembers.keySet());
   }
 
   /** Waits until one of these nodes leads, or one of all if none is named; returns it. */
@@ -200,9 +188,8 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
         ids.length == 0
             ? List.copyOf(testMembers())
             : IntStream.of(ids).mapToObj(this::testMember).toList();
-    events.await(
-        "a leader among " + Arrays.toString(ids),
-        all -> among.stream().anyMatch(TestMember::leads));
+    await(
+        "a leader among " + Arrays.toString(ids), () -> among.stream().anyMatch(TestMember::leads));
     return among.stream().filter(TestMember::leads).findFirst().orElseGet(() -> awaitLeader(ids));
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Many clients on all nodes, and leaders that change meanwhile: what they see is one store. */
-class ConcurrencyTest {
+class ConcurrencyTest implements Form.Repeated {
 
   private static final int CLIENTS = 16;
   private static final int OPERATIONS = 40;
@@ -28,7 +29,7 @@ class ConcurrencyTest {
 
   @Test
   void isLinearizableWhileLeadersAreCutOffAndHandOver() throws InterruptedException {
-    try (Cluster<Store> cluster = new Cluster<>(3, node -> new Store())) {
+    try (Cluster<Store> cluster = on(THREADS).cluster(3, node -> new Store())) {
       cluster.start();
 
       run(cluster, 1, ConcurrencyTest::cutTheLeaderOff);

@@ -3,7 +3,7 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Members;
-import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,19 +16,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules D5 and L11, on real files and real sockets: records are silently corrupted. */
+/** Rules D5 and L11, on real files: records are silently corrupted. */
 class DamagedFilesTest {
 
   private static final int COMMANDS = 20;
 
   @TempDir Path parent;
+  private final Sites world = new Sites();
   private final List<Site> sites = new ArrayList<>();
 
   @BeforeEach
   void begin() throws IOException {
-    Members members = Loopback.members(3);
+    Members members = DrivenCluster.members(3);
     for (int id = 1; id <= 3; id++) {
-      sites.add(new Site(members, id, directory(id)));
+      sites.add(new Site(world, members, id, directory(id)));
     }
   }
 

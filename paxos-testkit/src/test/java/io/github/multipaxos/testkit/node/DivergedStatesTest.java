@@ -8,8 +8,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.log.FileLogOptions;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -28,6 +27,7 @@ class DivergedStatesTest {
 
   private static final int SLOTS_UNTIL_COMPARED = 64;
 
+  private final Sites sites = new Sites();
   private final List<Total> totals = new ArrayList<>();
   private final List<PaxosNode<Long, Long>> nodes = new ArrayList<>();
 
@@ -71,17 +71,19 @@ class DivergedStatesTest {
 
   private void start(boolean isDeterministic) throws IOException {
     stop();
-    MemoryNetwork network = MemoryNetwork.threaded();
+
     for (int id = 1; id <= 3; id++) {
       Total total = new Total(isDeterministic ? 0 : id);
       totals.add(total);
       nodes.add(
-          PaxosNode.builder(total, Codec.longs())
-              .self(id)
-              .members("1=memory:1,2=memory:2,3=memory:3")
-              .log(FileLog.in(directory(id)))
-              .transport(network.newTransport())
-              .start());
+          sites.start(
+              id,
+              PaxosNode.builder(total, Codec.longs())
+                  .self(id)
+                  .members("1=memory:1,2=memory:2,3=memory:3")
+                  .log(
+                      sites.newLog(
+                          directory(id), FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A node that cannot trust its disk or its state machine stops, says why, and answers everybody.
  */
-class FailStopTest {
+class FailStopTest implements Form.Repeated {
 
   static Stream<Named<BiConsumer<MemoryDisk, String>>> failures() {
     return Stream.of(
@@ -58,7 +59,7 @@ class FailStopTest {
   @ParameterizedTest
   @MethodSource("failures")
   void stopsWhenItsLogFailsAndTheOthersGoOn(BiConsumer<MemoryDisk, String> failure) {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3).startLed()) {
       TestMember<Journal> failing = cluster.testMember(3);
       Journals.stabilize(cluster);
       beforeItsNextVote(
@@ -81,7 +82,7 @@ class FailStopTest {
 
   @Test
   void isReplacedWhenItLedAndItsLogFailsAndComesBackWhenItIsRestarted() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(3).start()) {
       TestMember<Journal> leader = cluster.awaitLeader();
       String before = leader.write();
       leader.disk().failNextSync("bad sector 17");
@@ -98,7 +99,7 @@ class FailStopTest {
 
   @Test
   void stopsEveryNodeAtTheSameSlotForTheSameReasonWhenTheStateMachineThrows() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3).startLed()) {
       cluster
           .testMembers()
           .forEach(testMember -> testMember.machine().beforeEach(FailStopTest::throwAtPoison));
@@ -124,7 +125,7 @@ class FailStopTest {
   /** Two threads apply in turns. One that waits for its turn meanwhile must not go on. */
   @Test
   void appliesNothingToAStateMachineThatHasThrown() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.write();
       long slot = testMember.machine().entries().get(0).at().slot();
@@ -150,7 +151,7 @@ class FailStopTest {
 
   @Test
   void stopsEveryNodeWhenACommandCannotBeDecoded() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3)) {
       Codec<String> codec =
           Codec.of(
               text -> Codec.strings().encode(text),
@@ -177,7 +178,7 @@ class FailStopTest {
 
   @Test
   void stopsAloneWhenItsStateMachineAloneThrowsAndCatchesUpWhenItIsMendedAndRestarted() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3).startLed()) {
       TestMember<Journal> failing = cluster.testMember(3);
       failing.machine().beforeEach(FailStopTest::throwAtPoison);
 
@@ -195,7 +196,7 @@ class FailStopTest {
 
   @Test
   void answersEverybodyAndStopsEvenIfNeitherTransportNorLogCanBeClosed() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3)) {
       TestMember<Journal> failing = cluster.testMember(3);
       failing.transport(BadlyClosingTransport::new).log(FailStopTest::badlyClosing);
       cluster.startLed();

@@ -10,11 +10,12 @@ import java.io.IOException;
 /** A store on a disk that is full for as long as a test wants it to be. */
 final class FailingSnapshots extends Decorator<SnapshotStore> {
 
-  private final Observations<String> failures = new Observations<>();
+  private final Observations<String> failures;
   private volatile boolean isFull;
 
-  FailingSnapshots(SnapshotStore store) {
+  FailingSnapshots(SnapshotStore store, Waiter waiter) {
     super(store);
+    this.failures = new Observations<>(waiter);
   }
 
   void fill(boolean isFull) {

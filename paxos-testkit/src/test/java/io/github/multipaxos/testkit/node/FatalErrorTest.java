@@ -1,11 +1,12 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 /** An error that concerns the whole process stops the node with its reason, on any thread. */
-class FatalErrorTest {
+class FatalErrorTest implements Form.Repeated {
 
   private static final String MESSAGE = "Java heap space";
 
@@ -22,7 +23,7 @@ class FatalErrorTest {
   /** The state machine is not at fault, so the message must not ask to fix it. */
   @Test
   void whileACommandIsApplied() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.machine().beforeEach(command -> runOutOfMemory());
 
@@ -37,7 +38,7 @@ class FatalErrorTest {
 
   @Test
   void whileASnapshotIsWritten() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.machine().beforeWriting(FatalErrorTest::runOutOfMemory);
 
@@ -49,7 +50,7 @@ class FatalErrorTest {
 
   @Test
   void whileTheStateIsCaptured() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.machine().beforeCapture(FatalErrorTest::runOutOfMemory);
 
@@ -61,7 +62,7 @@ class FatalErrorTest {
 
   @Test
   void whileAQueryRuns() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
       testMember.read(
@@ -76,7 +77,7 @@ class FatalErrorTest {
 
   @Test
   void whileTheListenerIsCalled() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1)) {
       TestMember<Journal> testMember = cluster.testMember(1).listener(event -> runOutOfMemory());
 
       testMember.start();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
@@ -11,14 +12,13 @@ import org.junit.jupiter.api.Test;
 class HealingTest {
 
   private final SpyLog[] log = new SpyLog[1];
-  private final Observations<SentMessage> sentMessages = new Observations<>();
 
   @Test
   void aNodeThatCannotReadItsLogSaysThatItLacksWhatAPeerAsksForAndGoesOn() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster.testMember(Cluster.LEADER).log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
-      cluster.network().loseIf(this::look);
+      Observations<SentMessage> sentMessages = cluster.sentMessages();
       cluster.isolate(NodeId.of(3));
       String command = cluster.testMember(Cluster.LEADER).write();
       log[0].failReads(true);
@@ -33,11 +33,6 @@ class HealingTest {
     }
   }
 
-  private boolean look(SentMessage sent) {
-    sentMessages.add(sent);
-    return false;
-  }
-
   private static boolean isLacking(SentMessage sent) {
     return sent.from().value() == Cluster.LEADER
         && sent.to().value() == 3
@@ -49,26 +44,20 @@ class HealingTest {
   /** Its queue holds one command; what comes while that is applied has to be read from the log. */
   @Test
   void aNodeThatCannotReadWhatItHasToApplyStopsAndSaysWhatToDo() {
-    Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       TestMember<Journal> testMember = cluster.testMember(3);
       testMember
           .config(it -> it.applyQueueBytes(1))
           .log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
-      testMember.machine().holdUp("held", gate);
-      OperationResult.of(cluster.testMember(1).propose("held"));
-      gate.awaitSomebody();
+      testMember.process().holdStateMachine(true);
+      cluster.testMember(1).write();
       log[0].failReads(true);
-      long before = testMember.node().status().chosenSlot();
 
       for (int i = 0; i < 3; i++) {
         cluster.testMember(1).write();
       }
-      while (testMember.node().status().chosenSlot() < before + 3) {
-        Thread.onSpinWait(); // the others are a majority without it
-      }
-      gate.open();
+      testMember.process().holdStateMachine(false);
 
       assertThat(testMember.awaitFailure())
           .contains("cannot apply slot ")

@@ -2,32 +2,42 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
-import java.io.InputStream;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.testkit.Stateless;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import java.io.IOException;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What is quick is applied on the protocol thread, and the rest on the apply thread. */
 class InlineApplyNodeTest {
 
-  /** Notes the threads that touch it. The command "slow" takes a while. */
-  private static final class Watched implements StateMachine<String, String> {
-    private static final long SLOW_NANOS = 20_000_000;
+  private static final long SLOW_NANOS = 20_000_000;
+
+  private final Watched machine = new Watched();
+  private final String name = "inline-" + UUID.randomUUID();
+
+  /** Notes the threads that touch it. It is the node's clock too: only "slow" takes any time. */
+  private static final class Watched implements Stateless<String, String>, TimeSource {
 
     private final Queue<String> threads = new ConcurrentLinkedQueue<>();
+    private final AtomicLong nanos = new AtomicLong();
 
     @Override
     public String apply(String command, Moment at) {
       note();
-      long end = System.nanoTime() + SLOW_NANOS;
-      while (command.equals("slow") && System.nanoTime() < end) {
-        LockSupport.parkNanos(SLOW_NANOS);
-      }
+      nanos.addAndGet(command.equals("slow") ? SLOW_NANOS : 0);
       return command;
     }
 
@@ -37,59 +47,66 @@ class InlineApplyNodeTest {
     }
 
     @Override
-    public Snapshot snapshot() {
-      return out -> {};
+    public long nanos() {
+      return nanos.get();
     }
 
     @Override
-    public void restore(InputStream in) {}
+    public long wallMillis() {
+      return 0;
+    }
   }
 
-  private static Cluster<Watched> cluster(boolean isApart) {
-    Cluster<Watched> cluster = new Cluster<>(1, node -> new Watched());
-    cluster.testMember(1).config(it -> it.applyApart(isApart));
-    return cluster.start();
+  private PaxosNode<String, String> start(boolean isApart) throws IOException {
+    PaxosNode.Builder<String, String> builder =
+        PaxosNode.builder(machine, Codec.strings())
+            .cluster(name)
+            .self(1)
+            .members("1=memory:1")
+            .log(MemoryLog.threaded(new MemoryDisk()))
+            .transport(MemoryNetwork.threaded().newTransport())
+            .config(PaxosConfig.builder().applyApart(isApart).build());
+    BuilderAccess.setTime(builder, machine);
+    PaxosNode<String, String> node = builder.start();
+    machine.nanos.addAndGet(PaxosConfig.defaults().tick().toNanos()); // it campaigns at a tick
+    return node;
   }
 
-  private static void propose(TestMember<Watched> testMember, String command, int times) {
+  /**
+   * An apply thread that is still awake takes the next command too, so each waits for its sleep.
+   */
+  private void propose(PaxosNode<String, String> node, String command, int times) {
+    Thread applying = Threads.named("paxos-" + name + "-1-apply").iterator().next();
     for (int i = 0; i < times; i++) {
-      assertThat(OperationResult.of(testMember.propose(command)))
+      Waiter.POLLING.await("it to sleep", () -> applying.getState() == Thread.State.TIMED_WAITING);
+      assertThat(OperationResult.of(node.propose(command)))
           .isEqualTo(new OperationResult.Done(command));
     }
   }
 
   @Test
-  void appliesQuickCommandsOnTheProtocolThread() {
-    try (Cluster<Watched> cluster = cluster(false)) {
-      propose(cluster.testMember(1), "quick", 100);
+  void appliesQuickCommandsOnTheProtocolThread() throws IOException {
+    try (PaxosNode<String, String> node = start(false)) {
+      propose(node, "quick", 100);
 
-      assertThat(cluster.testMember(1).machine().threads).hasSize(100);
-      Alarms.await( // a first entry that was held up suspends inline work for a while
-          () -> {
-            propose(cluster.testMember(1), "quick", 1);
-            return cluster.testMember(1).machine().threads.contains("protocol");
-          });
+      assertThat(machine.threads).hasSize(100).contains("protocol");
     }
   }
 
   @Test
-  void leavesASlowStateMachineToTheApplyThread() {
-    try (Cluster<Watched> cluster = cluster(false)) {
-      propose(cluster.testMember(1), "slow", 20);
+  void leavesASlowStateMachineToTheApplyThread() throws IOException {
+    try (PaxosNode<String, String> node = start(false)) {
+      propose(node, "slow", 20);
 
-      Queue<String> threads = cluster.testMember(1).machine().threads;
-      assertThat(threads.stream().filter("apply"::equals).count()).isGreaterThan(10);
+      assertThat(machine.threads).filteredOn("apply"::equals).hasSizeGreaterThanOrEqualTo(19);
     }
   }
 
   @Test
-  void appliesAndReadsApartIfAskedTo() {
-    try (Cluster<Watched> cluster = cluster(true)) {
-      TestMember<Watched> testMember = cluster.testMember(1);
-
-      propose(testMember, "quick", 20);
-      Watched machine = testMember.machine();
-      OperationResult.of(testMember.node().read(Consistency.LINEARIZABLE, machine::note));
+  void appliesAndReadsApartIfAskedTo() throws IOException {
+    try (PaxosNode<String, String> node = start(true)) {
+      propose(node, "quick", 20);
+      OperationResult.of(node.read(Consistency.LINEARIZABLE, machine::note));
 
       assertThat(machine.threads).hasSize(21).containsOnly("apply");
     }

@@ -21,14 +21,15 @@ final class Journal implements StateMachine<String, String> {
   record Entry(String command, Moment at) {}
 
   private final NodeId node;
-  private final Observations<Entry> entries = new Observations<>();
+  private final Observations<Entry> entries;
   private volatile Consumer<String> before = command -> {};
   private volatile Runnable beforeCapture = () -> {};
   private volatile Runnable beforeWriting = () -> {};
   private volatile Runnable beforeRestore = () -> {};
 
-  Journal(NodeId node) {
+  Journal(NodeId node, Waiter waiter) {
     this.node = node;
+    this.entries = new Observations<>(waiter);
   }
 
   /** Does this before each command is written down; it may block, or throw. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Continuous load, and leaders that come and go. */
 class LeaderLossTest {
 
-  /** How much later than its deadline an answer may come, on a machine that has much else to do. */
-  private static final Duration GRACE = Duration.ofSeconds(10);
+  /** How much later than its deadline an answer may come: two ticks. */
+  private static final Duration GRACE = Duration.ofMillis(10);
 
   private static final Duration LONG = Duration.ofSeconds(20);
 
@@ -38,7 +38,7 @@ class LeaderLossTest {
   @ParameterizedTest
   @MethodSource("ends")
   void writesResumeAndEveryAnswerIsTrueWhenTheLeaderGoes(Consumer<TestMember<Journal>> end) {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       TestMember<Journal> leader = cluster.awaitLeader();
       List<Load> patient = loadOn(cluster.others(leader), "patient", LONG);
       loadOn(cluster.testMembers(), "hasty", SHORT);
@@ -55,7 +55,7 @@ class LeaderLossTest {
   @Test
   @Tag("full")
   void writesResumeAndEveryAnswerIsTrueWhenOneLeaderAfterTheOtherIsCutOff() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       List<Load> patient = loadOn(cluster.testMembers(), "patient", LONG);
       loadOn(cluster.testMembers(), "hasty", SHORT);
 
@@ -76,7 +76,7 @@ class LeaderLossTest {
 
   @Test
   void everyAnswerIsTrueWhileLeadershipIsHandedAround() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       List<Load> patient = loadOn(cluster.testMembers(), "patient", LONG);
       loadOn(cluster.testMembers(), "hasty", SHORT);
 
@@ -99,11 +99,6 @@ class LeaderLossTest {
     return more;
   }
 
-  @AfterEach
-  void end() {
-    loads.forEach(Load::close);
-  }
-
   /** Every answer is one of three, in time, and agrees with what was applied. */
   private void assertAnswersAreTrue(Cluster<Journal> cluster) {
     loads.forEach(Load::close);
@@ -113,9 +108,10 @@ class LeaderLossTest {
           .allSatisfy(
               one -> {
                 assertThat(one.answer()).isNotInstanceOf(OperationResult.Thrown.class);
-                assertThat(one.afterNanos()).isLessThan(load.deadline().plus(GRACE).toNanos());
+                assertThat(one.afterNanos())
+                    .isLessThanOrEqualTo(load.deadline().plus(GRACE).toNanos());
               });
-      assertThat(applied).containsAll(load.commands(OperationResult::isDone));
+      assertThat(load.commands(OperationResult::isDone)).allMatch(applied::contains);
       assertThat(load.commands(OperationResult.Rejected.class::isInstance))
           .noneMatch(applied::contains);
     }

@@ -1,16 +1,12 @@
 package io.github.multipaxos.testkit.node;
 
-import static io.github.multipaxos.testkit.node.Alarms.allBut;
-import static io.github.multipaxos.testkit.node.Alarms.await;
-import static io.github.multipaxos.testkit.node.Alarms.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
-import java.time.Duration;
+import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class LeaderTaskTest {
 
   private final BlockingQueue<Run> runs = new LinkedBlockingQueue<>();
+  private final HeldClock clock = new HeldClock();
   private MemoryCluster<Alarms, String, Long> cluster;
 
   private record Run(int node, Grant grant, String rung, CompletableFuture<Void> interrupted) {
@@ -36,18 +33,12 @@ class LeaderTaskTest {
   @AfterEach
   void close() {
     cluster.close();
+    clock.close();
   }
 
-  /**
-   * Even a lone leader ends its term after a pause of the process as long as the election timeout.
-   */
-  private static MemoryCluster<Alarms, String, Long> alone() {
-    PaxosConfig patient =
-        PaxosConfig.builder()
-            .electionTimeout(Duration.ofMinutes(1))
-            .closeTimeout(Duration.ZERO)
-            .build();
-    return MemoryCluster.start(1, Alarms::new, Codec.strings(), patient);
+  private MemoryCluster<Alarms, String, Long> start(int nodes) {
+    return MemoryCluster.start(
+        nodes, Alarms::new, Codec.strings(), (alarms, node) -> clock.attach(node));
   }
 
   private Registration register(int id) {
@@ -72,9 +63,9 @@ class LeaderTaskTest {
 
   @Test
   void movesToTheNextLeaderWithAHigherTokenAndTheWholeState() throws Exception {
-    cluster = Alarms.cluster(3);
+    cluster = start(3);
     cluster.node(1).propose("before 0").join();
-    int first = leaderOf(cluster, 1, 2, 3);
+    int first = cluster.node(1).status().leader().orElseThrow().value();
     for (int id = 1; id <= 3; id++) {
       register(id);
     }
@@ -84,20 +75,18 @@ class LeaderTaskTest {
     cluster.isolate(old.node);
 
     old.assertEnds();
-    leaderOf(cluster, allBut(old.node));
+
     Run next = runs.take();
-    assertThat(next.grant.token()).isGreaterThan(old.grant.token());
-    if (next.grant.token() > slot) { // a slow machine may have had an election before the command
-      assertThat(next.rung).contains("last@");
-    }
+    assertThat(next.grant.token()).isGreaterThan(old.grant.token()).isGreaterThan(slot);
+    assertThat(next.rung).contains("last@");
   }
 
   @Test
   void beginsAgainAfterAChangeOfTheMembers() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     register(1);
     Run old = runs.take();
-    await(old.grant::isValid);
+    Waiter.POLLING.await("a valid grant", old.grant::isValid);
 
     beginEpoch();
 
@@ -107,7 +96,7 @@ class LeaderTaskTest {
 
   @Test
   void waitsForTheRunOfTheEarlierTerm() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     CompletableFuture<Void> mayReturn = new CompletableFuture<>();
     BlockingQueue<Boolean> starts = new LinkedBlockingQueue<>();
     cluster
@@ -131,7 +120,7 @@ class LeaderTaskTest {
 
   @Test
   void hasReturnedWhenItsRegistrationOrItsNodeIsClosed() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     Registration registration = register(1);
     Run first = runs.take();
     register(1);
@@ -150,7 +139,7 @@ class LeaderTaskTest {
 
   @Test
   void endsWhenItsNodeFails() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     register(1);
     Run run = runs.take();
 
@@ -162,7 +151,7 @@ class LeaderTaskTest {
 
   @Test
   void mayCloseItsOwnNode() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     var node = cluster.node(1);
 
     node.whileLeading(grant -> node.close());
@@ -172,7 +161,7 @@ class LeaderTaskTest {
 
   @Test
   void runsAgainInItsTermAfterAnExceptionButNotAfterAReturn() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     BlockingQueue<Grant> returning = new LinkedBlockingQueue<>();
     cluster.node(1).whileLeading(returning::add);
     Grant kept = returning.take();
@@ -189,14 +178,14 @@ class LeaderTaskTest {
 
     assertThat(runs.take().grant.token()).isEqualTo(kept.token());
     assertThat(returning).isEmpty();
-    await(kept::isValid);
+    Waiter.POLLING.await("a valid grant", kept::isValid);
     cluster.node(1).close();
     kept.lost().join();
   }
 
   @Test
   void neverLosesAGrantThatItHasClosed() throws Exception {
-    cluster = alone();
+    cluster = start(1);
     Registration registration = register(1);
     Run run = runs.take();
 

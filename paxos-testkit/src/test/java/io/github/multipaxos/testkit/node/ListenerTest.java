@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +16,7 @@ import io.github.multipaxos.NodeEvent.Stopped;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.util.List;
@@ -24,19 +27,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** A listener receives the events of a node, and cannot harm the node. */
-class ListenerTest {
+class ListenerTest implements Form.Repeated {
 
   @Test
   void tellsTheLifeOfANodeInOrder() {
-    Cluster<Journal> cluster = Cluster.steady(1).start();
+    Cluster<Journal> cluster = on(VIRTUAL).steady(1).start();
     TestMember<Journal> testMember = cluster.testMember(1);
     Ballot ballot = testMember.node().status().ballot();
+    ClusterConfiguration founded = testMember.node().status().members();
 
     cluster.close();
 
     assertThat(testMember.events().all())
         .containsExactly(
-            new RoleChanged(Role.CANDIDATE, ballot),
+            new RoleChanged(Role.CANDIDATE, new Ballot(1, testMember.id())),
+            new MembersChanged(founded),
             new RoleChanged(Role.LEADER, ballot),
             new LeaderChanged(Optional.of(testMember.id()), ballot),
             new Stopped(Optional.empty()));
@@ -44,7 +49,7 @@ class ListenerTest {
 
   @Test
   void tellsTheRoleBeforeTheLeaderWhereBothChange() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3).startLed()) {
       TestMember<Journal> next = cluster.testMember(3);
       TestMember<Journal> last = cluster.testMember(Cluster.LEADER);
 
@@ -81,7 +86,7 @@ class ListenerTest {
 
   @Test
   void tellsWhichMembersComeAndGo() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3).startLed()) {
       Observations<NodeEvent> events = cluster.testMember(1).events();
       NodeId three = NodeId.of(3);
 
@@ -106,7 +111,7 @@ class ListenerTest {
   /** The removed node is told what has happened, and so is everybody who still uses it. */
   @Test
   void tellsARemovedNodeAndItsCallersThatItWasRemoved() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3).startLed()) {
       NodeId three = NodeId.of(3);
       TestMember<Journal> removed = cluster.testMember(3);
 
@@ -135,7 +140,7 @@ class ListenerTest {
   @Test
   void tellsALaterListenerWhatHappensFromThenOn() {
     List<NodeEvent> later = new CopyOnWriteArrayList<>();
-    Cluster<Journal> cluster = Cluster.steady(1).start();
+    Cluster<Journal> cluster = on(VIRTUAL).steady(1).start();
 
     cluster.testMember(1).node().addListener(later::add);
     cluster.close();
@@ -148,7 +153,7 @@ class ListenerTest {
   void goesOnTellingAListenerThatThrows() {
     RuntimeException exception = new IllegalStateException("the listener is broken");
     Error error = new AssertionError("the listener is badly broken");
-    try (Cluster<Journal> cluster = Cluster.steady(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(1)) {
       TestMember<Journal> testMember =
           cluster.testMember(1).listener(event -> throwEither(event, exception, error));
       cluster.start();
@@ -157,7 +162,7 @@ class ListenerTest {
       testMember.node().close();
 
       assertThat(answer.isDone()).isTrue();
-      assertThat(testMember.events().all()).hasSize(4).endsWith(new Stopped(Optional.empty()));
+      assertThat(testMember.events().all()).hasSize(5).endsWith(new Stopped(Optional.empty()));
       assertThat(testMember.node().status().failure()).isEmpty();
     }
   }
@@ -172,7 +177,7 @@ class ListenerTest {
   @Test
   void isNotHeldUpByAListenerThatBlocks() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3)) {
       cluster.testMembers().forEach(testMember -> testMember.listener(event -> gate.pass()));
       cluster.testMembers().forEach(TestMember::start);
 
@@ -194,7 +199,7 @@ class ListenerTest {
   @Test
   void forgetsTheOldestEventsWhenAListenerBlocksForVeryLong() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.quick(2)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(2)) {
       TestMember<Journal> testMember = cluster.testMember(1).listener(event -> gate.pass());
       Visitor visitor = new Visitor(cluster, NodeId.of(2));
       testMember.start();

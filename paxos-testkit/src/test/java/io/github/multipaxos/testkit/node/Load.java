@@ -4,16 +4,11 @@ import io.github.multipaxos.PaxosNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
  * A client that proposes a command every millisecond on one node, several at a time, until it is
- * told to end or the node says that it has stopped. No faster, or a node that has been away could
- * not catch up on a machine that is busy with other things.
+ * told to end or the node says that it has stopped.
  */
 final class Load {
 
@@ -25,46 +20,49 @@ final class Load {
   private final PaxosNode<String, String> node;
   private final String name;
   private final Duration deadline;
-  private final Semaphore free = new Semaphore(AT_A_TIME);
-  private final Observations<Ended> ended = new Observations<>();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final Runner runner;
+  private final Observations<Ended> ended;
   private int proposed;
+  private volatile boolean isEnding;
 
   private Load(TestMember<Journal> testMember, String name, Duration deadline) {
     this.node = testMember.node();
     this.name = name;
     this.deadline = deadline;
+    this.runner = testMember.runner();
+    this.ended = new Observations<>(runner);
   }
 
   /** Begins to propose commands called {@code name-0}, {@code name-1} and so on. */
   static Load on(TestMember<Journal> testMember, String name, Duration deadline) {
     Load load = new Load(testMember, name, deadline);
-    load.clock.scheduleWithFixedDelay(load::proposeNext, 0, 1, TimeUnit.MILLISECONDS);
+    load.proposeNext();
     return load;
   }
 
-  private void proposeNext() {
-    if (free.tryAcquire()) {
-      propose(name + "-" + proposed);
-      proposed++;
+  private synchronized void proposeNext() {
+    if (!isEnding) {
+      if (proposed - ended.size() < AT_A_TIME) {
+        propose(name + "-" + proposed++);
+      }
+      runner.after(Duration.ofMillis(1), this::proposeNext);
     }
   }
 
   private void propose(String command) {
-    long startNanos = System.nanoTime();
+    long startNanos = runner.nanos();
     node.propose(command, deadline)
         .whenComplete(
             (result, failure) -> {
-              long nanos = System.nanoTime() - startNanos;
+              long nanos = runner.nanos() - startNanos;
               OperationResult answer =
                   failure == null
                       ? new OperationResult.Done(result)
                       : OperationResult.ofFailure(failure);
               ended.add(new Ended(command, answer, nanos));
               if (answer.equals(OperationResult.STOPPED)) {
-                clock.shutdown();
+                isEnding = true;
               }
-              free.release();
             });
   }
 
@@ -88,17 +86,13 @@ final class Load {
 
   /** Proposes nothing more, and waits for the last answer. */
   void close() {
-    clock.shutdown();
-    try {
-      long millis = Observations.MAX_WAIT.toMillis();
-      if (!clock.awaitTermination(millis, TimeUnit.MILLISECONDS)
-          || !free.tryAcquire(AT_A_TIME, millis, TimeUnit.MILLISECONDS)) {
-        throw new AssertionError("a proposal of " + name + " was never answered");
-      }
-      free.release(AT_A_TIME);
-    } catch (InterruptedException e) {
-      throw new AssertionError("interrupted while ending the load", e);
-    }
+    int count = stop();
+    ended.await("the last answer to " + name, all -> all.size() == count);
+  }
+
+  private synchronized int stop() {
+    isEnding = true;
+    return proposed;
   }
 
   Duration deadline() {

@@ -18,7 +18,7 @@ final class Logs {
     for (TestMember<Journal> testMember : cluster.testMembers()) {
       testMember.log(
           plain -> {
-            SpyLog spy = new SpyLog(plain);
+            SpyLog spy = new SpyLog(plain, cluster.runner());
             logs.put(testMember.id(), spy);
             return spy.proxy();
           });

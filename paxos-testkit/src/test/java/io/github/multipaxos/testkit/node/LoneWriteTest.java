@@ -9,7 +9,6 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.testkit.Stateless;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class LoneWriteTest {
 
   private static final int WRITES = 20;
 
-  /** For the start of the node, and for chosen prefixes recorded alone on a slow machine. */
+  /** For the start of the node. */
   private static final int OTHER_BLOCKS = 15;
 
   /** Enough for a snapshot to be written meanwhile; their own bytes would not make it due. */
@@ -35,22 +34,23 @@ class LoneWriteTest {
     }
   }
 
+  private final Sites sites = new Sites();
   private final FileLogOptions options = FileLogOptions.DEFAULT.withSegmentBytes(1 << 20);
   private final PaxosConfig.Builder config = PaxosConfig.builder();
 
   private PaxosNode<Long, Long> start(FileLog log) throws IOException {
-    return PaxosNode.builder(new Echo(), Codec.longs())
-        .self(1)
-        .members("1=memory:1")
-        .log(log)
-        .transport(MemoryNetwork.threaded().newTransport())
-        .config(config.build())
-        .start();
+    return sites.start(
+        1,
+        PaxosNode.builder(new Echo(), Codec.longs())
+            .self(1)
+            .members("1=memory:1")
+            .log(log)
+            .config(config.build()));
   }
 
   @Test
   void takesOneBlockEach() throws Exception {
-    FileLog log = FileLog.in(directory, options);
+    FileLog log = sites.newLog(directory, options);
     try (PaxosNode<Long, Long> node = start(log)) {
       for (long i = 0; i < WRITES; i++) {
         assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
@@ -65,12 +65,12 @@ class LoneWriteTest {
   @Test
   void countsAsABlockTowardsTheNextSnapshot() throws IOException {
     config.snapshotBytes(64L * options.blockBytes());
-    try (PaxosNode<Long, Long> node = start(FileLog.in(directory, options))) {
+    try (PaxosNode<Long, Long> node = start(sites.newLog(directory, options))) {
       for (long i = 0; i < MOST_WRITES && node.status().snapshotSlot() == 0; i++) {
         assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
-      Alarms.await(() -> node.status().snapshotSlot() > 0); // it may still be being written
+      assertThat(node.status().snapshotSlot()).isPositive();
     }
   }
 }

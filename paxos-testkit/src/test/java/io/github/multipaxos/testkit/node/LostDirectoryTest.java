@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,14 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Three nodes on real files and real sockets, and what happens when a directory is not what it was.
- */
+/** Three nodes on real files, and what happens when a directory is not what it was. */
 @Tag("full")
 class LostDirectoryTest {
 
   @TempDir private Path parent;
 
+  private final Sites world = new Sites();
   private final List<Site> sites = new ArrayList<>();
   private Members members;
   private Site one;
@@ -37,14 +36,14 @@ class LostDirectoryTest {
 
   @BeforeEach
   void begin() throws IOException {
-    members = Loopback.members(3);
+    members = DrivenCluster.members(3);
     one = site(1, "one");
     two = site(2, "two");
     three = site(3, "three");
   }
 
   private Site site(int id, String directory) {
-    Site site = new Site(members, id, parent.resolve(directory));
+    Site site = new Site(world, members, id, parent.resolve(directory));
     sites.add(site);
     return site;
   }
@@ -59,14 +58,10 @@ class LostDirectoryTest {
     two.start();
     three.start();
     one.write("together");
-    awaitAdmission(one);
-    awaitAdmission(two);
-    awaitAdmission(three);
-  }
-
-  private static void awaitAdmission(Site site) {
-    while (!site.node().status().awaited().isEmpty()) {
-      site.write("waiting"); // which takes as long as the cluster does to choose something
+    for (Site site : List.of(one, two, three)) {
+      world
+          .driver()
+          .await(() -> site.node().status().awaited().isEmpty() && !site.applied().isEmpty());
     }
   }
 
@@ -187,11 +182,10 @@ class LostDirectoryTest {
     }
     three.close();
     one.write("together");
-    String added =
-        "4=127.0.0.1:%d,5=127.0.0.1:%d".formatted(Loopback.freePort(), Loopback.freePort());
+    String added = "4=memory:4,5=memory:5";
     Members all = Members.parse(members + "," + added);
     for (int id = 4; id <= 5; id++) {
-      Site joining = new Site(all, id, parent.resolve("added-" + id));
+      Site joining = new Site(world, all, id, parent.resolve("added-" + id));
       sites.add(joining);
       joining.start(PaxosNode.Builder::joins);
     }
@@ -241,7 +235,7 @@ class LostDirectoryTest {
   void aMemberMayGetAnotherAddress() throws Exception {
     startAll();
     sites.forEach(Site::close);
-    Members moved = Loopback.members(3);
+    Members moved = Members.parse("1=elsewhere:1,2=elsewhere:2,3=elsewhere:3");
 
     Site first = one.with(moved);
     Site second = two.with(moved);
@@ -312,6 +306,7 @@ class LostDirectoryTest {
         byte[] before = peer.peersFile();
         while (Arrays.equals(before, peer.peersFile())) {
           three.write("later");
+          world.driver().advance(Duration.ofMillis(100));
         }
       }
     }

@@ -9,33 +9,25 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Members come and go in a cluster of real nodes, and nothing that was answered is lost. */
 class MembershipTest {
 
-  private final MemoryCluster<Numbers, Long, Integer> cluster =
-      MemoryCluster.start(3, Numbers::new, new NumberCodec());
+  private final Replicas<Numbers, Long, Integer> cluster =
+      new Replicas<>(3, Numbers::new, Codec.longs(), Replicas.CONFIG);
   private long last;
 
   /** Keeps the numbers that it was given, in order. */
@@ -70,32 +62,14 @@ class MembershipTest {
     }
   }
 
-  private static final class NumberCodec implements Codec<Long> {
-    @Override
-    public byte[] encode(Long number) {
-      return ByteBuffer.allocate(8).putLong(number).array();
-    }
-
-    @Override
-    public Long decode(ByteBuffer encoded) {
-      return encoded.getLong();
-    }
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
-
   private void write(int node, int count) {
     for (int i = 0; i < count; i++) {
       cluster.node(node).propose(++last).join();
     }
   }
 
-  private static ClusterConfiguration await(CompletableFuture<ClusterConfiguration> change)
-      throws Exception {
-    return change.get(60, TimeUnit.SECONDS);
+  private static ClusterConfiguration await(CompletableFuture<ClusterConfiguration> change) {
+    return change.join();
   }
 
   /** Checks that a node has applied everything that was answered, once and in order. */
@@ -106,11 +80,11 @@ class MembershipTest {
   }
 
   @Test
-  void replacesADeadMember() throws Exception {
+  void replacesADeadMember() {
     write(1, 50);
     cluster.node(1).snapshot().join();
     cluster.kill(3);
-    cluster.join(4);
+    cluster.start(4);
 
     ClusterConfiguration now =
         await(cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(4))));
@@ -120,16 +94,16 @@ class MembershipTest {
     write(2, 10);
     requireEverything(4);
     cluster.kill(4);
-    cluster.restart(4);
+    cluster.start(4);
     write(4, 10);
     requireEverything(4);
   }
 
   @Test
-  void movesToNewMembersAtOnceThenGrowsAndShrinks() throws Exception {
+  void movesToNewMembersAtOnceThenGrowsAndShrinks() {
     write(2, 20);
     for (int id = 4; id <= 6; id++) {
-      cluster.join(id);
+      cluster.start(id);
     }
     await(
         cluster
@@ -143,9 +117,9 @@ class MembershipTest {
       cluster.kill(id);
     }
     write(5, 20);
-    requireEverything(6); // a change builds on the members that its node knows, and node 6 may lag
-    cluster.join(7);
-    cluster.join(8);
+    requireEverything(6);
+    cluster.start(7);
+    cluster.start(8);
     await(
         cluster
             .node(6)
@@ -164,7 +138,7 @@ class MembershipTest {
 
   /** Otherwise a first member that the removed one has never confirmed could not vote (rule N4). */
   @Test
-  void namesTheDirectoriesOfFirstMembersWhenOneIsRemoved() throws Exception {
+  void namesTheDirectoriesOfFirstMembersWhenOneIsRemoved() {
     write(1, 1);
     int leader = cluster.node(1).status().leader().orElseThrow().value(); // others confirmed it
     NodeId removed = NodeId.of(leader % 3 + 1);
@@ -179,12 +153,12 @@ class MembershipTest {
 
   /** It is no member any more while node 5 catches up, and still learns when the change ends. */
   @Test
-  void answersALearnerThatRemovesItselfWhileAnotherMemberJoins() throws Exception {
+  void answersALearnerThatRemovesItselfWhileAnotherMemberJoins() {
     write(1, 5);
-    cluster.join(4);
+    cluster.start(4);
     await(cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))));
     write(4, 5); // so that it knows that it is a member
-    cluster.join(5);
+    cluster.start(5);
 
     ClusterConfiguration now =
         await(cluster.node(4).changeMembers(to -> to.remove(4).add(5, cluster.addressOf(5))));
@@ -198,10 +172,10 @@ class MembershipTest {
 
   /** A new machine often gets the name of the one that it replaces. */
   @Test
-  void replacesADeadMemberAtItsAddress() throws Exception {
+  void replacesADeadMemberAtItsAddress() {
     write(1, 5);
     cluster.kill(3);
-    cluster.join(4);
+    cluster.start(4);
 
     await(cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(3))));
 
@@ -221,8 +195,8 @@ class MembershipTest {
   }
 
   @Test
-  void letsALearnerReadButNotVote() throws Exception {
-    cluster.join(4);
+  void letsALearnerReadButNotVote() {
+    cluster.start(4);
     await(cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))));
 
     write(4, 10);
@@ -251,21 +225,17 @@ class MembershipTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("nodes 2 and 4 would have the same address");
     cluster.kill(2);
-    // The outcome of a request that meets two leaders is unknown, and node 2 may have led.
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> await(cluster.node(1).changeMembers(to -> to.remove(3))))
-                    .cause()
-                    .isInstanceOf(RejectedException.class)
-                    .hasMessageContaining("missing are [2]"));
+    cluster.leaderOf(1, 3);
+    assertThatThrownBy(() -> await(cluster.node(1).changeMembers(to -> to.remove(3))))
+        .cause()
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("missing are [2]");
   }
 
   /** Such a node knows no leader, and not even who the present members are. */
   @Test
   void refusesToChangeTheMembersOnANodeThatIsNotAMember() {
-    cluster.join(4);
+    cluster.start(4);
 
     assertThat(cluster.node(4).changeMembers(to -> to.add(4, cluster.addressOf(4))))
         .failsWithin(Duration.ofSeconds(20))
@@ -280,7 +250,7 @@ class MembershipTest {
 
   /** A snapshot does not say where its epoch began, and no command follows it. */
   @Test
-  void answersAMemberThatLearnsOfItsChangeFromASnapshot() throws Exception {
+  void answersAMemberThatLearnsOfItsChangeFromASnapshot() {
     write(1, 1);
     int leader = cluster.node(1).status().leader().orElseThrow().value();
     int caller = leader % 3 + 1;
@@ -288,21 +258,9 @@ class MembershipTest {
     write(other, 1);
     write(caller, 1);
     long epoch = cluster.node(caller).status().members().epoch();
-    AtomicBoolean isProposed = new AtomicBoolean();
-    cluster
-        .network()
-        .loseIf(
-            sent -> {
-              if (sent.message() instanceof Message.Accept accept
-                  && accept.decree() instanceof Decree.StopSign) {
-                isProposed.set(true); // until then, the caller may have to repeat its request
-              }
-              return isProposed.get() && sent.to().value() == caller;
-            });
+    cluster.network().loseIf(sent -> sent.to().value() == caller);
     var change = cluster.node(caller).changeMembers(to -> to.priority(leader, 1));
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> cluster.node(other).status().members().epoch() > epoch);
+    cluster.driver().await(() -> cluster.node(other).status().members().epoch() > epoch);
     for (int snapshots = 0; snapshots < 3; snapshots++) {
       write(leader, 5);
       for (int node : List.of(leader, other)) {

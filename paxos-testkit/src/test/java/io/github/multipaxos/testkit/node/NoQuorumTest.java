@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -22,7 +24,7 @@ class NoQuorumTest {
 
   @Test
   void rejectsAtItsDeadlineWhatNoLeaderTook() {
-    try (Cluster<Journal> cluster = Cluster.quick(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3)) {
       cluster
           .testMembers()
           .forEach(testMember -> testMember.disk().peers().admit(() -> {})); // none of them is new
@@ -43,7 +45,7 @@ class NoQuorumTest {
 
   @Test
   void leadsNoLongerWhenItHearsNobody() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       TestMember<Journal> leader = cluster.awaitLeader();
       int before = leader.events().size();
 
@@ -63,7 +65,7 @@ class NoQuorumTest {
 
   @Test
   void doesNotKnowAtItsDeadlineWhatBecameOfACommandForwardedToALeaderThatVanished() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       leader.write();
       cluster.others(leader).forEach(it -> cluster.network().cut(leader.id(), it.id()));
@@ -79,9 +81,9 @@ class NoQuorumTest {
 
   @Test
   void givesTheNextLeaderWhatTheLastOneTookAndDidNotPropose() {
-    try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.stubborn(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
-      Observations<Message> forwards = new Observations<>();
+      Observations<Message> forwards = cluster.observations();
       cluster.network().loseIf(sent -> isForwardOrAccept(sent, forwards));
 
       CompletableFuture<String> forwarded = cluster.testMember(3).propose("forwarded");
@@ -108,7 +110,7 @@ class NoQuorumTest {
   @CsvSource({"1,3,true", "2,3,true", "3,3,false", "2,2,false"})
   void needsTheDisksOfAQuorumAndAnswersByTheDeadlineWithoutThem(
       int first, int second, boolean isTooMany) {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       cluster.testMember(1).write();
       cluster.testMember(first).disk().stallSyncs();
       cluster.testMember(second).disk().stallSyncs();
@@ -131,7 +133,7 @@ class NoQuorumTest {
   @Test
   void answersByTheDeadlineEvenWhenTheLogHoldsUpTheProtocol() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = THREADS.quick(1)) {
       SpyLog[] log = new SpyLog[1];
       cluster.testMember(1).log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.start();
@@ -156,7 +158,7 @@ class NoQuorumTest {
   @Test
   void answersByTheDeadlineEvenWhenTheStateMachineIsHeldUp() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = THREADS.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.machine().holdUp("held", gate);
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Records observations in order, and lets a test wait for more without polling.
+ * Records observations in order, and lets a test wait for more.
  *
  * @param <T> what is seen
  */
@@ -18,9 +18,19 @@ final class Observations<T> {
 
   private final List<T> seen = new ArrayList<>();
 
+  private final Waiter waiter;
+
+  /** For what nodes on threads do. */
+  Observations() {
+    this(Waiter.POLLING);
+  }
+
+  Observations(Waiter waiter) {
+    this.waiter = waiter;
+  }
+
   synchronized void add(T sighting) {
     seen.add(sighting);
-    notifyAll();
   }
 
   synchronized List<T> all() {
@@ -33,31 +43,24 @@ final class Observations<T> {
 
   /** Waits until what was seen satisfies {@code until}, which is asked again at each sighting. */
   void await(String what, Predicate<List<T>> until) {
-    if (!hasWithin(MAX_WAIT, until)) {
-      throw new AssertionError("in vain waited for " + what + "; seen so far: " + tail());
+    int[] tested = {-1};
+    try {
+      waiter.await(
+          what,
+          () -> {
+            synchronized (this) {
+              boolean isNew = tested[0] != seen.size();
+              tested[0] = seen.size();
+              return isNew && until.test(Collections.unmodifiableList(seen));
+            }
+          });
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "; seen so far: " + tail(), e);
     }
   }
 
   void awaitOne(String what, Predicate<T> which) {
     await(what, all -> all.stream().anyMatch(which));
-  }
-
-  /** Waits at most so long, and tells whether it was seen. */
-  synchronized boolean hasWithin(Duration limit, Predicate<List<T>> until) {
-    long endNanos = System.nanoTime() + limit.toNanos();
-    List<T> view = Collections.unmodifiableList(seen);
-    while (!until.test(view)) {
-      long leftMillis = (endNanos - System.nanoTime()) / 1_000_000;
-      if (leftMillis <= 0) {
-        return false;
-      }
-      try {
-        wait(leftMillis);
-      } catch (InterruptedException e) {
-        throw new AssertionError("interrupted while waiting", e);
-      }
-    }
-    return true;
   }
 
   private synchronized List<T> tail() {

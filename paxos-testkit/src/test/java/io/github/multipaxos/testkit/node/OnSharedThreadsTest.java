@@ -1,7 +1,5 @@
 package io.github.multipaxos.testkit.node;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -9,55 +7,43 @@ import org.junit.jupiter.api.Tag;
 @Tag("full")
 class OnSharedThreadsTest {
 
-  @BeforeAll
-  static void share() {
-    Cluster.sharesThreads = true;
-  }
-
-  @AfterAll
-  static void stopSharing() {
-    Cluster.sharesThreads = false;
+  interface Shared extends Form.Repeated {
+    @Override
+    default Form on(Form usual) {
+      return Form.SHARED_THREADS;
+    }
   }
 
   @Nested
-  class BackupTests extends BackupTest {}
+  class BackupTests extends BackupTest implements Shared {}
 
   @Nested
-  class CallbackTests extends CallbackTest {}
+  class CallbackTests extends CallbackTest implements Shared {}
 
   @Nested
-  class ClosedLogTests extends ClosedLogTest {}
+  class ConcurrencyTests extends ConcurrencyTest implements Shared {}
 
   @Nested
-  class ConcurrencyTests extends ConcurrencyTest {}
+  class FailStopTests extends FailStopTest implements Shared {}
 
   @Nested
-  class FailStopTests extends FailStopTest {}
+  class FatalErrorTests extends FatalErrorTest implements Shared {}
 
   @Nested
-  class FatalErrorTests extends FatalErrorTest {}
+  class ListenerTests extends ListenerTest implements Shared {}
 
   @Nested
-  class LeaseClockTests extends LeaseClockTest {}
+  class OverloadTests extends OverloadTest implements Shared {}
 
   @Nested
-  class ListenerTests extends ListenerTest {}
+  class ReadBackTests extends ReadBackTest implements Shared {}
 
   @Nested
-  class OverloadTests extends OverloadTest {}
+  class SlowMachineTests extends SlowMachineTest implements Shared {}
 
   @Nested
-  class ReadBackTests extends ReadBackTest {}
+  class SnapshotTests extends SnapshotTest implements Shared {}
 
   @Nested
-  class ReplicatedTimeTests extends ReplicatedTimeTest {}
-
-  @Nested
-  class SlowMachineTests extends SlowMachineTest {}
-
-  @Nested
-  class SnapshotTests extends SnapshotTest {}
-
-  @Nested
-  class UserCodeTests extends UserCodeTest {}
+  class UserCodeTests extends UserCodeTest implements Shared {}
 }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,11 +16,11 @@ import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.Test;
 
 /** An overloaded node rejects operations at once, and recovers when the overload ends. */
-class OverloadTest {
+class OverloadTest implements Form.Repeated {
 
   @Test
   void refusesACommandThatIsTooLargeAndTakesOneThatIsNot() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1)) {
       cluster.testMember(1).config(it -> it.maxCommandBytes(100));
       cluster.start();
 
@@ -35,7 +37,7 @@ class OverloadTest {
   @Test
   void refusesMoreOperationsThanItMayHaveUnderWay() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1)) {
       TestMember<Journal> testMember =
           cluster.testMember(1).config(it -> it.maxPendingOperations(10));
       cluster.start();
@@ -71,7 +73,7 @@ class OverloadTest {
   @Test
   void refusesMoreBytesThanItMayHaveUnderWay() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1)) {
       TestMember<Journal> testMember =
           cluster.testMember(1).config(it -> it.maxCommandBytes(1000).maxPendingBytes(1000));
       cluster.start();
@@ -97,7 +99,7 @@ class OverloadTest {
 
   @Test
   void refusesWhatOthersForwardToALeaderThatCannotTakeMore() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3)) {
       cluster
           .testMember(Cluster.LEADER)
           .config(
@@ -105,7 +107,7 @@ class OverloadTest {
       cluster.startLed();
       String before = cluster.testMember(3).write();
       cluster.testMembers().forEach(testMember -> testMember.disk().stallSyncs());
-      Observations<OperationResult> early = new Observations<>();
+      Observations<OperationResult> early = cluster.observations();
 
       List<CompletableFuture<String>> forwarded = new ArrayList<>();
       for (int i = 0; i < 80; i++) {
@@ -136,7 +138,7 @@ class OverloadTest {
 
   @Test
   void takesInEverythingThoughItsInboxHoldsLessThanOneMessage() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3)) {
       cluster.testMembers().forEach(testMember -> testMember.config(it -> it.inboxBytes(1 << 16)));
       cluster.startLed();
 
@@ -153,7 +155,7 @@ class OverloadTest {
   @Test
   void pausesItsPeersWhenItsInboxHoldsAsManyBytesAsAreSet() {
     AtomicInteger resumes = new AtomicInteger();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3)) {
       cluster
           .testMember(Cluster.LEADER)
           .config(it -> it.inboxBytes(1 << 16))
@@ -174,7 +176,7 @@ class OverloadTest {
 
   @Test
   void remembersNoOperationThatIsOver() {
-    try (Cluster<Journal> cluster = Cluster.quick(2)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(2)) {
       TestMember<Journal> testMember = cluster.testMember(1).config(it -> it.maxCommandBytes(100));
       testMember.start();
 
@@ -195,7 +197,7 @@ class OverloadTest {
 
   @Test
   void waitsForEverIfToldToAndRemembersNothingOfAProposalItCouldNotUnderstand() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
       OperationResult answer =

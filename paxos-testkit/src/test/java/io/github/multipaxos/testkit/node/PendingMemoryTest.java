@@ -14,8 +14,10 @@ import java.lang.management.MemoryType;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures what an operation in flight takes of the heap, besides its command. */
+@Isolated
 class PendingMemoryTest {
 
   private static final int BATCHES = 5;

@@ -2,22 +2,17 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,29 +20,16 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class QuorumSizesTest {
 
-  /** Two nodes cannot elect again, so a short pause must not depose their leader. */
-  private static final PaxosConfig PATIENT =
-      PaxosConfig.builder()
-          .electionTimeout(Duration.ofSeconds(1))
-          .operationTimeout(Duration.ofSeconds(30))
-          .closeTimeout(Duration.ZERO)
-          .build();
+  private final Replicas<Sum, Long, Long> cluster =
+      new Replicas<>(4, Sum::new, Codec.longs(), Replicas.CONFIG);
 
-  private final MemoryCluster<Sum, Long, Long> cluster =
-      MemoryCluster.start(4, Sum::new, Codec.longs(), PATIENT);
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
-
-  private void change(Consumer<MembershipEdit> edit) throws Exception {
-    cluster.node(1).changeMembers(edit).get(60, TimeUnit.SECONDS);
+  private void change(Consumer<MembershipEdit> edit) {
+    cluster.node(1).changeMembers(edit).join();
   }
 
   /** Two of four nodes choose, so three are needed to lead. */
   @Test
-  void goesOnWithASmallAcceptQuorumAndElectsWithALargeOne() throws Exception {
+  void goesOnWithASmallAcceptQuorumAndElectsWithALargeOne() {
     change(to -> to.quorums(3, 2));
     cluster.node(1).propose(1L).join();
     int leader = cluster.node(1).status().leader().orElseThrow().value();
@@ -59,17 +41,17 @@ class QuorumSizesTest {
     assertThat(cluster.node(leader).propose(10L).join()).isEqualTo(11);
 
     cluster.kill(leader);
-    cluster.restart(leader);
+    cluster.start(leader);
     assertThatThrownBy(() -> cluster.node(leader).propose(1L, Duration.ofSeconds(3)).join())
         .as("two nodes cannot elect a leader")
         .hasCauseInstanceOf(PaxosException.class);
-    cluster.restart(followers.get(0));
+    cluster.start(followers.get(0));
     assertThat(cluster.node(leader).propose(100L).join()).isIn(111L, 112L);
   }
 
   /** Node 2 has four of seven votes. */
   @Test
-  void goesOnWithOneNodeThatHasMostVotes() throws Exception {
+  void goesOnWithOneNodeThatHasMostVotes() {
     change(to -> to.votes(2, 4));
     cluster.node(3).propose(1L).join();
     cluster.kill(1);
@@ -82,28 +64,28 @@ class QuorumSizesTest {
   }
 
   @Test
-  void isLedByTheMemberWithTheHighestPriority() throws Exception {
+  void isLedByTheMemberWithTheHighestPriority() {
     change(to -> to.priority(4, 2).priority(3, 1));
     awaitLeader(4);
 
     cluster.kill(4);
     awaitLeader(3);
-    cluster.restart(4);
+    cluster.start(4);
     awaitLeader(4);
 
     cluster.node(1).propose(1L).join();
   }
 
   private void awaitLeader(int id) {
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> cluster.node(1).status().leader().equals(Optional.of(NodeId.of(id))));
+    cluster
+        .driver()
+        .await(() -> cluster.node(1).status().leader().equals(Optional.of(NodeId.of(id))));
   }
 
   @Test
-  void keepsTheSizesUntilTheyDoNotFit() throws Exception {
+  void keepsTheSizesUntilTheyDoNotFit() {
     change(to -> to.quorums(3, 2));
-    cluster.join(5);
+    cluster.start(5);
 
     change(to -> to.replace(4, 5, cluster.addressOf(5)));
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
@@ -13,21 +14,21 @@ import org.junit.jupiter.api.Test;
  * place, but its disk is slow, and all that the disk holds is the old vote. Its state machine is
  * slow too, so that the decree has to be read back from the log.
  */
-class ReadBackTest {
+class ReadBackTest implements Form.Repeated {
 
   private static final Duration A_WHILE = Duration.ofMillis(300);
 
   private final Gate gate = new Gate();
-  private final SpyLog[] log = new SpyLog[1];
-  private final Observations<SentMessage> sentMessages = new Observations<>();
+
+  private Observations<SentMessage> sentMessages;
 
   @Test
   void appliesNoOldVoteInPlaceOfADecreeThatIsChosenAndNotDurableYet() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3)) {
       TestMember<Journal> slow = cluster.testMember(3);
-      slow.config(it -> it.applyQueueBytes(1)).log(plain -> (log[0] = new SpyLog(plain)).proxy());
+      slow.config(it -> it.applyQueueBytes(1));
       cluster.startLed();
-      cluster.network().loseIf(this::look);
+      sentMessages = cluster.sentMessages();
       fillTheQueueOf(slow, cluster);
 
       long slot = voteInVainFor("abandoned", slow, cluster);
@@ -36,18 +37,14 @@ class ReadBackTest {
       cluster.network().healAll();
       sentMessages.awaitOne("node 3 to know what is chosen", it -> isKnown(it, slot));
       gate.open();
-      log[0]
-          .readBacks()
-          .hasWithin(A_WHILE, all -> all.stream().anyMatch(it -> it.firstSlot() >= slot));
+      long opened = cluster.runner().nanos();
+      cluster.await(
+          "a wrong read to have had its time",
+          () -> cluster.runner().nanos() - opened > A_WHILE.toNanos());
       slow.disk().resumeSyncs();
 
       assertThat(Journals.stabilize(cluster)).contains("held").doesNotContain("abandoned");
     }
-  }
-
-  private boolean look(SentMessage sent) {
-    sentMessages.add(sent);
-    return false;
   }
 
   private void fillTheQueueOf(TestMember<Journal> slow, Cluster<Journal> cluster) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -17,7 +18,7 @@ class ReadTest {
 
   @Test
   void seesOnEveryNodeWhatWasAcknowledgedOnAnother() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       for (int i = 0; i < 30; i++) {
         String written = cluster.testMember(1 + i % 3).write();
 
@@ -31,20 +32,18 @@ class ReadTest {
 
   @Test
   void waitsOnASlowNodeUntilEverythingAcknowledgedElsewhereIsApplied() {
-    Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster.testMember(3).config(it -> it.applyQueueBytes(1));
       cluster.startLed();
-      cluster.testMember(3).machine().holdUp("held", gate);
-      OperationResult.of(cluster.testMember(1).propose("held"));
+      cluster.testMember(3).process().holdStateMachine(true);
       for (int i = 0; i < 50; i++) {
         cluster.testMember(1).write();
       }
 
       CompletableFuture<List<String>> read = cluster.testMember(3).read(Journal::commands);
-      gate.awaitSomebody();
+      cluster.runner().settle();
       boolean tooEarly = read.isDone();
-      gate.open();
+      cluster.testMember(3).process().holdStateMachine(false);
 
       assertThat(tooEarly).isFalse();
       assertThat(result(read)).isEqualTo(cluster.testMember(1).machine().commands());
@@ -53,7 +52,7 @@ class ReadTest {
 
   @Test
   void tellsTheQueryHowFarItsNodeHasApplied() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       cluster.testMember(1).write();
       Journal.Entry last = cluster.testMember(1).machine().entries().get(0);
 
@@ -67,7 +66,7 @@ class ReadTest {
 
   @Test
   void readsLocallyWithoutAQuorumAndRejectsALinearizableReadThatNobodyConfirms() {
-    try (Cluster<Journal> cluster = Cluster.quick(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3)) {
       cluster.testMember(1).start();
 
       OperationResult local = OperationResult.of(cluster.testMember(1).readLocally(Journal::size));
@@ -82,7 +81,7 @@ class ReadTest {
 
   @Test
   void readsLocallyWhatWasAppliedOnANodeThatIsCutOff() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       String written = cluster.testMember(3).write();
       cluster.isolate(cluster.testMember(3).id());
       cluster.testMember(1).write();
@@ -96,7 +95,7 @@ class ReadTest {
 
   @Test
   void isNotAnsweredByAFormerLeaderThatHasNotHeardOfItsSuccessor() {
-    try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.stubborn(3).startLed()) {
       TestMember<Journal> former = cluster.testMember(Cluster.LEADER);
       cluster.isolate(former.id());
       cluster.awaitLeader(1, 3).write();
@@ -117,7 +116,7 @@ class ReadTest {
 
   @Test
   void failsOnlyTheFutureOfAQueryThatThrows() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       RuntimeException exception = new IllegalStateException("no such question");
       Error error = new AssertionError("not even an exception");
 

@@ -1,7 +1,8 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.RejectedException;
@@ -18,7 +19,7 @@ class ReadinessTest {
 
   @Test
   void letsACallerWaitUntilTheOtherMembersHaveStarted() {
-    try (Cluster<Journal> cluster = Cluster.quick(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3)) {
       TestMember<Journal> first = cluster.testMember(1);
       first.start();
       CompletableFuture<Void> ready = first.node().whenReady();
@@ -35,7 +36,7 @@ class ReadinessTest {
   @Test
   void isNotReadyWhileOneCommandHoldsItsStateMachineUp() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = THREADS.steady(3)) {
       TestMember<Journal> slow = cluster.testMember(3);
       slow.config(it -> it.operationTimeout(Duration.ofMillis(400)));
       cluster.startLed();
@@ -44,7 +45,8 @@ class ReadinessTest {
 
       assertThat(cluster.testMember(1).propose("held")).succeedsWithin(PATIENCE);
       gate.awaitSomebody();
-      NodeHealth health = await().until(() -> slow.node().status().health(), it -> !it.isReady());
+      cluster.await("node 3 to lag", () -> !slow.isReady());
+      NodeHealth health = slow.node().status().health();
       gate.open();
 
       assertThat(health.isLive()).isTrue();
@@ -56,7 +58,7 @@ class ReadinessTest {
   @Test
   void isNotReadyWhileItRestoresAFetchedSnapshot() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = THREADS.steady(3)) {
       Logs logs = new Logs(cluster);
       TestMember<Journal> away = cluster.testMember(3);
       away.config(it -> it.operationTimeout(Duration.ofMillis(400)));
@@ -68,7 +70,8 @@ class ReadinessTest {
 
       cluster.network().healAll();
       gate.awaitSomebody();
-      await().until(away.node()::status, it -> it.transfer().isEmpty() && !it.health().isReady());
+      cluster.await(
+          "node 3 to lag", () -> away.node().status().transfer().isEmpty() && !away.isReady());
       gate.open();
 
       assertThat(away.node().whenReady()).succeedsWithin(PATIENCE);
@@ -77,7 +80,7 @@ class ReadinessTest {
 
   @Test
   void failsTheWaitWhenTheNodeCloses() {
-    try (Cluster<Journal> cluster = Cluster.quick(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3)) {
       cluster.testMember(1).start();
       var node = cluster.testMember(1).node();
       CompletableFuture<Void> before = node.whenReady();

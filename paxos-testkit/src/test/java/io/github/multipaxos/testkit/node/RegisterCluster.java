@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -16,8 +15,7 @@ final class RegisterCluster implements AutoCloseable {
   private static final AtomicInteger NAMES = new AtomicInteger();
 
   private final String name = "register" + NAMES.incrementAndGet();
-  private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final Observations<NodeEvent> events = new Observations<>();
+  private final Runner runner = Form.THREADS.runner(); // a register repeats claims on a real timer
   private final Members members;
   private final List<RegisterSeat> testMembers = new ArrayList<>();
 
@@ -29,6 +27,9 @@ final class RegisterCluster implements AutoCloseable {
                 .mapToObj(id -> new Member(NodeId.of(id), "memory", id))
                 .toList());
     members.ids().forEach(id -> testMembers.add(new RegisterSeat(id, this)));
+    runner.await(
+        "all nodes to be ready",
+        () -> testMembers.stream().allMatch(it -> it.register().status().health().isReady()));
   }
 
   String name() {
@@ -40,11 +41,11 @@ final class RegisterCluster implements AutoCloseable {
   }
 
   MemoryNetwork network() {
-    return network;
+    return runner.network();
   }
 
-  Observations<NodeEvent> events() {
-    return events;
+  Runner runner() {
+    return runner;
   }
 
   List<RegisterSeat> testMembers() {
@@ -61,7 +62,7 @@ final class RegisterCluster implements AutoCloseable {
 
   /** Waits until one of these leads, and returns it. */
   RegisterSeat awaitLeaderAmong(List<RegisterSeat> some) {
-    events.await("a leader among " + some.size(), all -> some.stream().anyMatch(it -> it.leads()));
+    runner.await("a leader among " + some.size(), () -> some.stream().anyMatch(it -> it.leads()));
     return some.stream()
         .filter(RegisterSeat::leads)
         .findFirst()
@@ -70,12 +71,13 @@ final class RegisterCluster implements AutoCloseable {
 
   /** Isolates that node from all others. */
   void isolate(NodeId id) {
-    network.isolate(id, members.ids());
+    network().isolate(id, members.ids());
   }
 
   @Override
   public void close() {
-    network.healAll();
+    network().healAll();
     testMembers.forEach(RegisterSeat::close);
+    runner.close();
   }
 }

@@ -1,32 +1,22 @@
 package io.github.multipaxos.testkit.node;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.register.WriteOnceRegister;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.util.introspection.FieldSupport;
 
 /** One member's place in a {@link RegisterCluster}: its disk, and the node that runs there. */
 final class RegisterSeat {
-
-  private static final PaxosConfig CONFIG =
-      PaxosConfig.builder()
-          .tick(Duration.ofMillis(5))
-          .heartbeat(Duration.ofMillis(20))
-          .electionTimeout(Duration.ofMillis(150))
-          .retransmit(Duration.ofMillis(50))
-          .operationTimeout(Duration.ofSeconds(50))
-          .closeTimeout(Duration.ZERO)
-          .build();
 
   private final NodeId id;
   private final RegisterCluster cluster;
@@ -40,16 +30,20 @@ final class RegisterSeat {
   }
 
   private WriteOnceRegister<String> start() {
+    WriteOnceRegister.Builder<String> builder =
+        WriteOnceRegister.builder(Codec.strings())
+            .self(id.value())
+            .cluster(cluster.name())
+            .members(cluster.members())
+            .log(cluster.runner().newLog(disk))
+            .transport(cluster.runner().newTransport())
+            .config(Cluster.shortTimes().build());
+    // The API of a register has no way to the builder of its node, nor to its clock.
+    cluster
+        .runner()
+        .place(FieldSupport.extraction().fieldValue("node", PaxosNode.Builder.class, builder), id);
     try {
-      return WriteOnceRegister.builder(Codec.strings())
-          .self(id.value())
-          .cluster(cluster.name())
-          .members(cluster.members())
-          .log(MemoryLog.threaded(disk))
-          .transport(new WithoutIds(cluster.network().newTransport()))
-          .config(CONFIG)
-          .listener(cluster.events()::add)
-          .start();
+      return builder.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -19,7 +20,7 @@ class ReplicationTest {
 
   @Test
   void completesAProposalWithTheResultOfTheNodeThatWasAsked() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       Map<String, CompletableFuture<String>> asked = new TreeMap<>();
 
       for (int i = 0; i < 20; i++) {
@@ -44,7 +45,7 @@ class ReplicationTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4})
   void worksInAClusterOfAnySize(int size) {
-    try (Cluster<Journal> cluster = Cluster.steady(size).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(size).startLed()) {
       List<String> written = new ArrayList<>();
 
       for (TestMember<Journal> testMember : cluster.testMembers()) {
@@ -61,7 +62,7 @@ class ReplicationTest {
 
   @Test
   void appliesWhatSeveralNodesProposeAtOnceInOneOrderAndAtTheSameMoments() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       List<CompletableFuture<String>> asked = new ArrayList<>();
 
       for (int i = 0; i < 1000; i++) {
@@ -85,7 +86,7 @@ class ReplicationTest {
 
   @Test
   void goesOnInAClusterOfFourThatHasLostOneButNotInOneThatHasLostTwo() {
-    try (Cluster<Journal> cluster = Cluster.steady(4).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(4).startLed()) {
       cluster.testMember(4).close();
 
       String written = cluster.testMember(3).write();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
@@ -17,7 +18,7 @@ class RestartTest {
 
   @Test
   void appliesItsLogAgainFromTheFirstSlot() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       List<String> before = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
         before.add(cluster.testMember(3).write());
@@ -33,7 +34,7 @@ class RestartTest {
 
   @Test
   void appliesItsLogAgainWithoutAnybodyElse() {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(1).start()) {
       List<String> before = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
         before.add(cluster.testMember(1).write());
@@ -50,7 +51,7 @@ class RestartTest {
 
   @Test
   void losesNothingAcknowledgedWhenEveryNodeLosesPowerAtOnce() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       List<String> acknowledged = new ArrayList<>();
       for (int round = 0; round < 3; round++) {
         List<Load> loads =
@@ -78,11 +79,11 @@ class RestartTest {
 
   @Test
   void catchesUpFromANodeThatDoesNotLead() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       NodeId away = NodeId.of(3);
       cluster.isolate(away);
       proposeMany(cluster.testMember(1));
-      Observations<NodeId> givers = new Observations<>();
+      Observations<NodeId> givers = cluster.observations();
       cluster
           .network()
           .loseIf(
@@ -103,7 +104,7 @@ class RestartTest {
 
   @Test
   void catchesUpWithManySlotsWhileOthersGoOnWriting() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       cluster.isolate(NodeId.of(3));
       proposeMany(cluster.testMember(1));
       Load load = Load.on(cluster.testMember(1), "meanwhile", Duration.ofSeconds(50));

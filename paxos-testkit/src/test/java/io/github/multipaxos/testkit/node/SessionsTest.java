@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
@@ -17,8 +19,6 @@ import io.github.multipaxos.session.client.ClusterClient;
 import io.github.multipaxos.session.client.Session;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class SessionsTest {
   private static final Duration TTL = Duration.ofMinutes(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
-  private final MemoryNetwork network = MemoryNetwork.threaded();
+  private final Runner runner = THREADS.runner(); // a session repeats commands on a real timer
   private final List<PaxosNode<SessionCommand<Long>, SessionReply<Long>>> nodes = new ArrayList<>();
   private final List<AtomicLong> totals = new ArrayList<>();
 
@@ -46,28 +46,25 @@ class SessionsTest {
       AtomicLong total = new AtomicLong();
       Stateless<Long, Long> adder = (amount, at) -> total.addAndGet(amount);
       totals.add(total);
-      nodes.add(
+      var builder =
           PaxosNode.builder(
                   new SessionMachine<>(adder, Codec.longs(), SessionLimits.defaults()),
                   SessionCommand.codec(Codec.longs()))
               .self(id)
               .members(Members.parse("1=a:1,2=b:2,3=c:3"))
-              .log(MemoryLog.threaded(new MemoryDisk()))
-              .transport(network.newTransport())
+              .log(runner.newLog(new MemoryDisk()))
+              .transport(runner.newTransport())
               .config(
-                  PaxosConfig.builder()
-                      .tick(Duration.ofMillis(5))
-                      .heartbeat(Duration.ofMillis(20))
-                      .electionTimeout(Duration.ofMillis(150))
-                      .operationTimeout(TIMEOUT)
-                      .build())
-              .start());
+                  Cluster.shortTimes().closeTimeout(PaxosConfig.defaults().closeTimeout()).build());
+      runner.place(builder, NodeId.of(id));
+      nodes.add(builder.start());
     }
   }
 
   @AfterEach
   void stop() {
     nodes.forEach(PaxosNode::close);
+    runner.close();
   }
 
   @Test

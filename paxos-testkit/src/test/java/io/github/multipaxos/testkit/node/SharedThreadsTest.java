@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -76,7 +77,7 @@ class SharedThreadsTest {
   }
 
   private TestMember<Journal> group() {
-    return hosted(Cluster.quick(1), 1, false);
+    return hosted(THREADS.quick(1), 1, false);
   }
 
   private static TestMember<Journal> started(TestMember<Journal> group) {
@@ -92,7 +93,7 @@ class SharedThreadsTest {
 
   /** Returns a member that has no quorum, so that its loop or the watchdog fails its operations. */
   private TestMember<Journal> withoutQuorum() {
-    TestMember<Journal> group = hosted(Cluster.quick(3), 1, false);
+    TestMember<Journal> group = hosted(THREADS.quick(3), 1, false);
     group.start();
     return group;
   }
@@ -190,7 +191,7 @@ class SharedThreadsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void applyMayNeitherProposeToAnotherGroupNorWaitForIt(boolean isApart) {
-    TestMember<Journal> group = started(hosted(Cluster.quick(1), 1, isApart));
+    TestMember<Journal> group = started(hosted(THREADS.quick(1), 1, isApart));
     TestMember<Journal> other = withoutQuorum();
     CompletableFuture<Void> never = other.node().whenReady();
     Observations<OperationResult> results = new Observations<>();
@@ -211,8 +212,8 @@ class SharedThreadsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void runningOutOfMemoryStopsAllGroups(boolean isApart) {
-    TestMember<Journal> other = started(hosted(Cluster.quick(1), 1, !isApart));
-    TestMember<Journal> group = started(hosted(Cluster.quick(1), 1, isApart));
+    TestMember<Journal> other = started(hosted(THREADS.quick(1), 1, !isApart));
+    TestMember<Journal> group = started(hosted(THREADS.quick(1), 1, isApart));
     group
         .machine()
         .beforeEach(
@@ -262,7 +263,7 @@ class SharedThreadsTest {
     Gate gate = gate();
     busy.machine().holdUp("slow", gate);
     CompletableFuture<String> slow = busy.propose("slow");
-    Cluster<Journal> cluster = Cluster.steady(3);
+    Cluster<Journal> cluster = THREADS.steady(3);
     hosted(cluster, Cluster.LEADER, false);
     cluster.startLed().testMember(Cluster.LEADER).write();
 
@@ -295,7 +296,7 @@ class SharedThreadsTest {
     TestMember<Journal> group = started(group());
     Logs.snapshot(group);
     group.close();
-    clusters.remove(clusters.size() - 1);
+    clusters.remove(clusters.size() - 1).close();
     return new WeakReference<>(group.machine());
   }
 

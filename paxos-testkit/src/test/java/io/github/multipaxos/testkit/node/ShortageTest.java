@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeWarning;
@@ -15,7 +16,7 @@ class ShortageTest {
 
   @Test
   void refusesCommandsAndHandsOverOnlyWhileTheShortageLasts() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       TestMember<Journal> leader = cluster.awaitLeader();
       leader.write();
 
@@ -38,8 +39,21 @@ class ShortageTest {
   }
 
   @Test
+  void handsOverAlthoughAChangeOfTheMembersBeginsAnotherTerm() {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
+      cluster.beginChange();
+
+      cluster.testMember(Cluster.LEADER).disk().beginShortage(REASON);
+      cluster.runner().settle();
+      cluster.network().loseIf(sent -> false);
+
+      cluster.awaitLeader(1, 3).write();
+    }
+  }
+
+  @Test
   void allNodesShortAtOnceResumeByThemselves() {
-    try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3).start()) {
       cluster.testMembers().forEach(testMember -> testMember.disk().beginShortage(REASON));
       cluster
           .testMembers()

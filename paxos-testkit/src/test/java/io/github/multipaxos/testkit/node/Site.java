@@ -5,13 +5,10 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
-import io.github.multipaxos.transport.netty.NettyOptions;
-import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,30 +19,23 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One member with real files and real sockets, and faults for its data directory. */
+/** One member with real files, and faults for its data directory. */
 final class Site implements AutoCloseable {
 
   private static final FileLogOptions LOG = FileLogOptions.DEFAULT.withSegmentBytes(1 << 20);
-  private static final NettyOptions NETWORK =
-      NettyOptions.builder()
-          .minReconnect(Duration.ofMillis(10))
-          .maxReconnect(Duration.ofMillis(100))
-          .build();
 
+  private final Sites sites;
   private final Members members;
   private final NodeId id;
   private final Path directory;
-  private final Observations<NodeEvent> events = new Observations<>();
-  private final PaxosConfig.Builder config =
-      PaxosConfig.builder()
-          .tick(Duration.ofMillis(10))
-          .heartbeat(Duration.ofMillis(50))
-          .electionTimeout(Duration.ofMillis(300))
-          .closeTimeout(Duration.ZERO);
+  private final Observations<NodeEvent> events;
+  private final PaxosConfig.Builder config = PaxosConfig.builder().closeTimeout(Duration.ZERO);
   private @Nullable Journal journal;
   private @Nullable PaxosNode<String, String> node;
 
-  Site(Members members, int id, Path directory) {
+  Site(Sites sites, Members members, int id, Path directory) {
+    this.sites = sites;
+    this.events = new Observations<>(sites.driver()::await);
     this.members = members;
     this.id = NodeId.of(id);
     this.directory = directory;
@@ -53,7 +43,7 @@ final class Site implements AutoCloseable {
 
   /** Returns the same directory, whose node is started with these members. */
   Site with(Members others) {
-    return new Site(others, id.value(), directory);
+    return new Site(sites, others, id.value(), directory);
   }
 
   /** Keeps the cluster in its first epoch, which the upgrade of a new cluster would end. */
@@ -67,19 +57,18 @@ final class Site implements AutoCloseable {
   }
 
   Site start(Consumer<PaxosNode.Builder<String, String>> customizer) throws IOException {
-    Journal fresh = new Journal(id);
+    Journal fresh = new Journal(id, sites.driver()::await);
     journal = fresh;
     PaxosNode.Builder<String, String> builder =
         PaxosNode.builder(fresh, Codec.strings())
             .self(id.value())
             .cluster("sites")
             .members(members)
-            .log(FileLog.in(directory, LOG))
-            .transport(NettyTransport.create(NETWORK))
+            .log(sites.newLog(directory, LOG))
             .config(config.build())
             .listener(events::add);
     customizer.accept(builder);
-    node = builder.start();
+    node = sites.start(members.get(id).orElseThrow(), builder);
     return this;
   }
 
@@ -87,11 +76,8 @@ final class Site implements AutoCloseable {
     return Objects.requireNonNull(node, "the node is not up");
   }
 
-  /** Writes something until it is chosen. */
   void write(String command) {
-    while (!OperationResult.of(node().propose(command, Duration.ofSeconds(5))).isDone()) {
-      continue;
-    }
+    node().propose(command, Observations.MAX_WAIT).join();
   }
 
   List<String> applied() {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -8,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A very slow state machine delays only its own node. */
-class SlowMachineTest {
+class SlowMachineTest implements Form.Repeated {
 
   private static final long QUEUE_BYTES = 16 << 10;
   private static final int COMMANDS = 3000;
@@ -17,7 +18,7 @@ class SlowMachineTest {
   void keepsLittleInMemoryAndReadsTheRestBackFromItsLog() {
     Gate gate = new Gate();
     SpyLog[] log = new SpyLog[1];
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3)) {
       TestMember<Journal> slow = cluster.testMember(3);
       slow.config(it -> it.applyQueueBytes(QUEUE_BYTES))
           .log(it -> (log[0] = new SpyLog(it)).proxy());
@@ -62,7 +63,7 @@ class SlowMachineTest {
   @Test
   void goesOnLeadingWhileItsOwnStateMachineIsHeldUp() {
     Gate gate = new Gate();
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = on(THREADS).steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       leader.machine().holdUp("held", gate);
 

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +40,7 @@ class SnapshotFailureTest {
   @ParameterizedTest
   @MethodSource("failures")
   void goesOnWhenTheStateMachineCannotBeCaptured(Runnable failure) {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.write();
       testMember.machine().beforeCapture(failure);
@@ -57,7 +59,7 @@ class SnapshotFailureTest {
   @ParameterizedTest
   @MethodSource("failures")
   void goesOnWhenTheStateMachineCannotBeWritten(Runnable failure) {
-    try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
       testMember.write();
       testMember.machine().beforeWriting(failure);
@@ -75,10 +77,11 @@ class SnapshotFailureTest {
 
   @Test
   void goesOnWithoutSnapshotsAndWithItsWholeLogWhileTheDiskIsFull() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(1)) {
       Logs logs = new Logs(cluster);
       cluster.testMember(1).config(it -> it.snapshotBytes(500));
       TestMember<Journal> testMember = cluster.start().testMember(1);
+      long ofFounding = testMember.node().status().snapshotSlot();
       logs.of(testMember).failingSnapshots().fill(true);
 
       while (logs.of(testMember).failingSnapshots().failures().size() < 3) {
@@ -86,7 +89,7 @@ class SnapshotFailureTest {
       }
       OperationResult answer = OperationResult.of(testMember.node().snapshot());
       assertThat(answer).isEqualTo(STORAGE);
-      assertThat(testMember.node().status().snapshotSlot()).isZero();
+      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(ofFounding);
       assertThat(logs.of(testMember).compactions().all()).isEmpty();
       logs.of(testMember).failingSnapshots().fill(false);
       while (logs.of(testMember).compactions().size() == 0) {
@@ -99,7 +102,7 @@ class SnapshotFailureTest {
 
   @Test
   void triesAgainToFetchASnapshotWhenThereIsRoomForIt() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
       TestMember<Journal> away = cluster.testMember(3);
@@ -130,7 +133,7 @@ class SnapshotFailureTest {
 
   @Test
   void stopsWhenAFetchedSnapshotCannotBeRestoredAndCatchesUpOnceThatIsMended() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
       TestMember<Journal> away = cluster.testMember(3);
@@ -154,7 +157,7 @@ class SnapshotFailureTest {
   @Test
   void doesNotStartFromASnapshotThatCannotBeRestored() {
     AtomicBoolean isBroken = new AtomicBoolean();
-    try (Cluster<Journal> cluster = new Cluster<>(1, id -> journal(id, isBroken.get()))) {
+    try (Cluster<Journal> cluster = THREADS.cluster(1, id -> journal(id, isBroken.get()))) {
       TestMember<Journal> testMember = cluster.start().testMember(1);
       String before = testMember.write();
       Logs.snapshot(testMember);
@@ -175,7 +178,7 @@ class SnapshotFailureTest {
   }
 
   private static Journal journal(NodeId id, boolean isBroken) {
-    Journal journal = new Journal(id);
+    Journal journal = new Journal(id, Waiter.POLLING);
     if (isBroken) {
       journal.beforeRestore(SnapshotFailureTest::throwException);
     }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeStatus;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that take snapshots, compact their logs, and start from both. */
-class SnapshotTest {
+class SnapshotTest implements Form.Repeated {
 
   private static List<String> write(TestMember<Journal> testMember, int count) {
     List<String> written = new ArrayList<>();
@@ -27,7 +28,7 @@ class SnapshotTest {
 
   @Test
   void letsTheLogGoBelowTheOlderOfTwoSnapshots() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1)) {
       Logs logs = new Logs(cluster);
       TestMember<Journal> testMember = cluster.start().testMember(1);
       write(testMember, 20);
@@ -49,7 +50,7 @@ class SnapshotTest {
 
   @Test
   void takesSnapshotsByItselfAndKeepsTwo() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1)) {
       cluster.testMember(1).config(it -> it.snapshotBytes(1000));
       Logs logs = new Logs(cluster);
       TestMember<Journal> testMember = cluster.start().testMember(1);
@@ -68,7 +69,7 @@ class SnapshotTest {
 
   @Test
   void startsFromItsSnapshotAndAppliesTheRestFromItsLog() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1)) {
       Logs logs = new Logs(cluster);
       TestMember<Journal> testMember = cluster.start().testMember(1);
       List<String> all = write(testMember, 30);
@@ -90,7 +91,7 @@ class SnapshotTest {
 
   @Test
   void startsFromTheSnapshotBeforeWhenTheNewestIsDamaged() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).quick(1)) {
       Logs logs = new Logs(cluster);
       TestMember<Journal> testMember = cluster.start().testMember(1);
       List<String> all = write(testMember, 30);
@@ -114,7 +115,7 @@ class SnapshotTest {
 
   @Test
   void fetchesASnapshotWhenAllItsOwnAreDamaged() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
       List<String> all = write(cluster.testMember(1), 30);
@@ -150,7 +151,7 @@ class SnapshotTest {
    */
   @Test
   void learnsAgainWhatOnlyADamagedSnapshotKnew() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = on(VIRTUAL).steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
       TestMember<Journal> failing = cluster.testMember(3);

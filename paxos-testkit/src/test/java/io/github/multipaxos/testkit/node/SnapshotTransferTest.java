@@ -1,18 +1,17 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.SnapshotTransfer;
 import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.memory.MemoryNetwork.SentMessage;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +30,7 @@ class SnapshotTransferTest {
 
   @Test
   void catchesUpUnderLoadAfterTenTimesWhatTheLogsRetain() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster
           .testMembers()
           .forEach(testMember -> testMember.config(it -> it.snapshotBytes(4000).batchBytes(4096)));
@@ -48,7 +47,7 @@ class SnapshotTransferTest {
             .await("ten times the log to be compacted", all -> all.size() >= before + 10);
       }
       int applied = cluster.testMember(3).machine().size();
-      Observations<Message> parts = watch(cluster, SnapshotPart.class);
+      Observations<SentMessage> sent = cluster.sentMessages();
       cluster.network().healAll();
       cluster.testMember(3).machine().awaitSize(applied + 200);
       load.awaitSuccesses(50);
@@ -56,27 +55,13 @@ class SnapshotTransferTest {
 
       assertThat(load.ended()).allMatch(it -> it.answer().isDone());
       assertThat(Journals.stabilize(cluster)).containsAll(load.commands(OperationResult::isDone));
-      assertThat(parts.size()).isPositive();
+      assertThat(sent.all()).anyMatch(it -> it.message() instanceof SnapshotPart);
     }
-  }
-
-  private static Observations<Message> watch(Cluster<?> cluster, Class<? extends Message> kind) {
-    Observations<Message> seen = new Observations<>();
-    cluster
-        .network()
-        .loseIf(
-            sent -> {
-              if (kind.isInstance(sent.message())) {
-                seen.add(sent.message());
-              }
-              return false;
-            });
-    return seen;
   }
 
   @Test
   void tellsHowFarATransferHasComeAndKeepsToItsRate() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster
           .testMember(3)
           .config(it -> it.transferBytesPerSecond(20_000)); // a hundred bytes in a tick
@@ -86,7 +71,7 @@ class SnapshotTransferTest {
       cluster.isolate(AWAY);
       write(cluster.testMember(1), 100);
       logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
-      Observations<SnapshotTransfer> transfers = new Observations<>();
+      Observations<SnapshotTransfer> transfers = cluster.observations();
       cluster
           .network()
           .loseIf(
@@ -97,10 +82,10 @@ class SnapshotTransferTest {
                 return false;
               });
 
-      long startNanos = System.nanoTime();
+      long startNanos = cluster.runner().nanos();
       cluster.network().healAll();
       Journals.stabilize(cluster);
-      long nanos = System.nanoTime() - startNanos;
+      long nanos = cluster.runner().nanos() - startNanos;
 
       List<SnapshotTransfer> seen = transfers.all();
       assertThat(seen).isNotEmpty();
@@ -119,7 +104,7 @@ class SnapshotTransferTest {
 
   @Test
   void goesOnWithATransferWhereItWasWhenItsPowerWent() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster.testMembers().forEach(testMember -> testMember.config(it -> it.batchBytes(200)));
       Logs logs = new Logs(cluster);
       cluster.startLed();
@@ -127,7 +112,7 @@ class SnapshotTransferTest {
       write(cluster.testMember(1), 100);
       logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
       TestMember<Journal> away = cluster.testMember(3);
-      Observations<SnapshotRequest> requests = new Observations<>();
+      Observations<SnapshotRequest> requests = cluster.observations();
       cluster
           .network()
           .loseIf(
@@ -140,12 +125,10 @@ class SnapshotTransferTest {
                     && away.disk().boot() == 1;
               });
       cluster.network().healAll();
-      SnapshotTransfer half =
-          await()
-              .until(
-                  () -> away.node().status().transfer().filter(it -> it.bytes() == 1000),
-                  Optional::isPresent)
-              .orElseThrow();
+      cluster.await(
+          "a part to be missing",
+          () -> away.node().status().transfer().filter(it -> it.bytes() == 1000).isPresent());
+      SnapshotTransfer half = away.node().status().transfer().orElseThrow();
 
       away.losePower();
       int before = requests.size();
@@ -178,7 +161,7 @@ class SnapshotTransferTest {
 
   @Test
   void tellsACallerWhoseCommandIsInASnapshotThatTheResultIsLost() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       CompletableFuture<String> mine = proposeUnseen(cluster, "mine", Duration.ofSeconds(50));
 
       assertThat(OperationResult.of(mine)).isEqualTo(RESULT_LOST);
@@ -190,7 +173,7 @@ class SnapshotTransferTest {
   /** The command fills the window of what a follower forwards, and its deadline is an hour away. */
   @Test
   void forwardsNewCommandsAfterASnapshotThatContainsTheEarlierOnes() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3)) {
       cluster
           .testMember(3)
           .config(it -> it.maxCommandBytes(1000).batchBytes(1000).windowBytes(1000));

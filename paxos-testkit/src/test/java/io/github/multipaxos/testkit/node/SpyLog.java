@@ -24,9 +24,9 @@ final class SpyLog extends Decorator<DurableLog> {
     }
   }
 
-  private final Observations<ReadBack> readBacks = new Observations<>();
-  private final Observations<String> failures = new Observations<>();
-  private final Observations<Long> compactions = new Observations<>();
+  private final Observations<ReadBack> readBacks;
+  private final Observations<String> failures;
+  private final Observations<Long> compactions;
   private volatile Runnable beforeAppends = () -> {};
   private volatile Runnable beforeClose = () -> {};
   private final FailingSnapshots snapshots;
@@ -34,9 +34,17 @@ final class SpyLog extends Decorator<DurableLog> {
   private volatile boolean failsReads;
   private volatile boolean hasAppendedNow;
 
+  /** For a node on threads, or a test that waits for nothing here. */
   SpyLog(DurableLog log) {
+    this(log, Waiter.POLLING);
+  }
+
+  SpyLog(DurableLog log, Waiter waiter) {
     super(log);
-    this.snapshots = new FailingSnapshots(target.snapshots());
+    this.readBacks = new Observations<>(waiter);
+    this.failures = new Observations<>(waiter);
+    this.compactions = new Observations<>(waiter);
+    this.snapshots = new FailingSnapshots(target.snapshots(), waiter);
   }
 
   void beforeAppends(Runnable before) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
@@ -18,7 +19,7 @@ class StaleReadTest {
 
   private final Gate first = new Gate();
   private final Gate second = new Gate();
-  private final Observations<SentMessage> sentMessages = new Observations<>();
+
   private final SpyLog[] log = new SpyLog[1];
 
   @Test
@@ -45,7 +46,7 @@ class StaleReadTest {
       Thread closer = new Thread(slow::close, "closer");
       var node = slow.node();
       closer.start();
-      Alarms.await(() -> node.status().role() == Role.STOPPED); // next, it awaits the apply thread
+      cluster.await("the protocol to end", () -> node.status().role() == Role.STOPPED);
       Threads.awaitWaiting("paxos-" + cluster.name() + "-3-watch");
       second.open();
       closer.join();
@@ -55,7 +56,7 @@ class StaleReadTest {
   }
 
   private Cluster<Journal> clusterWithASlowNode() {
-    Cluster<Journal> cluster = Cluster.steady(3);
+    Cluster<Journal> cluster = THREADS.steady(3);
     cluster
         .testMember(3)
         .config(it -> it.applyQueueBytes(1))
@@ -76,7 +77,7 @@ class StaleReadTest {
     cluster.testMember(1).write(); // all that the queue has room for
     OperationResult.of(cluster.testMember(1).propose("second"));
     String last = cluster.testMember(1).write();
-    cluster.network().loseIf(this::isLost);
+    Observations<SentMessage> sentMessages = cluster.sentMessages();
 
     CompletableFuture<Boolean> read =
         cluster.testMember(3).read(journal -> journal.commands().contains(last));
@@ -93,11 +94,6 @@ class StaleReadTest {
     } else if (command.equals("second")) {
       second.pass();
     }
-  }
-
-  private boolean isLost(SentMessage sent) {
-    sentMessages.add(sent);
-    return false;
   }
 
   /** Node 3 answers heartbeats in the order in which it was sent them and the index. */

@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
@@ -41,7 +41,7 @@ class StalledDisksTest {
 
   @Test
   void aRoundOfHeartbeatsConfirmsTheLeader() {
-    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+    try (Cluster<Journal> cluster = THREADS.steady(3)) {
       cluster.testMembers().forEach(member -> member.log(it -> new HangingLog(it).proxy()));
       cluster.startLed();
       Journals.stabilize(cluster);
@@ -50,7 +50,7 @@ class StalledDisksTest {
       isStalled = true;
       CompletableFuture<String> command = leader.propose("waits");
       try {
-        await().until(() -> hangingVotes.get() >= 3);
+        cluster.await("three votes to hang", () -> hangingVotes.get() >= 3);
 
         assertThat(OperationResult.of(leader.read(Journal::size)).isDone()).isTrue();
         assertThat(command).isNotDone();

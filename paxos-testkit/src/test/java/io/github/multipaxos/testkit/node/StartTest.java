@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,8 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Successful and failed starts of a node, and the status that it reports. */
+@Isolated // looks for new threads in the whole process
 class StartTest {
 
   private final MemoryDisk disk = new MemoryDisk();
@@ -137,6 +141,25 @@ class StartTest {
       assertThat(OperationResult.of(node.propose(1L)).isDone()).isTrue();
     }
     complete().log(MemoryLog.threaded(other)).start().close();
+  }
+
+  @Test
+  void leavesNoThreadBehindAndLetsGoOfLogAndTransport() throws InterruptedException {
+    Set<Thread> before = Threads.named("paxos-");
+    try (Cluster<Journal> cluster = THREADS.steady(3).startLed()) {
+      Journals.stabilize(cluster);
+
+      cluster.running().forEach(TestMember::close);
+
+      for (Thread thread : Threads.named("paxos-")) {
+        if (!before.contains(thread)) {
+          thread.join(1000); // an executor has terminated a moment before its last thread ends
+          assertThat(thread.isAlive()).as("%s is alive", thread).isFalse();
+        }
+      }
+      cluster.startLed(); // on the same disks and under the same names
+      assertThat(cluster.testMember(1).node().status().identity().boot()).isEqualTo(2);
+    }
   }
 
   @Test
@@ -250,7 +273,7 @@ class StartTest {
 
   @Test
   void tellsItsStatus() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       Journals.stabilize(cluster);
       long slot = cluster.testMember(1).machine().entries().get(0).at().slot();
 

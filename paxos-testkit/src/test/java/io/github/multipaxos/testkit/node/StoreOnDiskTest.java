@@ -11,10 +11,8 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.format.LogFormat;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -27,11 +25,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +44,7 @@ class StoreOnDiskTest {
 
   @TempDir Path root;
 
-  private final MemoryNetwork network = MemoryNetwork.threaded();
+  private final Sites sites = new Sites();
   private final List<PaxosNode<String, String>> nodes = new ArrayList<>();
 
   @AfterEach
@@ -70,29 +67,16 @@ class StoreOnDiskTest {
     if (machine instanceof DiskState store) {
       builder.diskState(store);
     }
-    PaxosNode<String, String> node =
-        (id == 1 ? builder.self(1).members("1=memory:1") : builder.joinsAs(id, "memory:" + id))
-            .log(FileLog.in(log(id), FileLogOptions.DEFAULT.withSegmentBytes(64 << 10)))
-            .transport(network.newTransport())
-            .config(
-                PaxosConfig.builder()
-                    .tick(Duration.ofMillis(5))
-                    .heartbeat(Duration.ofMillis(10))
-                    .retransmit(Duration.ofMillis(20))
-                    .electionTimeout(Duration.ofMillis(100))
-                    .operationTimeout(Duration.ofMinutes(1))
-                    .upgradeDelay(Duration.ofMillis(20))
-                    .build())
-            .start();
+    (id == 1 ? builder.self(1).members("1=memory:1") : builder.joinsAs(id, "memory:" + id))
+        .log(sites.newLog(log(id), FileLogOptions.DEFAULT.withSegmentBytes(64 << 10)))
+        .config(PaxosConfig.builder().operationTimeout(Duration.ofMinutes(1)).build());
+    PaxosNode<String, String> node = sites.start(id, builder);
     nodes.add(node);
     return node;
   }
 
-  private static void await(Callable<Boolean> condition) {
-    Awaitility.await()
-        .pollInterval(Duration.ofMillis(5))
-        .atMost(Duration.ofMinutes(1))
-        .until(condition);
+  private void await(BooleanSupplier condition) {
+    sites.driver().await(condition);
   }
 
   private static void write(PaxosNode<String, String> node, String... words) {
@@ -124,13 +108,12 @@ class StoreOnDiskTest {
             .filter(it -> LogFormat.segmentOf(it.getFileName().toString()).isPresent())
             .findFirst()
             .orElseThrow();
-    await(
-        () -> {
-          write(leader, " ".repeat(40_000));
-          node.read(Consistency.LINEARIZABLE, () -> true).join();
-          node.snapshot().join();
-          return !Files.exists(segment);
-        });
+    while (Files.exists(segment)) {
+      write(leader, " ".repeat(40_000));
+      node.read(Consistency.LINEARIZABLE, () -> true).join();
+      node.snapshot().join();
+      sites.driver().advance(Duration.ofSeconds(1));
+    }
   }
 
   /** Changes the snapshots' file of a word as a disk would, and the store's only if it shares. */
@@ -244,8 +227,7 @@ class StoreOnDiskTest {
   void aSparedStoreIsReplacedFromThePeersLog() throws IOException {
     PaxosNode<String, String> first = start(1, store(1, false));
     PaxosNode<String, String> second = start(2, store(2, false));
-    // A change waits only two election timeouts for the upgrade, and then conflicts with it.
-    await(() -> first.status().members().epoch() > 0);
+
     first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
     write(first, "a", "b");
     compact(first, second, 2);

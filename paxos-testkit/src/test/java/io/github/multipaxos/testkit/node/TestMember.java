@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeEvent;
@@ -13,14 +15,14 @@ import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -34,19 +36,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestMember<M extends StateMachine<String, String>> {
 
-  private static final AtomicLong WRITES = new AtomicLong();
-
   private final NodeId id;
   private final Cluster<M> cluster;
   private final Function<NodeId, M> machines;
-  private final MemoryDisk disk = new MemoryDisk();
-  private final Observations<NodeEvent> events = new Observations<>();
+  private final MemoryDisk disk;
+  private final Observations<NodeEvent> events;
   private final PaxosConfig.Builder config;
   private UnaryOperator<DurableLog> log = plain -> plain;
   private UnaryOperator<Transport> transport = plain -> plain;
   private Codec<String> codec = Codec.strings();
   private NodeListener listener = event -> {};
   private @Nullable Tenancy<PaxosNode<?, ?>> tenancy;
+  private Optional<DrivenNode> process = Optional.empty();
+  private int writes;
   private volatile @Nullable M machine;
   private volatile @Nullable PaxosNode<String, String> node;
 
@@ -56,6 +58,8 @@ final class TestMember<M extends StateMachine<String, String>> {
     this.cluster = cluster;
     this.machines = machines;
     this.config = config;
+    this.disk = new MemoryDisk(id.value());
+    this.events = cluster.observations();
   }
 
   // Before the start
@@ -101,10 +105,11 @@ final class TestMember<M extends StateMachine<String, String>> {
               .self(id.value())
               .cluster(cluster.name())
               .members(cluster.members())
-              .log(log.apply(MemoryLog.threaded(disk)))
-              .transport(transport.apply(new WithoutIds(cluster.network().newTransport())))
+              .log(log.apply(cluster.runner().newLog(disk)))
+              .transport(transport.apply(cluster.runner().newTransport()))
               .config(config.build())
               .listener(this::happened);
+      process = cluster.runner().place(builder, id);
       if (tenancy != null) {
         tenancy.assignTo(builder);
       }
@@ -117,7 +122,6 @@ final class TestMember<M extends StateMachine<String, String>> {
 
   private void happened(NodeEvent event) {
     events.add(event);
-    cluster.happened(event);
     listener.onEvent(event);
   }
 
@@ -166,6 +170,19 @@ final class TestMember<M extends StateMachine<String, String>> {
     return events;
   }
 
+  /** Returns the process of a node in virtual time. */
+  DrivenNode process() {
+    return process.orElseThrow();
+  }
+
+  Runner runner() {
+    return cluster.runner();
+  }
+
+  boolean isReady() {
+    return node().status().health().isReady();
+  }
+
   boolean leads() {
     return isUp() && node().status().role() == Role.LEADER;
   }
@@ -197,17 +214,12 @@ final class TestMember<M extends StateMachine<String, String>> {
     return node().read(Consistency.LOCAL, () -> query.apply(asked));
   }
 
-  /** Writes something new, as often as it takes for one of them to succeed; returns that one. */
+  /** Writes something new, which must succeed, and returns it. */
   String write() {
-    long start = System.nanoTime();
-    OperationResult answer;
-    do {
-      String command = "write-" + WRITES.incrementAndGet();
-      answer = OperationResult.of(propose(command, Duration.ofSeconds(5)));
-      if (answer.isDone()) {
-        return command;
-      }
-    } while (System.nanoTime() - start < Observations.MAX_WAIT.toNanos());
-    throw new AssertionError("node " + id + " takes no command, the last answer was " + answer);
+    String command = "write-" + id + "-" + ++writes;
+    assertThat(OperationResult.of(propose(command, Observations.MAX_WAIT)))
+        .as("the answer to %s", command)
+        .isInstanceOf(OperationResult.Done.class);
+    return command;
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.VIRTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.NodeId;
@@ -10,12 +11,9 @@ import org.junit.jupiter.api.Test;
 /** Leadership transfer on request. */
 class TransferTest {
 
-  /** Nothing but a pause of this very process could bring that about. */
-  private static final OperationResult LOST = OperationResult.UNKNOWN_LEADER_CHANGED;
-
   @Test
   void makesTheTargetLead() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       OperationResult answer = OperationResult.of(leader.node().transferLeadership(NodeId.of(3)));
@@ -29,7 +27,7 @@ class TransferTest {
 
   @Test
   void isDoneAtOnceIfTheTargetLeadsAlready() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       CompletableFuture<Void> done = leader.node().transferLeadership(leader.id());
@@ -41,7 +39,7 @@ class TransferTest {
 
   @Test
   void isRefusedByANodeThatDoesNotLead() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       CompletableFuture<Void> refused =
           cluster.testMember(3).node().transferLeadership(NodeId.of(3));
 
@@ -53,7 +51,7 @@ class TransferTest {
 
   @Test
   void isRefusedForANodeThatIsNoMember() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       OperationResult answer = OperationResult.of(leader.node().transferLeadership(NodeId.of(9)));
@@ -69,7 +67,7 @@ class TransferTest {
 
   @Test
   void failsInTimeForATargetThatIsDownAndTheLeaderGoesOn() {
-    try (Cluster<Journal> cluster = Cluster.quick(3)) {
+    try (Cluster<Journal> cluster = VIRTUAL.quick(3)) {
       cluster
           .testMembers()
           .forEach(it -> it.config(c -> c.operationTimeout(Duration.ofSeconds(1))));
@@ -81,17 +79,16 @@ class TransferTest {
       CompletableFuture<Void> inVain = leader.node().transferLeadership(down.id());
       CompletableFuture<String> meanwhile = leader.propose("meanwhile", Duration.ofSeconds(50));
 
-      assertThat(OperationResult.of(inVain))
-          .isIn(OperationResult.NO_LEADER_IN_TIME, OperationResult.NOT_LEADING);
+      assertThat(OperationResult.of(inVain)).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
       assertThat(OperationResult.of(meanwhile))
-          .isIn(new OperationResult.Done(leader.id() + ":1"), LOST);
+          .isEqualTo(new OperationResult.Done(leader.id() + ":1"));
       assertThat(leader.write()).isIn(Journals.stabilize(cluster));
     }
   }
 
   @Test
   void givesUpTheFirstRequestForASecond() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       cluster.isolate(NodeId.of(3));
 
@@ -105,7 +102,7 @@ class TransferTest {
 
   @Test
   void isRefusedOnceTheNodeIsClosed() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       cluster.isolate(leader.id()); // so that it cannot transfer leadership
       leader.node().close();
@@ -119,8 +116,9 @@ class TransferTest {
 
   @Test
   void failsWhenTheNodeFailsMeanwhile() {
-    try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
+    try (Cluster<Journal> cluster = VIRTUAL.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
+      leader.process().stopOnErrors();
       cluster.isolate(NodeId.of(3));
 
       CompletableFuture<Void> asked = leader.node().transferLeadership(NodeId.of(3));

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import static io.github.multipaxos.testkit.node.Form.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What application code must not do on the threads of a node, and what it cannot harm there. */
-class UserCodeTest {
+class UserCodeTest implements Form.Repeated {
 
   private static final OperationResult INSIDE =
       new OperationResult.Rejected(RejectionReason.INSIDE_STATE_MACHINE);
@@ -36,8 +37,8 @@ class UserCodeTest {
     }
   }
 
-  private static Cluster<Calling> cluster(boolean isApart) {
-    Cluster<Calling> cluster = new Cluster<>(1, node -> new Calling());
+  private Cluster<Calling> cluster(boolean isApart) {
+    Cluster<Calling> cluster = on(THREADS).cluster(1, node -> new Calling());
     cluster.testMember(1).config(it -> it.applyApart(isApart));
     return cluster.start();
   }
@@ -156,7 +157,7 @@ class UserCodeTest {
 
   @Test
   void goesOnTellingAListenerThatInterruptsItsThread() {
-    try (Cluster<Journal> cluster = Cluster.quick(1)) {
+    try (Cluster<Journal> cluster = on(THREADS).quick(1)) {
       cluster.testMember(1).listener(event -> Thread.currentThread().interrupt());
       cluster.start();
 

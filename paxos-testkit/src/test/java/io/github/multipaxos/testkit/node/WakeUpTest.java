@@ -1,14 +1,10 @@
 package io.github.multipaxos.testkit.node;
 
 import static io.github.multipaxos.testkit.node.Alarms.allBut;
-import static io.github.multipaxos.testkit.node.Alarms.await;
-import static io.github.multipaxos.testkit.node.Alarms.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Deadlines fire on clusters to which nobody sends a command. */
@@ -17,15 +13,12 @@ class WakeUpTest {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final String IN_AN_HOUR = "late " + HOUR.toMillis();
 
-  private final MemoryCluster<Alarms, String, Long> cluster = Alarms.cluster(3);
-
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
+  private final Replicas<Alarms, String, Long> cluster = Alarms.cluster(3);
 
   private void assertRingsOnce(String name, int... ids) {
-    await(() -> IntStream.of(ids).noneMatch(id -> cluster.machine(id).rung.isEmpty()));
+    cluster
+        .driver()
+        .await(() -> IntStream.of(ids).noneMatch(id -> cluster.machine(id).rung.isEmpty()));
     assertThat(IntStream.of(ids).mapToObj(id -> cluster.read(id, it -> it.rung)).distinct())
         .singleElement()
         .asString()
@@ -41,15 +34,15 @@ class WakeUpTest {
 
   @Test
   void proposesNothingBeforeTheDeadline() {
-    int leader = leaderOf(cluster, 1, 2, 3);
+    int leader = cluster.leaderOf(1, 2, 3);
     cluster.node(leader).propose(IN_AN_HOUR).join();
-    cluster.advanceTime(HOUR.minusMinutes(10));
+    cluster.driver().shiftWallClocks(HOUR.minusMinutes(10));
     cluster.kill(leader); // an election takes many ticks
-    int next = leaderOf(cluster, allBut(leader));
+    int next = cluster.leaderOf(allBut(leader));
     int ticks = cluster.read(next, it -> it.ticks.get());
     assertThat(ticks).isZero();
 
-    cluster.advanceTime(Duration.ofMinutes(10));
+    cluster.driver().shiftWallClocks(Duration.ofMinutes(10));
 
     assertRingsOnce("late", allBut(leader));
   }
@@ -57,11 +50,11 @@ class WakeUpTest {
   @Test
   void firesUnderALeaderThatHasJoinedSince() {
     cluster.node(1).propose(IN_AN_HOUR).join();
-    cluster.join(4);
+    cluster.start(4);
     cluster.node(1).changeMembers(it -> it.add(4, cluster.addressOf(4)).priority(4, 9)).join();
-    leaderOf(cluster, 4);
+    cluster.leaderOf(4);
 
-    cluster.advanceTime(HOUR);
+    cluster.driver().shiftWallClocks(HOUR);
 
     assertRingsOnce("late", 1, 2, 3, 4);
   }
@@ -69,7 +62,7 @@ class WakeUpTest {
   @Test
   void firesOnceAndInOneSlotAfterAllRestartFromSnapshots() {
     cluster.kill(3);
-    leaderOf(cluster, 1, 2);
+    cluster.leaderOf(1, 2);
     cluster.node(1).propose(IN_AN_HOUR).join();
     for (int id = 1; id <= 2; id++) {
       cluster.read(id, it -> true);
@@ -77,9 +70,9 @@ class WakeUpTest {
     }
     cluster.kill(1);
     cluster.kill(2);
-    IntStream.of(1, 2, 3).forEach(cluster::restart);
+    IntStream.of(1, 2, 3).forEach(cluster::start);
 
-    cluster.advanceTime(HOUR);
+    cluster.driver().shiftWallClocks(HOUR);
 
     assertRingsOnce("late", 1, 2, 3);
   }

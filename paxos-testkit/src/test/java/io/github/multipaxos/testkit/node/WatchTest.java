@@ -1,26 +1,20 @@
 package io.github.multipaxos.testkit.node;
 
-import static io.github.multipaxos.testkit.node.Alarms.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import io.github.multipaxos.watch.Update;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Feeds on real nodes. */
 class WatchTest {
 
-  private final MemoryCluster<Alarms, String, Long> cluster = Alarms.cluster(3);
-  private final ExecutorService executor = Executors.newSingleThreadExecutor();
+  private final Replicas<Alarms, String, Long> cluster = Alarms.cluster(3);
 
   private static final class Watcher implements Flow.Subscriber<Update<String>> {
     final List<Update<String>> updates = new CopyOnWriteArrayList<>();
@@ -55,15 +49,9 @@ class WatchTest {
     }
   }
 
-  @AfterEach
-  void close() {
-    cluster.close();
-    executor.shutdownNow();
-  }
-
   private Watcher watch(int id, String prefix) {
     Watcher watcher = new Watcher();
-    cluster.machine(id).feed.watch(prefix, 0, executor).subscribe(watcher);
+    cluster.machine(id).feed.watch(prefix, 0, cluster.driver()).subscribe(watcher);
     return watcher;
   }
 
@@ -71,8 +59,8 @@ class WatchTest {
     return cluster.node(1).propose(name + " 0").join();
   }
 
-  private static void assertGetsOnlyAGap(Watcher watcher) {
-    assertThat(watcher.end.join()).isEqualTo("completed");
+  private void assertGetsOnlyAGap(Watcher watcher) {
+    assertThat(cluster.driver().await(watcher.end)).isEqualTo("completed");
     assertThat(watcher.updates).singleElement().isInstanceOf(Update.Gap.class);
   }
 
@@ -84,10 +72,10 @@ class WatchTest {
             new Update.Events<>(ring("a1"), List.of("a1")),
             new Update.Events<>(ring("a2"), List.of("a2")));
     cluster.kill(3);
-    cluster.restart(3);
+    cluster.start(3);
 
     for (Watcher watcher : List.of(first, watch(2, "a").reading(), watch(3, "a").reading())) {
-      await(() -> watcher.updates.size() >= 2);
+      cluster.driver().await(() -> watcher.updates.size() >= 2);
       assertThat(watcher.updates).isEqualTo(expected);
     }
   }
@@ -103,7 +91,7 @@ class WatchTest {
     long slot = ring("rare");
 
     stalled.forEach(it -> assertGetsOnlyAGap(it.reading()));
-    await(() -> !sparse.updates.isEmpty());
+    cluster.driver().await(() -> !sparse.updates.isEmpty());
     assertThat(sparse.updates).containsExactly(new Update.Events<>(slot, List.of("rare")));
     assertThat(cluster.machine(1).feed.subscriptions()).isEqualTo(1);
   }
@@ -113,7 +101,7 @@ class WatchTest {
     cluster.read(3, it -> true);
     Watcher watcher = watch(3, "").reading();
     cluster.isolate(3);
-    Alarms.leaderOf(cluster, 1, 2);
+    cluster.leaderOf(1, 2);
     for (int round = 0; round < 3; round++) {
       ring("missed");
       for (int id = 1; id <= 2; id++) {
@@ -123,7 +111,7 @@ class WatchTest {
     }
     ring("missed");
 
-    cluster.heal();
+    cluster.network().healAll();
 
     assertGetsOnlyAGap(watcher);
   }
@@ -134,9 +122,9 @@ class WatchTest {
     Watcher ofClosed = watch(2, "");
     cluster.machine(1).isFragile = true;
     var unused = cluster.node(1).propose(Alarms.CRASH);
-    assertThat(ofFailed.end.join()).isInstanceOf(RejectedException.class);
+    assertThat(cluster.driver().await(ofFailed.end)).isInstanceOf(RejectedException.class);
 
     cluster.node(2).close();
-    assertThat(ofClosed.end.join()).isInstanceOf(RejectedException.class);
+    assertThat(cluster.driver().await(ofClosed.end)).isInstanceOf(RejectedException.class);
   }
 }

@@ -3,10 +3,7 @@ package io.github.multipaxos.testkit.node;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 
-/**
- * Keeps a new cluster in its first epoch, as an older custom transport does. A test can then count
- * slots and epochs from the start, and knows who leads.
- */
+/** An older custom transport, which exchanges no cluster ids. A new cluster stays at level 1. */
 final class WithoutIds extends ForwardingTransport {
 
   WithoutIds(Transport transport) {

@@ -2,25 +2,17 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,41 +25,33 @@ class WitnessTest {
 
   private static final PaxosConfig CONFIG =
       PaxosConfig.builder()
-          .heartbeat(Duration.ofMillis(50))
-          .electionTimeout(Duration.ofMillis(300))
-          .retransmit(Duration.ofMillis(100))
           .operationTimeout(Duration.ofSeconds(30))
           .closeTimeout(Duration.ZERO)
           .snapshotBytes(16 << 10)
           .build();
 
-  private final MemoryCluster<Sum, Long, Long> cluster =
-      MemoryCluster.start(2, Sum::new, Codec.longs(), CONFIG);
+  private final Replicas<Sum, Long, Long> cluster =
+      new Replicas<>(2, Sum::new, Codec.longs(), CONFIG);
   private long sum;
 
-  @AfterEach
-  void close() {
-    cluster.close();
-  }
-
-  private void addWitness() throws Exception {
-    cluster.joinWitness(3);
+  private void addWitness() {
+    cluster.startWitness(3);
     change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
   }
 
   /** Leaves the voters 1 and 2 and the witness 4. Node 2 is down, and knows only 1, 2 and 3. */
-  private void addWitnessWhileNode2IsDown() throws Exception {
-    cluster.join(3);
+  private void addWitnessWhileNode2IsDown() {
+    cluster.start(3);
     change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
     cluster.kill(2);
     write(1, 3);
-    cluster.joinWitness(4);
+    cluster.startWitness(4);
     change(cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))));
     cluster.kill(3);
   }
 
-  private static void change(CompletableFuture<?> change) throws Exception {
-    change.get(60, TimeUnit.SECONDS);
+  private static void change(CompletableFuture<?> change) {
+    change.join();
   }
 
   private void write(int node, int count) {
@@ -78,13 +62,13 @@ class WitnessTest {
   }
 
   @Test
-  void keepsTheClusterUpWithEitherDataCentre() throws Exception {
+  void keepsTheClusterUpWithEitherDataCentre() {
     addWitness();
     write(1, 20);
 
     cluster.kill(1);
     write(2, 20);
-    cluster.restart(1);
+    cluster.start(1);
     write(1, 20);
     cluster.kill(2);
     write(1, 20);
@@ -95,23 +79,20 @@ class WitnessTest {
 
   /** Node 2 was away, and the log of the witness no longer has what only node 1 has applied. */
   @Test
-  void restoresADataCentreFromASnapshotThatTheWitnessKeeps() throws Exception {
+  void restoresADataCentreFromASnapshotThatTheWitnessKeeps() {
     addWitness();
     write(1, 10);
     cluster.kill(2);
     for (long kept = 0; kept < 2; kept++) { // the log goes back to the older of two snapshots
       long newest = cluster.node(3).status().snapshotSlot();
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(
-              () -> {
-                write(1, 100);
-                return cluster.node(3).status().snapshotSlot() > newest;
-              });
+      while (cluster.node(3).status().snapshotSlot() == newest) {
+        write(1, 100);
+        cluster.driver().advance(CONFIG.heartbeat());
+      }
     }
 
     cluster.kill(1);
-    cluster.restart(2);
+    cluster.start(2);
 
     write(2, 10);
     long total = cluster.read(2, machine -> machine.isRestored() ? machine.sum() : -1);
@@ -119,15 +100,13 @@ class WitnessTest {
   }
 
   @Test
-  void goesOnAfterARestartOfTheWitness() throws Exception {
+  void goesOnAfterARestartOfTheWitness() {
     addWitness();
     write(2, 1000);
     cluster.kill(3);
     write(2, 10);
-    cluster.restart(3);
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> cluster.node(3).status().leader().isPresent());
+    cluster.startWitness(3);
+    cluster.driver().await(() -> cluster.node(3).status().leader().isPresent());
 
     cluster.kill(1);
 
@@ -135,27 +114,30 @@ class WitnessTest {
   }
 
   @Test
-  void refusesWhatNeedsAStateMachine() throws Exception {
+  void refusesWhatNeedsAStateMachine() {
     addWitness();
 
     requireRefused(cluster.node(3).propose(1L));
     requireRefused(cluster.node(3).read(Consistency.LOCAL, () -> 1));
     requireRefused(cluster.node(3).snapshot());
-    await().until(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
+    cluster.driver().await(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
     assertThatThrownBy(() -> cluster.node(3).changeMembers(to -> to.upgrade()))
         .hasMessageContaining("request the upgrade on a member with a state machine");
-    await() // only a leader looks at the target, and an election may be in progress
-        .atMost(Duration.ofSeconds(60))
-        .ignoreException(NoSuchElementException.class)
-        .untilAsserted(
-            () -> {
-              int leader = cluster.node(1).status().leader().orElseThrow().value();
-              assertThatThrownBy(() -> cluster.node(leader).transferLeadership(NodeId.of(3)).join())
-                  .hasMessageContaining("node 3 is not among the members that may lead, [1, 2]");
-            });
+    int leader = cluster.leaderOf(1, 2);
+    assertThatThrownBy(() -> cluster.node(leader).transferLeadership(NodeId.of(3)).join())
+        .hasMessageContaining("node 3 is not among the members that may lead, [1, 2]");
     assertThatThrownBy(() -> cluster.node(1).changeMembers(to -> to.remove(1).remove(2)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("only witnesses would vote");
+  }
+
+  @Test
+  void joinsAClusterOfTheTestKit() {
+    try (var memory = MemoryCluster.start(1, Sum::new, Codec.longs())) {
+      memory.joinWitness(3);
+
+      requireRefused(memory.node(3).propose(1L));
+    }
   }
 
   private static void requireRefused(CompletableFuture<?> asked) {
@@ -168,8 +150,8 @@ class WitnessTest {
 
   /** The two others go on, because node 3 does not vote yet. */
   @Test
-  void stopsIfItIsToReplaceANodeWithAState() throws Exception {
-    cluster.joinWitness(3);
+  void stopsIfItIsToReplaceANodeWithAState() throws InterruptedException {
+    cluster.startWitness(3);
 
     cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)));
 
@@ -180,25 +162,25 @@ class WitnessTest {
 
     CompletableFuture<?> corrected =
         cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3)));
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> cluster.node(1).status().members().members().get(NodeId.of(3)).isWitness());
+    cluster
+        .driver()
+        .await(() -> cluster.node(1).status().members().members().get(NodeId.of(3)).isWitness());
     write(1, 1);
     cluster.kill(3);
-    cluster.restart(3);
+    cluster.startWitness(3);
     change(corrected);
   }
 
   @Test
-  void makesAWitnessOfAVoterAndAVoterOfAWitness() throws Exception {
-    cluster.join(3);
+  void makesAWitnessOfAVoterAndAVoterOfAWitness() {
+    cluster.start(3);
     change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
     write(3, 10);
 
     change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
     cluster.kill(1);
     write(2, 10);
-    cluster.restart(1);
+    cluster.start(1);
     change(cluster.node(2).changeMembers(to -> to.add(3, cluster.addressOf(3))));
     cluster.kill(2);
 
@@ -206,102 +188,78 @@ class WitnessTest {
   }
 
   @Test
-  void formsAQuorumWithAVoterThatHasMissedItsAddition() throws Exception {
+  void formsAQuorumWithAVoterThatHasMissedItsAddition() {
     addWitnessWhileNode2IsDown();
     cluster.kill(1);
 
-    cluster.restart(2);
+    cluster.start(2);
 
     write(2, 3);
   }
 
   @Test
-  void relaysForAVoterThatHasMissedItsAdditionAndHasNoOtherLink() throws Exception {
+  void relaysForAVoterThatHasMissedItsAdditionAndHasNoOtherLink() {
     addWitnessWhileNode2IsDown();
     write(1, 3);
     cluster.network().cutBoth(NodeId.of(1), NodeId.of(2));
 
-    cluster.restart(2);
+    cluster.start(2);
 
     write(2, 3);
   }
 
   /** The witness would stop, and with node 2 down the cluster would stop too. */
   @Test
-  void isNotMadeAReplicaWhileItRunsWithoutAStateMachine() throws Exception {
+  void isNotMadeAReplicaWhileItRunsWithoutAStateMachine() {
     addWitness();
     cluster.kill(2);
     write(1, 1);
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(
+    cluster
+        .driver()
+        .await(
             () ->
                 cluster.node(1).status().supported().values().stream()
                     .anyMatch(it -> it.commands() == Versions.ANY_COMMANDS));
 
-    // The refusal takes two election timeouts. A new ballot meanwhile leaves the outcome unknown.
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () -> {
-              var asked = cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)));
-              assertThatThrownBy(() -> change(asked))
-                  .hasCauseInstanceOf(RejectedException.class)
-                  .hasMessageContaining("the witnesses [3] run without a state machine");
-            });
+    assertThatThrownBy(
+            () -> change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)))))
+        .hasCauseInstanceOf(RejectedException.class)
+        .hasMessageContaining("the witnesses [3] run without a state machine");
     write(1, 3);
   }
 
   @Test
-  void returnsAfterItWasRestartedAsAWitnessTooEarly() throws Exception {
-    MemoryDisk disk = new MemoryDisk();
-    try (PaxosNode<Long, Long> replica = start(PaxosNode.builder(new Sum(), Codec.longs()), disk)) {
-      change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> replica.status().members().isVoter(NodeId.of(3)));
-    }
-    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
-      assertThat(witness.awaitStop().orElseThrow()).contains("was started as a witness");
-    }
+  void returnsAfterItWasRestartedAsAWitnessTooEarly() throws InterruptedException {
+    cluster.start(3);
+    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    requireStoppingAsAWitness();
 
     change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
-    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
-      cluster.kill(2);
 
-      write(1, 3);
-      assertThat(witness.status().failure()).isEmpty();
-    }
+    cluster.kill(3);
+    cluster.startWitness(3);
+    cluster.kill(2);
+    write(1, 3);
+    assertThat(cluster.node(3).status().failure()).isEmpty();
   }
 
   /** No other node may lead, so no heartbeat would ever stop this one. */
   @Test
-  void stopsAtOnceIfItIsToBeTheOnlyReplica() throws Exception {
-    MemoryDisk disk = new MemoryDisk();
-    PaxosNode<Long, Long> replica = start(PaxosNode.builder(new Sum(), Codec.longs()), disk);
-    try (replica) {
-      change(
-          cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)).remove(1).remove(2)));
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> replica.status().members().isVoter(NodeId.of(3)));
-      replica.propose(1L).join();
-    }
+  void stopsAtOnceIfItIsToBeTheOnlyReplica() throws InterruptedException {
+    cluster.start(3);
+    change(
+        cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)).remove(1).remove(2)));
+    write(3, 1);
 
-    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
-      await().atMost(Duration.ofSeconds(30)).until(() -> witness.status().failure().isPresent());
-      assertThat(witness.awaitStop().orElseThrow()).contains("was started as a witness");
-    }
+    requireStoppingAsAWitness();
   }
 
-  private PaxosNode<Long, Long> start(PaxosNode.Builder<Long, Long> builder, MemoryDisk disk)
-      throws IOException {
-    return builder
-        .cluster(cluster.node(1).status().identity().cluster().name())
-        .joinsAs(3, cluster.addressOf(3))
-        .config(CONFIG)
-        .log(MemoryLog.threaded(disk))
-        .transport(new WithoutIds(cluster.network().newTransport()))
-        .start();
+  /** Restarts the replica 3 without its state machine. */
+  private void requireStoppingAsAWitness() throws InterruptedException {
+    cluster.driver().await(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
+    cluster.node(3).close();
+    cluster.kill(3);
+    cluster.startWitness(3);
+    assertThat(cluster.node(3).awaitStop().orElseThrow()).contains("was started as a witness");
   }
 }

@@ -1,10 +1,9 @@
 /**
  * Tests of whole nodes, several of them in one process, on disks and a network in memory.
  *
- * <p>Nothing here may depend on speed. Where a test needs one leader for as long as it runs it
- * takes a {@linkplain io.github.multipaxos.testkit.node.Cluster#steady steady} cluster; where
- * leaders must change it takes a {@linkplain io.github.multipaxos.testkit.node.Cluster#quick quick}
- * one, and tolerates additional leader changes. Read {@code Cluster} first.
+ * <p>Nothing here may depend on speed. Tests run in virtual time, unless their subject is threads;
+ * those run on a held clock. Read {@code Form} and {@code Cluster} first. {@code Replicas} is for
+ * changes of members, and {@code Sites} for real files.
  */
 @NullMarked
 package io.github.multipaxos.testkit.node;
