@@ -151,11 +151,6 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
-  public void greeted(NodeId peer, Versions supported) {
-    receiver().greeted(peer, supported);
-  }
-
-  @Override
   public Versions supported() {
     return receiver().supported();
   }

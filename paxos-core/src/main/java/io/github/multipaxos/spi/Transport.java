@@ -176,16 +176,6 @@ public interface Transport extends AutoCloseable {
     default void namedBy(NodeId peer) {}
 
     /**
-     * Called by the {@link #handshake} when it accepts a peer, with the newest feature level and
-     * command version that the peer supports (rule M12). No transport calls this method; a wrapper
-     * forwards it. Without it, the founding of a cluster waits for every member to answer the
-     * leader.
-     *
-     * @since 0.1.0
-     */
-    default void greeted(NodeId peer, Versions supported) {}
-
-    /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.
      *
      * @param from the peer that sent the message, as it identified itself

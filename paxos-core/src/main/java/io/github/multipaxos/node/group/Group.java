@@ -234,7 +234,7 @@ public final class Group<C, R> {
   /** Tells the protocol what the founders with an open connection support (rule M12). */
   private void tellFounding(NodeEvent event) {
     if (event instanceof NodeEvent.MemberConnected opened && isFounding()) {
-      Optional<Versions> greeting = host.links().relays().greeting(opened.member());
+      Optional<Versions> greeting = host.links().directories().greeting(opened.member());
       greeting.ifPresent(it -> inbox.put(new Event.PeerGreeted(opened.member(), it)));
     } else if (event instanceof NodeEvent.MemberDisconnected lost && isFounding()) {
       inbox.put(new Event.PeerDisconnected(lost.member()));

@@ -30,6 +30,7 @@ public final class HandshakeRules {
   private final Identity self;
   private final String address;
   private final Transport.Receiver node;
+  private final PeerMemory peers;
   private final KnownPeers known;
   private final ClusterCheck cluster;
 
@@ -41,7 +42,8 @@ public final class HandshakeRules {
     this.self = self;
     this.address = Objects.requireNonNull(address, "address");
     this.node = node;
-    this.known = new KnownPeers(self.node(), Objects.requireNonNull(peers, "peers"));
+    this.peers = Objects.requireNonNull(peers, "peers");
+    this.known = new KnownPeers(self.node(), peers);
     this.cluster = new ClusterCheck(self.node(), node, known);
   }
 
@@ -150,7 +152,9 @@ public final class HandshakeRules {
         && Objects.equals(named.get(self.node()), self.incarnation())) {
       node.namedBy(NodeId.of(claims.from()));
     }
-    node.greeted(NodeId.of(claims.from()), claims.supported());
+    if (peers instanceof NamedDirectories own) { // passes every wrapper, unlike a new callback
+      own.onGreeted(NodeId.of(claims.from()), claims.supported());
+    }
     return identityOf(claims);
   }
 

@@ -5,10 +5,13 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.spi.PeerMemory;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -16,11 +19,13 @@ import java.util.function.Predicate;
  * Adds the data directories that the configuration names to those that this node has met (rule
  * N10). Every transport, and the relays, compare a peer with the {@link PeerMemory} that they are
  * given. With this one they refuse a voter with another directory than the named one, even at the
- * first meeting, and accept the named one, even if another was noted before. Thread-safe.
+ * first meeting, and accept the named one, even if another was noted before. The handshake also
+ * leaves here what each peer supports. Thread-safe.
  */
 public final class NamedDirectories implements PeerMemory {
 
   private final PeerMemory notes;
+  private final Map<NodeId, Versions> greetings = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
   private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
   private volatile Set<NodeId> contradicted = Set.of();
@@ -47,6 +52,15 @@ public final class NamedDirectories implements PeerMemory {
    */
   public boolean isContradicted(NodeId peer) {
     return contradicted.contains(peer);
+  }
+
+  void onGreeted(NodeId peer, Versions supported) {
+    greetings.put(peer, supported);
+  }
+
+  /** Returns what a peer supports, according to its latest greeting (rule M12). */
+  public Optional<Versions> greeting(NodeId peer) {
+    return Optional.ofNullable(greetings.get(peer));
   }
 
   /** Takes no lock, because a store may run its callbacks while it holds a lock of its own. */

@@ -9,14 +9,12 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.identity.KnownPeers;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -44,7 +42,6 @@ public final class RelayTransport extends ForwardingTransport {
    */
   private final Map<NodeId, Long> bootIds = new ConcurrentHashMap<>();
 
-  private final Map<NodeId, Versions> greetings = new ConcurrentHashMap<>();
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
   private long reportedTick;
@@ -225,17 +222,6 @@ public final class RelayTransport extends ForwardingTransport {
     if (!Objects.equals(bootIds.get(node), bootId) && known.check(presented).isEmpty()) {
       known.persist(presented, () -> bootIds.put(node, bootId));
     }
-  }
-
-  @Override
-  public void greeted(NodeId peer, Versions supported) {
-    greetings.put(peer, supported);
-    super.greeted(peer, supported);
-  }
-
-  /** Returns what a peer supports, according to its latest greeting. Called by any thread. */
-  public Optional<Versions> greeting(NodeId peer) {
-    return Optional.ofNullable(greetings.get(peer));
   }
 
   @Override

@@ -29,6 +29,7 @@ public final class Founding {
   private final NodeId self;
   private final UpgradeTerms terms;
   private final int electionTicks;
+  private final long answerTicks; // until a founder that has just started answers a heartbeat
   private final Outbox outbox;
   private final CurrentEpoch epoch;
   private final Map<NodeId, Versions> greetings = new TreeMap<>(); // of open connections
@@ -45,6 +46,7 @@ public final class Founding {
     this.self = config.self();
     this.terms = config.upgrades();
     this.electionTicks = config.timing().electionTicks();
+    this.answerTicks = terms.redialTicks() + 2L * config.timing().heartbeatTicks();
     this.outbox = outbox;
     this.epoch = epoch;
     this.isNew = terms.isImmediateWhenNew() && !recovered.isUsed() && hasId(terms.supported());
@@ -137,7 +139,7 @@ public final class Founding {
 
   /** A follower waits longer, so that the leader's last chance to upgrade is not a surprise. */
   private long patienceTicks(boolean isLeader) {
-    return Math.max((long) WAIT_TIMEOUTS * electionTicks, terms.redialTicks())
+    return Math.max((long) WAIT_TIMEOUTS * electionTicks, answerTicks)
         + (isLeader ? 0 : electionTicks);
   }
 

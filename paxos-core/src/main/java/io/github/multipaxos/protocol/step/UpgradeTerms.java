@@ -10,7 +10,8 @@ import io.github.multipaxos.model.Versions;
  *     upgrades the cluster, in ticks; 0 disables automatic upgrades
  * @param isImmediateWhenNew whether a cluster without any command is upgraded without the delay
  * @param foundingCommands the newest command version that such a cluster takes with its level
- * @param redialTicks how long a founder that runs may take to connect
+ * @param redialTicks how long a founder that runs may take to connect, and how long a new one
+ *     listens (rule N13)
  */
 public record UpgradeTerms(
     Versions supported,

@@ -15,13 +15,18 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,21 +205,47 @@ class FoundingTest {
     assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
   }
 
-  @Test
-  void isUpgradedThroughWrappersThatPassNoGreetingOn() {
+  /** The last founder first answers the heartbeat after its listening, whenever that is due. */
+  @ParameterizedTest
+  @ValueSource(ints = {2480, 2500, 2520})
+  void waitsForTheReportOfAFounderThatListensIfNoGreetingIsPassedOn(int redialMillis) {
     prepare(3);
     for (int id = 1; id <= 3; id++) {
-      cluster.wrapTransport(
-          id,
-          transport ->
-              new ForwardingTransport(transport) {
-                @Override
-                public void greeted(NodeId peer, Versions supported) {}
-              });
+      cluster.wrapTransport(id, transport -> new NoGreetings(transport, redialMillis));
     }
-    greet();
+    cluster.start(1);
+    cluster.start(2);
+    driver.advance(Duration.ofSeconds(10));
+
+    cluster.start(3);
 
     assertThat(versionsWhenReady(1)).isEqualTo(FOUNDED);
+  }
+
+  /** Wraps the memory too, in which the handshake would leave the greetings for the node. */
+  private static final class NoGreetings extends ForwardingTransport {
+    private final Duration redialTime;
+
+    NoGreetings(Transport transport, int redialMillis) {
+      super(transport);
+      this.redialTime = Duration.ofMillis(redialMillis);
+    }
+
+    @Override
+    public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
+        throws IOException {
+      Object wrapped =
+          Proxy.newProxyInstance(
+              PeerMemory.class.getClassLoader(),
+              new Class<?>[] {PeerMemory.class},
+              (proxy, method, arguments) -> method.invoke(peers, arguments));
+      super.start(self, members, (PeerMemory) wrapped, receiver);
+    }
+
+    @Override
+    public Duration redialTime() {
+      return redialTime;
+    }
   }
 
   @Test
