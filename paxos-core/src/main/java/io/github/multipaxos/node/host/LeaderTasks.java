@@ -5,7 +5,6 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.node.group.LeaderTerms;
 import io.github.multipaxos.task.TaskRun;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -46,7 +45,8 @@ final class LeaderTasks {
 
   /** Stops all tasks, and returns whether they have returned. */
   boolean tryClose() {
-    return tasks.stream().map(Registered::stop).filter(Objects::nonNull).toList().isEmpty();
+    stop();
+    return tasks.stream().allMatch(it -> it.stop() == null);
   }
 
   /** Stops all tasks, and waits a moment for them. */

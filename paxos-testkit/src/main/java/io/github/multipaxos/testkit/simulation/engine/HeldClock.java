@@ -159,9 +159,13 @@ public final class HeldClock implements TimeSource, AutoCloseable {
   }
 
   private boolean isAnyStepRunning() {
-    return nodes.stream()
-        .map(ThreadedNode::steppingThread)
-        .anyMatch(it -> it != null && it.getState() == Thread.State.RUNNABLE);
+    for (ThreadedNode<?, ?> node : nodes) {
+      Thread stepping = node.steppingThread();
+      if (stepping != null && stepping.getState() == Thread.State.RUNNABLE) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

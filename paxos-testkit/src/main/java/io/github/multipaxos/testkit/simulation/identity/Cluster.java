@@ -51,7 +51,10 @@ final class Cluster {
 
   /** Starts the first members. */
   void found() {
-    int size = site.random().pick(List.of(1, 1, 1, 2, 3, 3));
+    found(site.random().pick(List.of(1, 1, 1, 2, 3, 3)));
+  }
+
+  void found(int size) {
     List<Member> first = new ArrayList<>();
     while (first.size() < size) {
       first.add(newMember(0));

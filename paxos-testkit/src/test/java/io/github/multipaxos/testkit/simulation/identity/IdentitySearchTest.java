@@ -3,9 +3,13 @@ package io.github.multipaxos.testkit.simulation.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.testkit.simulation.Coverage;
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A sample of the profile {@code identity}, always the same seeds unless {@code sim.first} is set.
@@ -36,11 +40,29 @@ class IdentitySearchTest {
   }
 
   /**
-   * In this run, a node that catches up with one cluster is added to the other in the same epoch.
+   * A node that catches up with one cluster is added to the other in the same epoch. The seeds only
+   * draw settings and delays. About a third of all seeds lead to the case, so that some of these
+   * still do after a change has given each another run.
    */
-  @Test
-  void aJoiningNodeFollowsNoLeaderOfTheOtherCluster() {
-    assertThat(IdentitySearch.run(326).violation()).isEmpty();
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 5, 8, 14})
+  void aJoiningNodeFollowsNoLeaderOfTheOtherCluster(long seed) {
+    Machines site = new Machines(new RandomSource(seed));
+    Cluster busy = new Cluster(site, "a", /* hasId= */ true);
+    Cluster idle = new Cluster(site, "b", /* hasId= */ false);
+    busy.found(1);
+    idle.found(1);
+    site.run(4 * Site.SECONDS);
+    new Clients(site).writeInTurn(busy, 4000);
+    site.run(3 * Site.SECONDS);
+    Changes changes = new Changes(site);
+    changes.moveAbove(busy, idle);
+    site.run(3 * Site.SECONDS);
+
+    changes.addToBoth(idle, busy);
+    site.run(5 * Site.SECONDS);
+
+    assertThat(site.failure()).as(String.join("\n", site.story())).isEmpty();
   }
 
   @Test
