@@ -25,6 +25,7 @@ class HeldClockTest {
 
   private final HeldClock clock = new HeldClock();
   private final MemoryDisk disk = new MemoryDisk();
+  private final CompletableFuture<Void> applying = new CompletableFuture<>();
   private PaxosNode<Long, Long> node;
 
   /** Computes for so many real milliseconds, and answers how far the clock has moved meanwhile. */
@@ -32,6 +33,7 @@ class HeldClockTest {
     @Override
     public Long apply(Long millis, Moment at) {
       long before = clock.nanos();
+      applying.complete(null);
       for (long began = System.nanoTime(); System.nanoTime() - began < millis * 1_000_000; ) {
         Thread.onSpinWait();
       }
@@ -64,6 +66,7 @@ class HeldClockTest {
   @Test
   void waitsForAStepThatIsSlow() {
     CompletableFuture<Long> moved = node.propose(100L);
+    applying.join();
 
     clock.advance(TICK.multipliedBy(5));
 
