@@ -1,7 +1,8 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class Bank implements AutoCloseable {
       List<String> jvmOptions,
       Consumer<String> progress)
       throws IOException, InterruptedException, FailedRunException, SQLException {
-    Bank bank = new Bank(new Site(parent, jvmOptions));
+    Bank bank = new Bank(Site.in(parent, jvmOptions));
     try {
       progress.accept("opening two databases");
       for (int index = 0; index < 2; index++) {

@@ -1,7 +1,6 @@
 package io.github.multipaxos.benchmarks.bank;
 
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -15,13 +14,10 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.transport.netty.NettyTransport;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,10 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The main class of the JVMs of a {@link Bank}. Requests make it an H2 server, a member of the lock
- * cluster or a coordinator. It exits when its stdin is closed. URLs come on stdin too, because
- * everybody can read a command line.
+ * cluster or a coordinator. URLs come on stdin too, because everybody can read a command line.
  */
-final class BankProcess {
+final class BankProcess implements Answers {
 
   private static final String HOST = "127.0.0.1";
 
@@ -58,27 +53,13 @@ final class BankProcess {
   }
 
   /** Takes the directory of the bank. */
-  public static void main(String[] args) throws IOException {
-    PrintStream answers = System.out;
-    System.setOut(System.err); // stdout is reserved for replies
-    BankProcess process = new BankProcess(Path.of(args[0]));
-    var requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    answers.println(Line.of("ready"));
-    try {
-      for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        try {
-          answers.println(process.answer(Line.parse(line)));
-        } catch (Exception e) {
-          answers.println(Line.of("error").with("message", e));
-        }
-      }
-      TemporaryDirectory.remove(process.directory); // the parent was killed and cannot do it
-    } finally {
-      Runtime.getRuntime().halt(0);
-    }
+  public static void main(String[] args) {
+    Path directory = Path.of(args[0]);
+    Answers.serve(directory, () -> new BankProcess(directory));
   }
 
-  private Line answer(Line request) throws Exception {
+  @Override
+  public Line answer(Line request) throws Exception {
     Line ok = Line.of("ok");
     switch (request.verb()) {
       case "h2" -> H2Server.serve(directory, request);

@@ -1,6 +1,6 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

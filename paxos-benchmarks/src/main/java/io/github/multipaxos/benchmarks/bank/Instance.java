@@ -1,7 +1,7 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,9 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class Jvm implements Server {
 
   @Override
   public void start() throws IOException, InterruptedException, FailedRunException {
-    process = site.startJvm(name);
+    process = site.start(name, BankProcess.class, site.directory());
     process.awaitReady();
     for (Line request : setup) {
       call(request);
@@ -73,7 +74,7 @@ public final class Jvm implements Server {
   }
 
   @Override
-  public void kill() throws InterruptedException {
+  public void kill() {
     process().kill();
   }
 

@@ -1,7 +1,8 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 
 /** A process that a {@link Bank} has started, and can kill or freeze. */

@@ -1,17 +1,13 @@
 package io.github.multipaxos.benchmarks.child;
 
 import io.github.multipaxos.benchmarks.line.Commands;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -95,44 +91,18 @@ public final class ReplicaCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws Exception {
-    PrintStream answers = System.out;
-    System.setOut(System.err); // stdout is reserved for replies, so all other output goes to stderr
-    BufferedReader lines =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    try (ReplicaHost host = new ReplicaHost(start())) {
-      answers.println(Line.of("ready"));
-      answers.flush();
-      serve(host, lines, answers);
-    }
+  public Integer call() {
+    Answers.serve(this::end, () -> new ReplicaHost(start()));
     return 0;
   }
 
-  private void serve(ReplicaHost host, BufferedReader lines, PrintStream answers)
-      throws IOException {
-    String line = lines.readLine();
-    while (line != null && !line.equals("stop")) {
-      answers.println(host.answer(Line.parse(line)));
-      answers.flush();
-      line = lines.readLine();
-    }
-    if (line == null) {
-      end();
-    }
-  }
-
   /** Deletes all files after the parent process has gone. The last replica deletes shared files. */
-  private void end() {
-    try {
-      TemporaryDirectory.remove(given(directory));
-      TemporaryDirectory.remove(given(memory));
-      TemporaryDirectory.remove(given(kept));
-      removeIfEmpty(given(memory).getParent());
-      removeIfEmpty(given(kept).getParent());
-    } catch (IOException | RuntimeException e) {
-      System.err.println("replica: cannot delete temporary files: " + e.getMessage());
-    }
-    Runtime.getRuntime().halt(1);
+  private void end() throws IOException {
+    TemporaryDirectory.remove(given(directory));
+    TemporaryDirectory.remove(given(memory));
+    TemporaryDirectory.remove(given(kept));
+    removeIfEmpty(given(memory).getParent());
+    removeIfEmpty(given(kept).getParent());
   }
 
   private static void removeIfEmpty(Path run) throws IOException {

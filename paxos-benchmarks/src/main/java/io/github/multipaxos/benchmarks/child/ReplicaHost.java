@@ -1,7 +1,8 @@
 package io.github.multipaxos.benchmarks.child;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the replicas of this process and the load on one of them. Executes one command at a time.
  */
-final class ReplicaHost implements AutoCloseable {
+final class ReplicaHost implements Answers {
 
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
   private static final double P50 = 50;
@@ -37,8 +38,8 @@ final class ReplicaHost implements AutoCloseable {
     return thread;
   }
 
-  /** Executes a command and returns the reply. */
-  Line answer(Line request) {
+  @Override
+  public Line answer(Line request) {
     try {
       return switch (request.verb()) {
         case "leader" -> Line.of("leader").with("id", leader());

@@ -2,8 +2,8 @@ package io.github.multipaxos.benchmarks.groups;
 
 import io.github.multipaxos.benchmarks.groups.Hosts.Interval;
 import io.github.multipaxos.benchmarks.paxos.PaxosGroups;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.benchmarks.system.GroupSystem;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

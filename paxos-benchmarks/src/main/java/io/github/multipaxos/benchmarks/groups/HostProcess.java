@@ -1,14 +1,10 @@
 package io.github.multipaxos.benchmarks.groups;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.github.multipaxos.benchmarks.child.ResourceUsage;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
@@ -18,8 +14,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A process with one replica of each group. It answers the lines of stdin until that ends. */
-final class HostProcess {
+/** A process with one replica of each group. */
+final class HostProcess implements Answers {
 
   private static final long PAUSE_MILLIS = 200;
 
@@ -39,30 +35,18 @@ final class HostProcess {
 
   /** The arguments are the system, the number of groups, the id, the directory and all ports. */
   public static void main(String[] args) {
-    PrintStream answers = System.out;
-    System.setOut(System.err);
-    try {
-      int id = Integer.parseInt(args[2]);
-      Path own = Files.createDirectories(Path.of(args[3], "host-" + id));
-      List<List<Integer>> ports =
-          Stream.of(args).skip(4).map(port -> List.of(Integer.valueOf(port))).toList();
-      ReplicaPlacement placement =
-          new ReplicaPlacement(id, ports, own, own, own, DurabilityMode.FSYNC);
-      new HostProcess(args[0], placement, Integer.parseInt(args[1])).serve(answers);
-    } catch (Exception e) {
-      answers.println(Line.of("error").with("message", e));
-    } finally {
-      Runtime.getRuntime().halt(1); // the systems have threads that are no daemons
-    }
+    Answers.serve(Path.of(args[3]), () -> start(args));
   }
 
-  private void serve(PrintStream answers) throws Exception {
-    new Thread(this::drive, "benchmark-load").start();
-    answers.println(Line.of("ready"));
-    BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      answers.println(answer(Line.parse(line)));
-    }
+  private static HostProcess start(String[] args) throws Exception {
+    int id = Integer.parseInt(args[2]);
+    Path own = Files.createDirectories(Path.of(args[3], "host-" + id));
+    List<List<Integer>> ports =
+        Stream.of(args).skip(4).map(port -> List.of(Integer.valueOf(port))).toList();
+    ReplicaPlacement placement = new ReplicaPlacement(id, ports, own, own, own, DurabilityMode.FSYNC);
+    HostProcess host = new HostProcess(args[0], placement, Integer.parseInt(args[1]));
+    new Thread(host::drive, "benchmark-load").start();
+    return host;
   }
 
   private void drive() {
@@ -82,7 +66,8 @@ final class HostProcess {
     }
   }
 
-  private Line answer(Line request) {
+  @Override
+  public Line answer(Line request) {
     Line reply = Line.of(request.verb());
     return switch (request.verb()) {
       case "load" -> {

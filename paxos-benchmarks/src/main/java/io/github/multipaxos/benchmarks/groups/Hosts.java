@@ -1,12 +1,12 @@
 package io.github.multipaxos.benchmarks.groups;
 
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
 import io.github.multipaxos.benchmarks.replicate.ThreadCounters;
 import io.github.multipaxos.benchmarks.system.GroupSystem;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class Hosts implements AutoCloseable {
   private final GroupSystem system;
   private final int groups;
   private final List<String> jvmOptions;
-  private final TemporaryDirectory directory;
+  private final Site site;
   private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(HOSTS).toList();
   private final SortedMap<Integer, ReplicaProcess> running = new TreeMap<>();
   private final ThreadCounters threads = new ThreadCounters();
@@ -48,7 +48,7 @@ final class Hosts implements AutoCloseable {
     this.system = system;
     this.groups = groups;
     this.jvmOptions = jvmOptions;
-    this.directory = TemporaryDirectory.in(parent);
+    this.site = Site.in(parent);
   }
 
   /** Starts the hosts that do not run, and returns the seconds until they are ready. */
@@ -67,11 +67,9 @@ final class Hosts implements AutoCloseable {
   }
 
   private ReplicaProcess start(int id) throws IOException {
-    String name = system.name() + "-" + id;
     Jvm jvm = Jvm.with(system.jvmOptions()).addAll(jvmOptions).main(HostProcess.class);
-    jvm.add(system.name(), groups, id, directory.path()).addAll(ports);
-    ReplicaProcess process =
-        ReplicaProcess.start(name, List.of(id), jvm, directory.path().resolve(name + ".err"));
+    jvm.add(system.name(), groups, id, site.directory()).addAll(ports);
+    ReplicaProcess process = site.start(system.name() + "-" + id, jvm);
     running.put(id, process);
     threads.add(Path.of("/proc", Long.toString(process.pid())));
     return process;
@@ -205,14 +203,7 @@ final class Hosts implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    try {
-      for (ReplicaProcess process : running.values()) {
-        process.kill();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the processes end with this one
-    }
-    directory.close();
+  public void close() {
+    site.close();
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The protocol between the benchmark and its replica processes: text lines over stdin and stdout. A
- * replica process answers each line with one line and exits when its stdin is closed.
- */
+/** What the command lines of the benchmarks and of their child processes share. */
 @NullMarked
 package io.github.multipaxos.benchmarks.line;
 

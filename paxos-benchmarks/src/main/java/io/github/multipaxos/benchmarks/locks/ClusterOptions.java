@@ -1,7 +1,7 @@
 package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.benchmarks.lockservice.LockService;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.DistributedLock;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

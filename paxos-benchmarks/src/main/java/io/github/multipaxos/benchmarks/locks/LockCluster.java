@@ -1,20 +1,19 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
-import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,13 +26,11 @@ final class LockCluster implements AutoCloseable {
   private static final long PAUSE_MILLIS = 50;
 
   private final LockService service;
-  private final List<String> jvmOptions;
-  private final TemporaryDirectory directory;
+  private final Site site;
   private final List<Integer> ports =
       Stream.generate(Loopback::freePort).limit(SERVERS * LockService.PORTS).toList();
   private final Map<Integer, ReplicaProcess> servers = new TreeMap<>();
-  private final List<ReplicaProcess> processes = new CopyOnWriteArrayList<>();
-  private final Thread cleaning = new Thread(this::stop, "benchmark-cleaning");
+  private final List<ReplicaProcess> processes = new ArrayList<>();
 
   /**
    * The CPU time of processes since their start.
@@ -47,24 +44,22 @@ final class LockCluster implements AutoCloseable {
     }
   }
 
-  private LockCluster(LockService service, List<String> jvmOptions, TemporaryDirectory directory) {
+  private LockCluster(LockService service, Site site) {
     this.service = service;
-    this.jvmOptions = jvmOptions;
-    this.directory = directory;
+    this.site = site;
   }
 
   /** Starts the servers in a directory inside {@code parent}, which {@link #close} deletes. */
   static LockCluster start(LockService service, List<String> jvmOptions, Path parent)
       throws IOException, InterruptedException, FailedRunException {
-    LockCluster cluster = new LockCluster(service, jvmOptions, TemporaryDirectory.in(parent));
-    Runtime.getRuntime().addShutdownHook(cluster.cleaning);
+    LockCluster cluster = new LockCluster(service, Site.in(parent, jvmOptions));
     try {
       for (int id = 1; id <= SERVERS; id++) {
         cluster.startServer(id);
       }
       cluster.awaitLeader();
       return cluster;
-    } catch (IOException | InterruptedException | FailedRunException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
       throw e;
     }
@@ -80,17 +75,15 @@ final class LockCluster implements AutoCloseable {
   /** Starts a process that ends with this cluster at the latest. */
   ReplicaProcess startProcess(String role)
       throws IOException, InterruptedException, FailedRunException {
-    Jvm jvm = Jvm.with(jvmOptions).main(LockProcess.class).add(service.name(), directory.path());
     String name = service.name() + "-" + role;
-    ReplicaProcess process =
-        ReplicaProcess.start(name, List.of(), jvm, directory.path().resolve(name + ".err"));
+    ReplicaProcess process = site.start(name, LockProcess.class, service.name(), site.directory());
     processes.add(process);
     process.awaitReady();
     return process;
   }
 
   /** Kills a server with SIGKILL. */
-  void kill(int id) throws InterruptedException {
+  void kill(int id) {
     Objects.requireNonNull(servers.remove(id)).kill();
   }
 
@@ -145,16 +138,6 @@ final class LockCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    stop();
-    Runtime.getRuntime().removeShutdownHook(cleaning);
-  }
-
-  private void stop() {
-    processes.forEach(ReplicaProcess::close);
-    try {
-      directory.close();
-    } catch (IOException e) {
-      System.err.println("cannot delete " + directory.path() + ": " + e.getMessage());
-    }
+    site.close();
   }
 }

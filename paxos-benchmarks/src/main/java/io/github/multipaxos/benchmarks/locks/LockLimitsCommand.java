@@ -1,10 +1,10 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.benchmarks.report.Spread;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,17 +1,12 @@
 package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.benchmarks.child.ResourceUsage;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.lockservice.LockServer;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +16,9 @@ import java.util.stream.Stream;
 
 /**
  * The main class of the processes of a {@link LockCluster}. The first request says whether it is a
- * server or has clients. It exits when its stdin is closed, so it does not outlive the benchmark.
+ * server or has clients.
  */
-final class LockProcess {
+final class LockProcess implements Answers {
 
   private final LockService service;
   private final Path directory;
@@ -37,38 +32,13 @@ final class LockProcess {
   }
 
   /** Takes the name of the service and the directory of the cluster. */
-  public static void main(String[] args) throws IOException {
-    PrintStream answers = System.out;
-    System.setOut(System.err); // stdout is reserved for replies
-    Runtime.getRuntime().addShutdownHook(new Thread(LockProcess::killChildren));
-    LockProcess process = new LockProcess(LockServices.named(args[0]), Path.of(args[1]));
-    answers.println(Line.of("ready"));
-    answers.flush();
-    try {
-      process.serve(
-          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), answers);
-    } finally {
-      System.exit(0);
-    }
+  public static void main(String[] args) {
+    Path directory = Path.of(args[1]);
+    Answers.serve(directory, () -> new LockProcess(LockServices.named(args[0]), directory));
   }
 
-  private void serve(BufferedReader requests, PrintStream answers) throws IOException {
-    for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-      if (line.equals("stop")) {
-        return;
-      }
-      try {
-        answers.println(answer(Line.parse(line)));
-      } catch (Exception e) {
-        answers.println(Line.of("error").with("message", e));
-      }
-      answers.flush();
-    }
-    killChildren();
-    TemporaryDirectory.remove(directory); // the benchmark was killed and cannot do it
-  }
-
-  private Line answer(Line request) throws Exception {
+  @Override
+  public Line answer(Line request) throws Exception {
     return switch (request.verb()) {
       case "serve" -> startServer(request.count("id"), numbers(request.text("ports")));
       case "leads" -> Line.of("leads").with("is", server.leads());
@@ -113,12 +83,5 @@ final class LockProcess {
 
   private static List<Integer> numbers(String text) {
     return Stream.of(text.split(",")).map(Integer::valueOf).toList();
-  }
-
-  private static void killChildren() {
-    for (ProcessHandle child : ProcessHandle.current().children().toList()) {
-      child.destroyForcibly();
-      child.onExit().join();
-    }
   }
 }

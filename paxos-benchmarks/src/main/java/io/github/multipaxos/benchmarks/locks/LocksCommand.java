@@ -1,8 +1,8 @@
 package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.benchmarks.lockservice.LockService;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

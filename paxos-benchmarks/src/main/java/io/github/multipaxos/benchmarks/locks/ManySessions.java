@@ -1,10 +1,10 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

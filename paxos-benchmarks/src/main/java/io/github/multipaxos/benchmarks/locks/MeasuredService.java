@@ -1,10 +1,10 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
-import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

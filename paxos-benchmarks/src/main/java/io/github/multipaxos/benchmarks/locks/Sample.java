@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.locks;
 
-import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.testkit.process.Line;
+
 
 /**
  * The result of one measurement of a {@link Cell}.

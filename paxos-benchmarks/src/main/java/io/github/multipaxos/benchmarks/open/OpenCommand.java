@@ -1,8 +1,10 @@
 package io.github.multipaxos.benchmarks.open;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,22 +93,9 @@ public final class OpenCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     checkOptions();
-    try (TemporaryDirectory scratch = TemporaryDirectory.in(directory)) {
-      Thread cleaning = new Thread(() -> clean(scratch), "benchmark-cleaning");
-      Runtime.getRuntime().addShutdownHook(cleaning);
-      report(measure(scratch, FEW_SLOTS), measure(scratch, slots));
-      Runtime.getRuntime().removeShutdownHook(cleaning);
+    try (Site site = Site.in(directory)) {
+      report(measure(site, FEW_SLOTS), measure(site, slots));
       return 0;
-    }
-  }
-
-  private static void clean(TemporaryDirectory scratch) {
-    try {
-      ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
-      ProcessHandle.current().children().forEach(child -> child.onExit().join());
-      scratch.close();
-    } catch (IOException | RuntimeException e) {
-      System.err.println("open: cannot delete " + scratch.path() + ": " + e.getMessage());
     }
   }
 
@@ -131,14 +120,14 @@ public final class OpenCommand implements Callable<Integer> {
     return spec;
   }
 
-  private OpenSummary measure(TemporaryDirectory scratch, long made)
+  private OpenSummary measure(Site site, long made)
       throws IOException, InterruptedException {
-    Path log = scratch.path().resolve("log-" + made);
+    Path log = site.directory().resolve("log-" + made);
     Progress progress = Progress.of(made, "slots written", given().commandLine().getErr()::println);
     new GeneratedLog(made, payloadBytes, slotsPerSync).writeTo(log, progress::reached);
     List<OpenSample> samples = new ArrayList<>();
     for (int repeat = 1; repeat <= repeats; repeat++) {
-      OpenSample opening = open(log, made);
+      OpenSample opening = open(site, log, made);
       samples.add(opening);
       progress.say(
           String.format(
@@ -149,14 +138,14 @@ public final class OpenCommand implements Callable<Integer> {
     return new OpenSummary(made, diskBytes, samples);
   }
 
-  private OpenSample open(Path log, long made) throws IOException, InterruptedException {
-    Process process =
+  private OpenSample open(Site site, Path log, long made) throws IOException, InterruptedException {
+    ProcessBuilder builder =
         Jvm.with(jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")))
             .main(ReopenCommand.class)
             .add("--log", log, "--slots", made)
             .builder()
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    Process process = site.own(() -> Child.start(builder), Child::close).process();
     String answer;
     try (Stream<String> lines = process.inputReader(StandardCharsets.UTF_8).lines()) {
       answer = lines.reduce("", (before, line) -> line);

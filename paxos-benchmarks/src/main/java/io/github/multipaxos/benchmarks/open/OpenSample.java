@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.open;
 
-import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.testkit.process.Line;
+
 
 /**
  * The time and memory used to open a log once.

@@ -6,7 +6,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
   private static final int NODES = 3;
   private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
 
-  private final TemporaryDirectory directory;
+  private final Site site;
   private final List<Node<M>> nodes = new ArrayList<>();
 
   /**
@@ -47,15 +47,15 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
     }
   }
 
-  private LocalCluster(TemporaryDirectory directory) {
-    this.directory = directory;
+  private LocalCluster(Site site) {
+    this.site = site;
   }
 
   /** Starts the nodes in a directory inside {@code parent}, which {@link #close} deletes. */
   public static <M extends StateMachine<byte[], Boolean>> LocalCluster<M> start(
       Path parent, Supplier<M> machines) throws IOException, InterruptedException {
     Members members = Loopback.members(NODES);
-    LocalCluster<M> cluster = new LocalCluster<>(TemporaryDirectory.in(parent));
+    LocalCluster<M> cluster = new LocalCluster<>(Site.in(parent));
     try {
       for (int id = 1; id <= NODES; id++) {
         cluster.add(id, members, machines.get());
@@ -70,17 +70,20 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
   /** Starts a node from a new thread group, which all threads that it creates inherit. */
   private void add(int id, Members members, M machine) throws IOException, InterruptedException {
     ThreadGroup threads = new ThreadGroup("node-" + id);
+    Site.Maker<PaxosNode<byte[], Boolean>> node =
+        () ->
+            PaxosNode.builder(machine, CommandCounter.codec())
+                .cluster("benchmark")
+                .self(id)
+                .members(members)
+                .config(PaxosConfig.builder().closeTimeout(Duration.ZERO).build())
+                .log(FileLog.in(site.directory().resolve("node-" + id)))
+                .transport(NettyTransport.create())
+                .start();
     FutureTask<PaxosNode<byte[], Boolean>> start =
         new FutureTask<>(
             () ->
-                PaxosNode.builder(machine, CommandCounter.codec())
-                    .cluster("benchmark")
-                    .self(id)
-                    .members(members)
-                    .config(PaxosConfig.builder().closeTimeout(Duration.ZERO).build())
-                    .log(FileLog.in(directory.path().resolve("node-" + id)))
-                    .transport(NettyTransport.create())
-                    .start());
+                site.own(node, PaxosNode::close));
     new Thread(threads, start, "benchmark-start-" + id).start();
     try {
       nodes.add(new Node<>(start.get(), machine, threads));
@@ -109,8 +112,7 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
   }
 
   @Override
-  public void close() throws IOException {
-    nodes.forEach(node -> node.paxos().close());
-    directory.close();
+  public void close() {
+    site.close();
   }
 }

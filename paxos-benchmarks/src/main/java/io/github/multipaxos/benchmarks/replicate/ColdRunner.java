@@ -1,12 +1,15 @@
 package io.github.multipaxos.benchmarks.replicate;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.report.ColdRun;
 import io.github.multipaxos.benchmarks.report.ColdRun.Interval;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.report.Usage;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +20,7 @@ import java.util.function.Consumer;
 /** Measures the first seconds of new processes. The systems take turns under each load. */
 final class ColdRunner {
 
+  private final Site site;
   private final BenchmarkPlan plan;
   private final Progress progress;
   private final Consumer<List<ColdRun>> results;
@@ -27,7 +31,8 @@ final class ColdRunner {
    *
    * @param results receives all runs so far after each one, so that an interruption loses none
    */
-  ColdRunner(BenchmarkPlan plan, Progress progress, Consumer<List<ColdRun>> results) {
+  ColdRunner(Site site, BenchmarkPlan plan, Progress progress, Consumer<List<ColdRun>> results) {
+    this.site = site;
     this.plan = plan;
     this.progress = progress;
     this.results = results;
@@ -67,13 +72,11 @@ final class ColdRunner {
 
     void run() throws IOException, InterruptedException {
       report("starting");
-      try (ProcessCluster cluster = ProcessCluster.start(system, plan.setting())) {
+      try (ProcessCluster cluster = ProcessCluster.start(site, system, plan.setting())) {
         try {
           measure(cluster);
         } finally {
-          for (ReplicaProcess process : cluster.alive()) {
-            process.kill(); // an orderly end under load takes seconds
-          }
+          cluster.alive().forEach(ReplicaProcess::kill); // an orderly end under load takes seconds
         }
       } catch (FailedRunException e) {
         report("failed: " + e.getMessage());

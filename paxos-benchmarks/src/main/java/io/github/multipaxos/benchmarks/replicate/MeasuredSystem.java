@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 
 /** A system that can be measured many times. It uses no resources before {@link #prepare}. */

@@ -1,11 +1,13 @@
 package io.github.multipaxos.benchmarks.replicate;
 
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.report.Usage;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,16 +1,17 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.Usage;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,35 +33,28 @@ final class ProcessCluster implements AutoCloseable {
 
   private final String system;
   private final List<ReplicaProcess> processes = new ArrayList<>();
-  private final Path directory;
-  private final Path memoryDirectory;
+  private final Site site;
   private final ThreadCounters threads = new ThreadCounters();
   private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor();
   private long peakBytes;
 
-  private ProcessCluster(String system, Path directory, Path memoryDirectory) {
+  private ProcessCluster(String system, Site site) {
     this.system = system;
-    this.directory = directory;
-    this.memoryDirectory = memoryDirectory;
+    this.site = site;
   }
 
   /** Starts all replicas and returns when they accept connections. */
-  static ProcessCluster start(ReplicatedSystem system, Setting setting)
+  static ProcessCluster start(Site parent, ReplicatedSystem system, Setting setting)
       throws IOException, InterruptedException, FailedRunException {
     if (setting.readPercent() > 0 && !system.reads()) {
       throw new FailedRunException(
           system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
     }
-    String prefix = system.name() + "-";
-    ProcessCluster cluster =
-        new ProcessCluster(
-            system.name(),
-            Files.createTempDirectory(setting.directory(), prefix),
-            Files.createTempDirectory(setting.memoryDirectory(), prefix));
+    ProcessCluster cluster = new ProcessCluster(system.name(), parent.nested());
     try {
       cluster.startAll(system, setting);
       return cluster;
-    } catch (IOException | InterruptedException | FailedRunException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
       throw e;
     }
@@ -70,13 +64,12 @@ final class ProcessCluster implements AutoCloseable {
       throws IOException, InterruptedException, FailedRunException {
     List<List<Integer>> ports =
         Stream.generate(() -> freePorts(started.portsPerReplica())).limit(setting.nodes()).toList();
+    Path memory = site.newDirectory(setting.memoryDirectory());
     List<Integer> all = IntStream.rangeClosed(1, setting.nodes()).boxed().toList();
     for (List<Integer> ids :
         setting.isInOneJvm() ? List.of(all) : all.stream().map(List::of).toList()) {
-      String name = system + "-" + joined(ids);
-      processes.add(
-          ReplicaProcess.start(
-              name, ids, command(started, setting, ids, ports), directory.resolve(name + ".err")));
+      Jvm jvm = command(started, setting, ids, ports).add("--memory", memory);
+      processes.add(site.start(system + "-" + joined(ids), jvm));
     }
     processes.forEach(process -> threads.add(Path.of("/proc", String.valueOf(process.pid()))));
     long period = ThreadCounters.PERIOD_MILLIS;
@@ -95,7 +88,7 @@ final class ProcessCluster implements AutoCloseable {
             started instanceof Baseline other ? Map.of("CLASSPATH", other.classPath()) : Map.of())
         .add("--system", started instanceof Baseline ? Baseline.OF : system, "--ids", joined(ids))
         .add("--ports", ports.stream().map(ProcessCluster::plus).collect(Collectors.joining(",")))
-        .add("--directory", directory, "--memory", memoryDirectory)
+        .add("--directory", site.directory())
         .add("--kept", setting.directory().resolve("kept"), "--durability", setting.durability());
   }
 
@@ -173,21 +166,21 @@ final class ProcessCluster implements AutoCloseable {
 
   /** Fails before the disk is full: at 2 GiB, or at a twentieth of a small disk. */
   private void requireDiskSpace() throws FailedRunException {
-    File disk = directory.toFile();
+    File disk = site.directory().toFile();
     long free = disk.getUsableSpace();
     if (free < Math.min(RESERVED_BYTES, disk.getTotalSpace() / 20)) {
       throw new FailedRunException(
           "only "
               + (free >> 20)
               + " MiB are free in "
-              + directory
+              + disk
               + "; use a larger --directory, or a smaller --seconds or --repeat");
     }
   }
 
   /** Returns the process that hosts a replica. */
   ReplicaProcess host(int id) {
-    return processes.stream().filter(each -> each.hosts(id)).findFirst().orElseThrow();
+    return processes.get(processes.size() == 1 ? 0 : id - 1);
   }
 
   /** Returns the processes that have not been killed. */
@@ -205,16 +198,7 @@ final class ProcessCluster implements AutoCloseable {
   @Override
   public void close() {
     watch.shutdownNow();
-    processes.parallelStream().forEach(ReplicaProcess::close);
-    remove(directory);
-    remove(memoryDirectory);
-  }
-
-  private static void remove(Path directory) {
-    try {
-      TemporaryDirectory.remove(directory);
-    } catch (IOException e) {
-      System.err.println("replicate: cannot delete " + directory + ": " + e.getMessage());
-    }
+    processes.parallelStream().forEach(ReplicaProcess::stop);
+    site.close();
   }
 }

@@ -10,6 +10,7 @@ import io.github.multipaxos.benchmarks.report.Summary;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -60,49 +61,17 @@ public final class ReplicateCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  private volatile boolean isInterrupted;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
-    try (TemporaryDirectory scratch = TemporaryDirectory.in(options.directory());
-        TemporaryDirectory memory = TemporaryDirectory.inMemory(options.directory())) {
-      Thread cleaning = new Thread(() -> clean(scratch, memory), "benchmark-cleaning");
-      Runtime.getRuntime().addShutdownHook(cleaning);
-      BenchmarkPlan plan = plan(scratch.path(), memory.path());
+    try (Site site = Site.in(options.directory())) {
+      TemporaryDirectory memory =
+          site.own(() -> TemporaryDirectory.inMemory(options.directory()), TemporaryDirectory::close);
+      BenchmarkPlan plan = plan(site.directory(), memory.path());
       PrintWriter err = given().commandLine().getErr();
-      Progress progress =
-          Progress.of(
-              plan.measurements(),
-              "measurements",
-              line -> {
-                haltIfInterrupted();
-                err.println(line);
-              });
+      Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
       List<?> runs =
-          plan.setting().isCold() ? measureCold(plan, progress) : measure(plan, progress);
-      Runtime.getRuntime().removeShutdownHook(cleaning);
+          plan.setting().isCold() ? measureCold(site, plan, progress) : measure(site, plan, progress);
       return runs.isEmpty() ? 1 : 0;
-    } finally {
-      haltIfInterrupted();
-    }
-  }
-
-  /** After Ctrl-C the processes are gone, and reports of their failure would only mislead. */
-  private void haltIfInterrupted() {
-    if (isInterrupted) {
-      System.exit(1); // blocks until the JVM has exited
-    }
-  }
-
-  private void clean(TemporaryDirectory scratch, TemporaryDirectory memory) {
-    isInterrupted = true;
-    try {
-      ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
-      ProcessHandle.current().children().forEach(child -> child.onExit().join());
-      memory.close();
-      scratch.close();
-    } catch (IOException | RuntimeException e) {
-      System.err.println("replicate: cannot delete " + scratch.path() + ": " + e.getMessage());
     }
   }
 
@@ -143,13 +112,13 @@ public final class ReplicateCommand implements Callable<Integer> {
     return spec;
   }
 
-  private List<BenchmarkRun> measure(BenchmarkPlan plan, Progress progress)
+  private List<BenchmarkRun> measure(Site site, BenchmarkPlan plan, Progress progress)
       throws IOException, InterruptedException {
     List<BenchmarkRun> runs =
         new BenchmarkRunner(
                 plan,
                 progress,
-                system -> new WarmProcesses(system, plan, progress::report),
+                system -> new WarmProcesses(site, system, plan, progress::report),
                 this::write)
             .run();
     List<String> lines = new ArrayList<>(Table.lines(Summary.of(runs)));
@@ -161,9 +130,9 @@ public final class ReplicateCommand implements Callable<Integer> {
     return runs;
   }
 
-  private List<ColdRun> measureCold(BenchmarkPlan plan, Progress progress)
+  private List<ColdRun> measureCold(Site site, BenchmarkPlan plan, Progress progress)
       throws IOException, InterruptedException {
-    List<ColdRun> runs = new ColdRunner(plan, progress, this::writeCold).run();
+    List<ColdRun> runs = new ColdRunner(site, plan, progress, this::writeCold).run();
     ColdReport report = new ColdReport(runs);
     List<String> lines = new ArrayList<>(List.of("Operations per second (p99 in ms):", ""));
     lines.addAll(report.intervals());

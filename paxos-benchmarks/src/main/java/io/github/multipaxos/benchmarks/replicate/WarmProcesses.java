@@ -5,6 +5,8 @@ import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,7 @@ final class WarmProcesses implements MeasuredSystem {
   /** Code is compiled after a number of calls, and this load has the most batches per second. */
   private static final LoadParameters MANY_BATCHES = new LoadParameters(128, 16);
 
+  private final Site site;
   private final ReplicatedSystem system;
   private final List<LoadParameters> loads;
   private final Setting setting;
@@ -31,7 +34,8 @@ final class WarmProcesses implements MeasuredSystem {
   private @Nullable ProcessCluster cluster;
   private @Nullable FailedRunException failedStart;
 
-  WarmProcesses(ReplicatedSystem system, BenchmarkPlan plan, Consumer<String> progress) {
+  WarmProcesses(Site site, ReplicatedSystem system, BenchmarkPlan plan, Consumer<String> progress) {
+    this.site = site;
     this.system = system;
     this.loads = plan.loads();
     this.setting = plan.setting();
@@ -50,7 +54,7 @@ final class WarmProcesses implements MeasuredSystem {
     boolean isUsedOnce = Measurement.injectsFault(system, setting);
     try {
       progress.accept(system.name() + " starting");
-      ProcessCluster started = ProcessCluster.start(system, setting);
+      ProcessCluster started = ProcessCluster.start(site, system, setting);
       cluster = started;
       warmUp(started, isUsedOnce ? List.of(load) : loads);
     } catch (FailedRunException e) {

@@ -7,7 +7,7 @@ import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
@@ -49,23 +49,19 @@ record Transfer(boolean isSnapshot, long bytesPerSecond, Duration roundTrip, lon
     int learnerPort = Loopback.freePort();
     Duration delay = roundTrip.dividedBy(2);
     TransferMeter meter = new TransferMeter(listenOn(learnerPort));
-    try (TemporaryDirectory scratch = TemporaryDirectory.in(parent);
-        TcpProxy toSource = TcpProxy.slow(sourcePort, bytesPerSecond, delay);
+    try (TcpProxy toSource = TcpProxy.slow(sourcePort, bytesPerSecond, delay);
         TcpProxy toLearner = TcpProxy.slow(learnerPort, bytesPerSecond, delay);
-        PaxosNode<byte[], Long> source =
-            node(scratch.path().resolve("1"), listenOn(sourcePort))
-                .self(1)
-                .members("1=" + toSource.address())
-                .start()) {
+        Site site = Site.in(parent)) {
+      var first = node(site.directory().resolve("1"), listenOn(sourcePort));
+      PaxosNode<byte[], Long> source =
+          site.own(first.self(1).members("1=" + toSource.address())::start, PaxosNode::close);
       long bytes = fill(source);
-      try (PaxosNode<byte[], Long> learner =
-          node(scratch.path().resolve("2"), meter).joinsAs(2, toLearner.address()).start()) {
-        long wanted = source.status().chosenSlot();
-        CompletableFuture<?> added =
-            source.changeMembers(to -> to.addLearner(2, toLearner.address()));
-        await(learner, wanted, added);
-        return meter.result(bytes, toLearner.carriedBytes());
-      }
+      var second = node(site.directory().resolve("2"), meter);
+      PaxosNode<byte[], Long> learner =
+          site.own(second.joinsAs(2, toLearner.address())::start, PaxosNode::close);
+      long wanted = source.status().chosenSlot();
+      await(learner, wanted, source.changeMembers(to -> to.addLearner(2, toLearner.address())));
+      return meter.result(bytes, toLearner.carriedBytes());
     }
   }
 

@@ -3,10 +3,10 @@ package io.github.multipaxos.benchmarks.child;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.benchmarks.limit.Limit;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.testkit.process.Line;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;

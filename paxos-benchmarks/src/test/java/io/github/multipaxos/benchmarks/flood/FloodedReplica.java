@@ -3,25 +3,20 @@ package io.github.multipaxos.benchmarks.flood;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.transport.netty.NettyTransport;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 
 /**
  * Runs one replica with the default memory limits in its own process and overloads it on request.
- * The process exits when its stdin is closed.
  */
-public final class FloodedReplica {
+public final class FloodedReplica implements Answers {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
@@ -32,31 +27,24 @@ public final class FloodedReplica {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(5);
 
   private final PaxosNode<byte[], Long> node;
-  private final NumberedCommands machine;
+  private final NumberedCommands machine = new NumberedCommands();
   private final GcPauses pauses = GcPauses.watch();
 
-  private FloodedReplica(PaxosNode<byte[], Long> node, NumberedCommands machine) {
-    this.node = node;
-    this.machine = machine;
+  private FloodedReplica(int id, String members, Path site) throws IOException {
+    node =
+        PaxosNode.builder(machine, NumberedCommands.codec())
+            .self(id)
+            .members(members)
+            .config(config())
+            .log(FileLog.in(site.resolve("data-" + id)))
+            .transport(NettyTransport.create())
+            .start();
   }
 
-  /** Starts the replica. The arguments are its id, the members and the data directory. */
-  public static void main(String[] args) throws IOException {
-    PrintStream answers = System.out;
-    System.setOut(System.err); // stdout is reserved for replies, so all other output goes to stderr
-    NumberedCommands machine = new NumberedCommands();
-    try (PaxosNode<byte[], Long> node =
-        PaxosNode.builder(machine, NumberedCommands.codec())
-            .self(Integer.parseInt(args[0]))
-            .members(args[1])
-            .config(config())
-            .log(FileLog.in(Path.of(args[2]), FileLogOptions.DEFAULT))
-            .transport(NettyTransport.create())
-            .start()) {
-      answers.println(Line.of("ready"));
-      answers.flush();
-      new FloodedReplica(node, machine).serve(answers);
-    }
+  /** Starts the replica. The arguments are its id, the members and the directory of the site. */
+  public static void main(String[] args) {
+    Path site = Path.of(args[2]);
+    Answers.serve(site, () -> new FloodedReplica(Integer.parseInt(args[0]), args[1], site));
   }
 
   /** Uses long timeouts for slow machines and few snapshots to reduce disk usage. */
@@ -69,29 +57,14 @@ public final class FloodedReplica {
         .build();
   }
 
-  private void serve(PrintStream answers) throws IOException {
-    BufferedReader lines =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    String line = lines.readLine();
-    while (line != null && !line.equals("stop")) {
-      answers.println(answer(Line.parse(line)));
-      answers.flush();
-      line = lines.readLine();
-    }
-  }
-
-  private Line answer(Line request) {
-    try {
-      return switch (request.verb()) {
-        case "leader" ->
-            Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
-        case "flood" -> flood(request);
-        case "state" -> state();
-        default -> throw new IllegalArgumentException("unknown request '" + request.verb() + "'");
-      };
-    } catch (RuntimeException e) {
-      return Line.of("error").with("message", e.toString());
-    }
+  @Override
+  public Line answer(Line request) {
+    return switch (request.verb()) {
+      case "leader" -> Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
+      case "flood" -> flood(request);
+      case "state" -> state();
+      default -> throw new IllegalArgumentException("unknown request '" + request.verb() + "'");
+    };
   }
 
   private Line flood(Line request) {

@@ -6,6 +6,7 @@ import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.FailedRunException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -3,10 +3,11 @@ package io.github.multipaxos.benchmarks.replicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.benchmarks.flood.FloodedReplica;
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,34 +42,24 @@ class FloodIT {
   private static final List<String> SMALL_JVM =
       List.of("-Xmx256m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
-  @TempDir private Path directory;
+  private Site site;
   private final List<ReplicaProcess> replicas = new ArrayList<>();
 
   @BeforeEach
-  void start() throws Exception {
+  void start(@TempDir Path directory) throws Exception {
+    site = Site.in(directory, SMALL_JVM);
     String members = Loopback.members(REPLICAS).toString();
     for (int id = 1; id <= REPLICAS; id++) {
-      replicas.add(start(id, members));
+      replicas.add(site.start("replica-" + id, FloodedReplica.class, id, members, site.directory()));
     }
     for (ReplicaProcess replica : replicas) {
       replica.awaitReady();
     }
   }
 
-  private ReplicaProcess start(int id, String members) throws IOException {
-    Jvm jvm =
-        Jvm.with(SMALL_JVM)
-            .main(FloodedReplica.class)
-            .add(id, members, directory.resolve("data-" + id));
-    String name = "replica-" + id;
-    return ReplicaProcess.start(name, List.of(id), jvm, directory.resolve(name + ".err"));
-  }
-
   @AfterEach
-  void end() throws InterruptedException {
-    for (ReplicaProcess replica : replicas) {
-      replica.kill();
-    }
+  void end() {
+    site.close();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -71,12 +72,12 @@ final class Benchmark implements Callable<Integer> {
           "--repeats and --increments must be at least 1, and --sizes not empty");
     }
     // Two members, and tables that compaction has replaced but a snapshot still holds.
-    Site.requireSpace(directory, 3 * Math.min(Collections.max(sizes), 1L << 60) + (512 << 20));
+    Main.requireSpace(directory, 3 * Math.min(Collections.max(sizes), 1L << 60) + (512 << 20));
     Map<String, List<String>> rows = new LinkedHashMap<>();
     try {
       for (long size : sizes) {
-        try (Site site = Site.in(directory, transferRate)) {
-          new Measurement(site, size, repeats, increments, spec.commandLine().getErr())
+        try (Site site = Site.in(directory)) {
+          new Measurement(site, size, repeats, increments, transferRate, spec.commandLine().getErr())
               .run()
               .forEach(
                   (name, cell) -> rows.computeIfAbsent(name, it -> new ArrayList<>()).add(cell));

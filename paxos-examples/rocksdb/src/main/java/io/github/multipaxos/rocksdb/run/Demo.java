@@ -1,6 +1,7 @@
 package io.github.multipaxos.rocksdb.run;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,11 +38,12 @@ final class Demo implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Site.requireSpace(directory, 3 * (2 * size + (256 << 20)));
-    try (Site site = Site.in(directory, PaxosConfig.defaults().transferBytesPerSecond())) {
+    Main.requireSpace(directory, 3 * (2 * size + (256 << 20)));
+    long rate = PaxosConfig.defaults().transferBytesPerSecond();
+    try (Site site = Site.in(directory)) {
       String addresses = Loopback.members(3).toString();
       List<MemberProcess> members =
-          Stream.of(1, 2, 3).map(id -> site.member(id, addresses)).toList();
+          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, rate)).toList();
       say("starting three members, each with RocksDB and a heap of 256 MiB");
       MemberProcess.launchAll(members);
       run(members);
@@ -82,21 +84,21 @@ final class Demo implements Callable<Integer> {
     check(members, tally);
   }
 
-  private void snapshot(String which, MemberProcess member) throws IOException {
+  private void snapshot(String which, MemberProcess member) throws IOException, InterruptedException {
     MemberProcess.SnapshotCost cost = member.snapshot();
     say(
         "%s of member %d takes %,d ms, and has %,.1f MiB of new files",
         which, member.id(), cost.nanos() / 1_000_000, cost.newBytes() / (double) (1 << 20));
   }
 
-  private void restart(MemberProcess member) throws IOException {
+  private void restart(MemberProcess member) throws IOException, InterruptedException {
     MemberProcess.Start start = member.start();
     say(
         "member %d has started after %,d ms, with its JVM, and has caught up after %,d ms",
         member.id(), start.startedNanos() / 1_000_000, start.readyNanos() / 1_000_000);
   }
 
-  private void check(List<MemberProcess> members, MemberProcess.Tally tally) throws IOException {
+  private void check(List<MemberProcess> members, MemberProcess.Tally tally) throws IOException, InterruptedException {
     MemberProcess.State first = members.get(0).read();
     for (MemberProcess member : members) {
       MemberProcess.State state = member.read();

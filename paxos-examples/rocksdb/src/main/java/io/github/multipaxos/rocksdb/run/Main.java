@@ -3,6 +3,8 @@ package io.github.multipaxos.rocksdb.run;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -62,6 +64,21 @@ public final class Main implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new ParameterException(spec.commandLine(), "missing subcommand: demo or benchmark");
+  }
+
+  /** Fails unless {@code parent} is a directory with that many bytes free. */
+  static void requireSpace(Path parent, long bytes) throws IOException {
+    if (!Files.isDirectory(parent)) {
+      throw new IOException(parent + " is not a directory; create it, or change --directory");
+    }
+    long free = Files.getFileStore(parent).getUsableSpace();
+    if (free < bytes) {
+      throw new IOException(
+          String.format(
+              "this run needs %,d MiB, but %s has %,d MiB free; choose a smaller size, or another"
+                  + " --directory",
+              bytes >> 20, parent, free >> 20));
+    }
   }
 
   /** Parses a size of at least 1 MiB. */

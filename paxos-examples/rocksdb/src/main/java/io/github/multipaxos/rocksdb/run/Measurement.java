@@ -1,5 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -23,18 +24,20 @@ final class Measurement {
   private final long values;
   private final int repeats;
   private final int increments;
+  private final long transferRate;
   private final PrintWriter progress;
   private final long begin = System.nanoTime();
   private final Map<String, List<Double>> samples = new LinkedHashMap<>();
   private long count;
 
-  Measurement(Site site, long size, int repeats, int increments, PrintWriter progress) {
+  Measurement(Site site, long size, int repeats, int increments, long transferRate, PrintWriter progress) {
     this.site = site;
-    this.member = site.member(1, Loopback.members(1).toString());
+    this.member = new MemberProcess(site, 1, Loopback.members(1).toString(), transferRate);
     this.size = size;
     this.values = MemberProcess.valuesIn(size);
     this.repeats = repeats;
     this.increments = increments;
+    this.transferRate = transferRate;
     this.progress = progress;
   }
 
@@ -106,7 +109,7 @@ final class Measurement {
     start("without the store", state);
   }
 
-  private void start(String when, MemberProcess.State expected) throws IOException {
+  private void start(String when, MemberProcess.State expected) throws IOException, InterruptedException {
     MemberProcess.Start start = member.start();
     note("start " + when + ", ms", start.startedNanos() / MILLI);
     note("start " + when + " with replay, ms", start.readyNanos() / MILLI);
@@ -115,7 +118,7 @@ final class Measurement {
 
   private void join() throws IOException, InterruptedException {
     String address = "127.0.0.1:" + Loopback.freePort();
-    MemberProcess joiner = site.member(2, address);
+    MemberProcess joiner = new MemberProcess(site, 2, address, transferRate);
     joiner.launch();
     member.ask(Request.START_LOAD, values);
     member.awaitIncrements(increments);
@@ -136,7 +139,7 @@ final class Measurement {
     requireEqual("the state of the new member", member.read(), joiner.read());
   }
 
-  private void stopLoad() throws IOException {
+  private void stopLoad() throws IOException, InterruptedException {
     MemberProcess.Tally tally = member.stopLoad();
     count += tally.increments();
     requireEqual("the number of failed commands", 0L, tally.failures());

@@ -1,8 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.stream.Collectors.joining;
 import static org.rocksdb.CompressionType.NO_COMPRESSION;
 
 import io.github.multipaxos.Consistency;
@@ -12,21 +10,21 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.rocksdb.Command;
 import io.github.multipaxos.rocksdb.RocksMachine;
 import io.github.multipaxos.rocksdb.RocksStore;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.transport.netty.NettyTransport;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
 
-/** The process of one member. It answers each {@link Request}, and stops when its input ends. */
-final class MemberMain {
+/** The process of one member. It answers each {@link Request}. */
+final class MemberMain implements Answers {
   static final String STORE = "store";
   static final String LOG = "log";
 
@@ -34,51 +32,51 @@ final class MemberMain {
   private static final long[] DONE = {};
 
   private final PaxosNode<Command, Long> node;
+  private final RocksStore store;
   private final RocksMachine machine;
   private @Nullable Load load;
   private CompletableFuture<?> admission = new CompletableFuture<>();
 
-  private MemberMain(PaxosNode<Command, Long> node, RocksMachine machine) {
-    this.node = node;
-    this.machine = machine;
-  }
-
-  /**
-   * Takes the directory, the id, the members (or only the own address, to join), and the bytes per
-   * second of a transfer. Prints an empty line when the node has started.
-   */
-  public static void main(String[] arguments) throws Exception {
-    Path data = Path.of(arguments[0]);
-    int id = Integer.parseInt(arguments[1]);
-    String members = arguments[2];
+  private MemberMain(Path data, int id, String members, long transferRate) throws IOException {
     PaxosConfig config =
         PaxosConfig.builder()
             .operationTimeout(Duration.ofMinutes(2))
             // Snapshots need level 5, which a new cluster on a busy machine gets only after this.
             .upgradeDelay(Duration.ofSeconds(1))
-            .transferBytesPerSecond(Long.parseLong(arguments[3]))
+            .transferBytesPerSecond(transferRate)
             .build();
-    try (RocksStore store = new RocksStore(data.resolve(STORE), MemberMain::tune)) {
-      RocksMachine machine = new RocksMachine(store);
-      PaxosNode.Builder<Command, Long> builder =
-          PaxosNode.builder(machine, Command.CODEC)
-              .diskState(store)
-              .log(FileLog.in(data.resolve(LOG)))
-              .transport(NettyTransport.create())
-              .config(config);
-      if (members.contains("=")) {
-        builder.self(id).members(members);
-      } else {
-        builder.joinsAs(id, members);
-      }
-      if (Files.exists(data.resolve(LOG))) {
-        builder.existing();
-      }
-      try (PaxosNode<Command, Long> node = builder.start()) {
-        System.out.println();
-        new MemberMain(node, machine).serve();
-      }
+    store = new RocksStore(data.resolve(STORE), MemberMain::tune);
+    machine = new RocksMachine(store);
+    PaxosNode.Builder<Command, Long> builder =
+        PaxosNode.builder(machine, Command.CODEC)
+            .diskState(store)
+            .log(FileLog.in(data.resolve(LOG)))
+            .transport(NettyTransport.create())
+            .config(config);
+    if (members.contains("=")) {
+      builder.self(id).members(members);
+    } else {
+      builder.joinsAs(id, members);
     }
+    if (Files.exists(data.resolve(LOG))) {
+      builder.existing();
+    }
+    node = builder.start();
+  }
+
+  /**
+   * Takes the directory of the site, the id, the members (or only the own address, to join), and the
+   * bytes per second of a transfer.
+   */
+  public static void main(String[] arguments) {
+    Path site = Path.of(arguments[0]);
+    int id = Integer.parseInt(arguments[1]);
+    long rate = Long.parseLong(arguments[3]);
+    Answers.serve(site, () -> new MemberMain(directory(site, id), id, arguments[2], rate));
+  }
+
+  static Path directory(Path site, int id) {
+    return site.resolve("member-" + id);
   }
 
   /**
@@ -91,30 +89,37 @@ final class MemberMain {
     }
   }
 
-  private void serve() throws Exception {
-    BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-    for (String line = in.readLine(); line != null; line = in.readLine()) {
-      String failure = node.status().failure().orElse(null);
-      if (failure != null) {
-        throw new IllegalStateException(failure);
-      }
-      long[] answer = answer(line.split(" ", -1));
-      System.out.println(Arrays.stream(answer).mapToObj(Long::toString).collect(joining(" ")));
+  @Override
+  public Line answer(Line request) throws Exception {
+    String failure = node.status().failure().orElse(null);
+    if (failure != null) {
+      throw new IllegalStateException(failure);
     }
+    Line reply = Line.of("ok");
+    for (long number : execute(request.verb(), request.text("arguments").split(" ", -1))) {
+      reply = reply.with("number" + reply.values().size(), number);
+    }
+    return reply;
   }
 
-  private long[] answer(String[] words) throws Exception {
-    return switch (Request.valueOf(words[0])) {
+  @Override
+  public void close() throws IOException {
+    node.close();
+    store.close();
+  }
+
+  private long[] execute(String request, String[] words) throws Exception {
+    return switch (Request.valueOf(request)) {
       case GENERATE -> {
-        long end = Long.parseLong(words[2]);
-        for (long next = Long.parseLong(words[1]); next < end; next += VALUES_PER_COMMAND) {
+        long end = Long.parseLong(words[1]);
+        for (long next = Long.parseLong(words[0]); next < end; next += VALUES_PER_COMMAND) {
           int count = (int) Math.min(VALUES_PER_COMMAND, end - next);
           node.propose(new Command.Generate(next, count)).join();
         }
         yield DONE;
       }
       case START_LOAD -> {
-        load = Load.start(node, Long.parseLong(words[1]));
+        load = Load.start(node, Long.parseLong(words[0]));
         yield DONE;
       }
       case TALLY -> tally();
@@ -137,7 +142,7 @@ final class MemberMain {
         yield new long[] {System.nanoTime() - begin};
       }
       case ADMIT -> {
-        admission = node.changeMembers(to -> to.add(Integer.parseInt(words[1]), words[2]));
+        admission = node.changeMembers(to -> to.add(Integer.parseInt(words[0]), words[1]));
         yield DONE;
       }
       case IS_ADMITTED -> new long[] {admission.getNow(null) == null ? 0 : 1};

@@ -1,37 +1,32 @@
 package io.github.multipaxos.rocksdb.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import static java.util.stream.Collectors.joining;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.rocksdb.Command;
-import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
-import java.io.BufferedReader;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, asks and stops the process of one member. Its directory outlives the processes. */
 final class MemberProcess {
+  private final Site site;
   private final Path directory;
   private final int id;
   private final String members;
   private final long transferRate;
-  private volatile @Nullable Running running;
-  private boolean isDiscarded;
-
-  private record Running(Child child, PrintWriter requests, BufferedReader answers) {}
+  private @Nullable ReplicaProcess process;
 
   /** The nanoseconds from the launch until the node had started, and until it answered a read. */
   record Start(long startedNanos, long readyNanos) {}
@@ -51,8 +46,9 @@ final class MemberProcess {
   }
 
   /** See {@link MemberMain#main} for the arguments. */
-  MemberProcess(Path directory, int id, String members, long transferRate) {
-    this.directory = directory;
+  MemberProcess(Site site, int id, String members, long transferRate) {
+    this.site = site;
+    this.directory = MemberMain.directory(site.directory(), id);
     this.id = id;
     this.members = members;
     this.transferRate = transferRate;
@@ -67,41 +63,30 @@ final class MemberProcess {
   }
 
   /** Launches the process, and waits until its node has started. */
-  void launch() throws IOException {
+  void launch() throws IOException, InterruptedException {
     launchAll(List.of(this));
   }
 
   /** Launches the processes side by side, and waits until their nodes have started. */
-  static void launchAll(List<MemberProcess> members) throws IOException {
+  static void launchAll(List<MemberProcess> members) throws IOException, InterruptedException {
     for (MemberProcess member : members) {
       member.spawn();
     }
     for (MemberProcess member : members) {
-      member.readAnswer();
+      member.process().awaitReady();
     }
   }
 
-  private synchronized void spawn() throws IOException {
-    if (isDiscarded) {
-      throw new IOException("interrupted");
-    }
-    Files.createDirectories(directory);
-    Child child =
-        Child.start(
-            Jvm.with(List.of("-Xmx256m", "--enable-native-access=ALL-UNNAMED"))
-                .addAll(compilerAndCollector())
-                // A killed process leaves its copy of RocksDB's native library behind.
-                .add("-Djava.io.tmpdir=" + directory)
-                .main(MemberMain.class)
-                .add(directory, id, members, transferRate)
-                .builder()
-                .redirectError(
-                    ProcessBuilder.Redirect.appendTo(directory.resolve("output.txt").toFile())));
-    running =
-        new Running(
-            child,
-            new PrintWriter(child.process().outputWriter(UTF_8), true),
-            child.process().inputReader(UTF_8));
+  private void spawn() throws IOException {
+    Jvm jvm =
+        Jvm.with(List.of("-Xmx256m", "--enable-native-access=ALL-UNNAMED"))
+            .addAll(compilerAndCollector())
+            // A killed process leaves its copy of RocksDB's native library behind.
+            .add("-Djava.io.tmpdir=" + Files.createDirectories(directory))
+            .main(MemberMain.class)
+            .add(site.directory(), id, members, transferRate);
+    process = site.start("member-" + id, jvm);
+    process.bePatient();
   }
 
   /** Returns those that were chosen for this JVM. Tests choose cheap ones. */
@@ -112,7 +97,7 @@ final class MemberProcess {
   }
 
   /** Launches the process, and waits until its node has caught up. */
-  Start start() throws IOException {
+  Start start() throws IOException, InterruptedException {
     long begin = System.nanoTime();
     launch();
     long started = System.nanoTime();
@@ -120,11 +105,10 @@ final class MemberProcess {
     return new Start(started - begin, System.nanoTime() - begin);
   }
 
-  long[] ask(Request request, Object... arguments) throws IOException {
-    StringJoiner line = new StringJoiner(" ").add(request.name());
-    Arrays.stream(arguments).forEach(it -> line.add(it.toString()));
-    running().requests().println(line);
-    return readAnswer();
+  long[] ask(Request request, Object... arguments) throws IOException, InterruptedException {
+    String words = Stream.of(arguments).map(Object::toString).collect(joining(" "));
+    Line reply = process().call(Line.of(request.name()).with("arguments", words), "ok");
+    return reply.values().values().stream().mapToLong(Long::parseLong).toArray();
   }
 
   /** Returns how many generated values make a state of the given size. */
@@ -132,12 +116,12 @@ final class MemberProcess {
     return bytes / Command.Generate.VALUE_BYTES;
   }
 
-  State read() throws IOException {
+  State read() throws IOException, InterruptedException {
     long[] answer = ask(Request.READ);
     return new State(answer[0], answer[1]);
   }
 
-  Tally stopLoad() throws IOException {
+  Tally stopLoad() throws IOException, InterruptedException {
     long[] answer = ask(Request.STOP_LOAD);
     return new Tally(answer[0], answer[1]);
   }
@@ -153,7 +137,7 @@ final class MemberProcess {
     }
   }
 
-  SnapshotCost snapshot() throws IOException {
+  SnapshotCost snapshot() throws IOException, InterruptedException {
     Map<Path, Long> before = snapshotFiles();
     long nanos = ask(Request.SNAPSHOT)[0];
     Map<Path, Long> added = snapshotFiles();
@@ -185,50 +169,21 @@ final class MemberProcess {
 
   /** Closes the node and the store, and waits for the end of the process. */
   void stop() throws IOException {
-    running().requests().close();
-    if (running().child().process().onExit().join().exitValue() != 0) {
+    if (!process().stop()) {
       throw failure("has not stopped cleanly");
     }
   }
 
   /** Ends the process like {@code kill -9}. */
   void kill() {
-    Running now = running;
-    if (now != null) {
-      now.child().kill();
-    }
+    process().kill();
   }
 
-  /** Kills the process for good, and deletes its directory. May be called by any thread. */
-  synchronized void discard() throws IOException {
-    isDiscarded = true;
-    kill();
-    TemporaryDirectory.remove(directory);
+  private ReplicaProcess process() {
+    return Objects.requireNonNull(process, "the member has not been launched");
   }
 
-  private Running running() {
-    return Objects.requireNonNull(running, "the member has not been launched");
-  }
-
-  private long[] readAnswer() throws IOException {
-    String line = running().answers().readLine();
-    if (line == null) {
-      throw failure("has ended");
-    } else if (!line.matches("[-0-9 ]*")) {
-      throw failure("has printed \"" + line + "\"");
-    }
-    return Arrays.stream(line.split(" ", -1))
-        .filter(word -> !word.isEmpty())
-        .mapToLong(Long::parseLong)
-        .toArray();
-  }
-
-  private synchronized IOException failure(String what) {
-    if (isDiscarded) {
-      return new IOException("interrupted");
-    }
-    List<String> last = running().child().lastErrors(40);
-    return new IOException(
-        "member " + id + " " + what + "; the end of its output:\n" + String.join("\n", last));
+  private IOException failure(String what) {
+    return new IOException("member " + id + " " + what + process().lastErrors());
   }
 }

@@ -1,9 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
-/**
- * What a member's process can be asked. A request is a line with its name and arguments, and the
- * answer is a line of numbers.
- */
+/** What a member's process can be asked. The answer is a list of numbers. */
 enum Request {
   /** Generates the values with the numbers from the first argument up to the second. */
   GENERATE,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.github.multipaxos.rocksdb.NeedsRocksDb;
 import io.github.multipaxos.rocksdb.RocksStore;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,10 +30,10 @@ class ProcessesTest {
 
   @Test
   void membersThatAreKilledUnderLoadCountEachIncrementOnce() throws Exception {
-    try (Site site = Site.in(directory, 1 << 30)) {
+    try (Site site = Site.in(directory)) {
       String addresses = Loopback.members(3).toString();
       List<MemberProcess> members =
-          Stream.of(1, 2, 3).map(id -> site.member(id, addresses)).toList();
+          Stream.of(1, 2, 3).map(id -> new MemberProcess(site, id, addresses, 1 << 30)).toList();
       MemberProcess.launchAll(members);
       MemberProcess client = members.get(0);
       client.read();

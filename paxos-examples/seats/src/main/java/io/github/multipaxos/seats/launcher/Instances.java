@@ -2,10 +2,9 @@ package io.github.multipaxos.seats.launcher;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -14,20 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The processes of the instances, and their temporary directory. Thread-safe. */
-final class Instances implements AutoCloseable {
+/** The processes of the instances, and their temporary directory, until the JVM exits. Thread-safe. */
+final class Instances {
 
   static final int COUNT = 3;
 
   private final String page;
-  private final Path root = Files.createTempDirectory("paxos-seats-");
+  private final Site site = Site.in(Path.of(System.getProperty("java.io.tmpdir")));
+  private final Path root = site.directory();
   private final List<Integer> ports = Stream.generate(Loopback::freePort).limit(COUNT).toList();
   private final String members =
       IntStream.rangeClosed(1, COUNT)
           .mapToObj(id -> id + "=127.0.0.1:" + Loopback.freePort())
           .collect(Collectors.joining(","));
   private final Map<Integer, Child> processes = new HashMap<>();
-  private boolean isClosed;
 
   Instances(String page) throws IOException {
     this.page = page;
@@ -51,7 +50,7 @@ final class Instances implements AutoCloseable {
   }
 
   synchronized void start(int id) throws IOException {
-    if (isClosed || isRunning(id)) {
+    if (isRunning(id)) {
       return;
     }
     ProcessBuilder builder =
@@ -64,7 +63,7 @@ final class Instances implements AutoCloseable {
             .builder()
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()));
-    processes.put(id, Child.start(builder));
+    processes.put(id, site.own(() -> Child.start(builder), Child::close));
   }
 
   /** Ends an instance as a crash would. */
@@ -72,17 +71,6 @@ final class Instances implements AutoCloseable {
     Child process = processes.remove(id);
     if (process != null) {
       process.kill();
-    }
-  }
-
-  @Override
-  public synchronized void close() {
-    isClosed = true;
-    List.copyOf(processes.keySet()).forEach(this::kill);
-    try {
-      TemporaryDirectory.remove(root);
-    } catch (IOException e) {
-      System.err.println("seats: cannot delete " + root + ": " + e);
     }
   }
 }

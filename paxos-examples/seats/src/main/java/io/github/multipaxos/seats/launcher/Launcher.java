@@ -54,7 +54,6 @@ public final class Launcher {
   private static void run(int port, boolean isCheck) throws IOException, InterruptedException {
     PageServer page = new PageServer(port);
     Instances instances = new Instances(page.origin());
-    Runtime.getRuntime().addShutdownHook(new Thread(instances::close));
     System.out.println("Starting three instances; their data and logs are in " + instances.root());
     for (int id = 1; id <= Instances.COUNT; id++) {
       instances.start(id);

@@ -1,4 +1,4 @@
-package io.github.multipaxos.benchmarks.line;
+package io.github.multipaxos.testkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

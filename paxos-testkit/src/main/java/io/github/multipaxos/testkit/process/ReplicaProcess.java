@@ -1,9 +1,5 @@
-package io.github.multipaxos.benchmarks.replicate;
+package io.github.multipaxos.testkit.process;
 
-import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.testkit.process.Child;
-import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.testkit.process.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,37 +14,36 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and controls a process that runs replicas. */
-public final class ReplicaProcess implements AutoCloseable {
+/** A process of a {@link Site} that takes requests. Its program is an {@link Answers}. */
+public final class ReplicaProcess {
 
   /** The first start of hundreds of groups takes minutes on a slow machine. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(90);
-  private static final long CLOSE_SECONDS = 5;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final int LAST_LINES = 5;
+  private static final int EXIT_BY_SIGINT = 130;
 
   private final String name;
-  private final List<Integer> ids;
   private final Child child;
   private final Process process;
   private final PrintStream requests;
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
-  private @Nullable ProcessSuspension suspension;
+  private volatile @Nullable ProcessSuspension suspension;
+  private boolean isPatient;
 
-  private ReplicaProcess(String name, List<Integer> ids, Child child) {
+  private ReplicaProcess(String name, Child child) {
     this.name = name;
-    this.ids = List.copyOf(ids);
     this.child = child;
     this.process = child.process();
-    this.requests = new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8);
+    this.requests = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
-  /** Starts a process. Use {@link #awaitReady} to wait until its replicas accept connections. */
-  public static ReplicaProcess start(String name, List<Integer> ids, Jvm jvm, Path errors)
+  static ReplicaProcess start(String name, Jvm jvm, Path errors)
       throws IOException {
     Child child = Child.start(jvm.builder().redirectError(errors.toFile()));
-    ReplicaProcess replica = new ReplicaProcess(name, ids, child);
+    ReplicaProcess replica = new ReplicaProcess(name, child);
     Thread reader = new Thread(replica::read, "benchmark-answers-" + name);
     reader.setDaemon(true);
     reader.start();
@@ -68,8 +63,9 @@ public final class ReplicaProcess implements AutoCloseable {
     answers.add(Optional.empty());
   }
 
-  boolean hosts(int id) {
-    return ids.contains(id);
+  /** Lifts the time limits, for a program whose work grows with its data. */
+  public void bePatient() {
+    isPatient = true;
   }
 
   public long pid() {
@@ -86,24 +82,28 @@ public final class ReplicaProcess implements AutoCloseable {
 
   /** Sends a request and waits for the reply, which must have the expected verb. */
   public Line call(Line request, String expected) throws FailedRunException, InterruptedException {
-    send(request);
+    requests.println(request);
     return expect(expected, REPLY_TIMEOUT);
   }
 
-  private void send(Line request) {
-    requests.println(request);
-    requests.flush();
+  private long millis(Duration timeout) {
+    return isPatient ? Long.MAX_VALUE : timeout.toMillis();
   }
 
   private Line expect(String verb, Duration timeout)
       throws FailedRunException, InterruptedException {
-    Optional<String> answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    Optional<String> answer = answers.poll(millis(timeout), TimeUnit.MILLISECONDS);
+    if (Optional.empty().equals(answer)
+        && process.waitFor(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        && process.exitValue() == EXIT_BY_SIGINT) {
+      Thread.sleep(1000); // Ctrl-C reaches the whole group, and this JVM may be the slower one
+    }
+    Site.blockIfExiting();
     if (answer == null) {
       throw new FailedRunException(
           name + " did not reply within " + timeout.toSeconds() + " s" + lastErrors());
     }
     if (answer.isEmpty()) {
-      process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
       throw new FailedRunException(name + " exited unexpectedly" + lastErrors());
     }
     Line line = Line.parse(answer.get());
@@ -117,7 +117,7 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Returns the last lines of the process's stderr, to append to an error message. */
-  private String lastErrors() {
+  public String lastErrors() {
     try {
       List<String> lines = child.lastErrors(LAST_LINES);
       return lines.isEmpty()
@@ -143,28 +143,29 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Kills the process with SIGKILL. */
-  public void kill() throws InterruptedException {
-    process.destroyForcibly();
-    process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
+  public void kill() {
+    child.kill();
   }
 
-  /** Asks the process to exit and kills it after a timeout. */
-  @Override
-  public void close() {
+  /** Kills the process with those that it has started, and ends the shell that has frozen it. */
+  void discard() throws IOException {
+    child.close();
+    resume();
+  }
+
+  /** Asks the process to exit, and kills it after a timeout. Returns whether it ended cleanly. */
+  public boolean stop() {
     try {
-      resume(); // a suspended process cannot read the stop request
+      resume(); // a suspended process cannot read the request
+      requests.println("stop");
+      process.waitFor(millis(CLOSE_TIMEOUT), TimeUnit.MILLISECONDS);
     } catch (IOException e) {
-      process.destroyForcibly();
-    }
-    requests.println("stop");
-    requests.flush();
-    try {
-      if (!process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        kill();
-      }
+      // it is killed instead
     } catch (InterruptedException e) {
-      process.destroyForcibly();
       Thread.currentThread().interrupt();
     }
+    child.close();
+    Site.blockIfExiting();
+    return process.exitValue() == 0;
   }
 }

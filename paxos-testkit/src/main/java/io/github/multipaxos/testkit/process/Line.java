@@ -1,4 +1,4 @@
-package io.github.multipaxos.benchmarks.line;
+package io.github.multipaxos.testkit.process;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
