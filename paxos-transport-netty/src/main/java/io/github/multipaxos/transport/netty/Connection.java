@@ -24,6 +24,8 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final ConnectionEvents handler;
   private final NettyOptions options;
   private final LongSupplier nanos;
+  private final InstantSource clock;
   private final FrameReader reader = new FrameReader(WireHandshake.MAX_BODY_BYTES);
   private final FrameDecoder decoder;
 
@@ -75,13 +78,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
       ConnectionEvents handler,
       NettyOptions options,
       FrameDecoder decoder,
-      LongSupplier nanos) {
+      LongSupplier nanos,
+      InstantSource clock) {
     this.handshake = new WireHandshake(local, target, new HandshakeOwner());
     this.loop = loop;
     this.handler = handler;
     this.options = options;
     this.decoder = decoder;
     this.nanos = nanos;
+    this.clock = clock;
   }
 
   /** Returns the peer, or null until the handshake has succeeded. */
@@ -172,7 +177,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (event instanceof SslCloseCompletionEvent) {
       close(CloseReason.Kind.LOST, "the peer closed the connection");
     } else if (event instanceof SslHandshakeCompletionEvent completed && completed.isSuccess()) {
-      authenticate(TlsSession.of(context.channel()));
+      authenticate(context.channel(), clock.instant());
     }
   }
 
@@ -180,9 +185,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
    * Checks the peer's certificate after the TLS handshake. If the certificate is accepted, begins
    * the transport's own {@link WireHandshake}.
    */
-  private void authenticate(TlsSession session) {
-    tls = session;
-    handshake.authenticate(session.peer()).ifPresentOrElse(this::refuse, handshake::begin);
+  private void authenticate(Channel secured, Instant now) {
+    tls = TlsSession.of(secured, now);
+    handshake.authenticate(tls.peer(), now).ifPresentOrElse(this::refuse, handshake::begin);
   }
 
   /** Refuses the peer because one node uses TLS and the other does not. */

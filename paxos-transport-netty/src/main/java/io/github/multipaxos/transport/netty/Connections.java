@@ -16,6 +16,7 @@ import io.netty.util.concurrent.Future;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -55,6 +56,11 @@ final class Connections {
     tls = sockets;
   }
 
+  /** Returns the time by which certificates expire. */
+  Instant now() {
+    return tls == null ? Instant.now() : tls.now();
+  }
+
   boolean isEncrypted() {
     return tls != null;
   }
@@ -71,7 +77,7 @@ final class Connections {
 
   private Connection connection(@Nullable NodeId target, ConnectionEvents handler) {
     return new Connection(
-        local, target, loops::execute, handler, options, decoder, System::nanoTime);
+        local, target, loops::execute, handler, options, decoder, System::nanoTime, this::now);
   }
 
   /**

@@ -259,7 +259,7 @@ final class Dialler implements ConnectionEvents {
   private void failRenewal() {
     if (renewing && successor == null) {
       renewing = false;
-      renewal.failed(Instant.now());
+      renewal.failed(connections.now());
     }
   }
 
@@ -277,7 +277,7 @@ final class Dialler implements ConnectionEvents {
     }
     endTurn(null, false);
     Connection first = connection;
-    renewal.opened(established.tls(), first != null, Instant.now());
+    renewal.opened(established.tls(), first != null, connections.now());
     if (first != null && first.tls() != null) {
       successor = established;
       first.finish();

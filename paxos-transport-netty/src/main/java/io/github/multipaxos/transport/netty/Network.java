@@ -306,7 +306,7 @@ final class Network {
       reportDrops(peer.member(), peer.queue());
     }
     if (peers.all().stream().noneMatch(peer -> peer.dialler().isRenewing())) {
-      Instant now = Instant.now();
+      Instant now = connections.now();
       peers.all().stream()
           .filter(peer -> peer.dialler().isRenewalDue(now))
           .findFirst()

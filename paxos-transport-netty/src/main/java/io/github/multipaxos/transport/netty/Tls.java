@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -114,14 +115,15 @@ public record Tls(
   }
 
   private static Tls from(PemFiles files, Optional<KeyFiles> keyFiles, TlsEngines.Source source) {
-    return new Tls(files, new NamesAndSource(CertificateNames::match, keyFiles, source), RELOAD);
+    return new Tls(files, new NamesAndSource(CertificateNames::match, keyFiles, source, InstantSource.system()), RELOAD);
   }
 
   /** Carries a source of credentials in a component, because exported records must not grow. */
   private record NamesAndSource(
       BiPredicate<X509Certificate, ClaimedNode> names,
       Optional<KeyFiles> keyFiles,
-      TlsEngines.Source source)
+      TlsEngines.Source source,
+      InstantSource clock)
       implements BiPredicate<X509Certificate, ClaimedNode> {
 
     @Override
@@ -142,6 +144,18 @@ public record Tls(
   }
 
   /**
+   * Returns the clock by which accepted certificates expire, and connections are renewed. The JDK
+   * validates a new chain by that of the system.
+   */
+  InstantSource clock() {
+    return names instanceof NamesAndSource both ? both.clock() : InstantSource.system();
+  }
+
+  Tls withClock(InstantSource clock) {
+    return new Tls(files, new NamesAndSource(names, keyFiles(), source(), clock), reload);
+  }
+
+  /**
    * Returns a copy of these settings with a custom predicate that decides whether a certificate
    * belongs to a node.
    */
@@ -152,7 +166,7 @@ public record Tls(
     return new Tls(
         files,
         this.names instanceof NamesAndSource own
-            ? new NamesAndSource(rule, own.keyFiles(), own.source())
+            ? new NamesAndSource(rule, own.keyFiles(), own.source(), own.clock())
             : rule,
         reload);
   }

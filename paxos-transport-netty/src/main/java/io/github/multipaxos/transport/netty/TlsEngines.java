@@ -8,7 +8,6 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -45,11 +44,11 @@ abstract class TlsEngines {
   /** Looks for new credentials. May block. */
   abstract void reload() throws IOException;
 
-  /** Returns the time until this node's chain expires; null if it is not known. */
-  abstract @Nullable Duration validity();
+  /** Returns when the chain of this node's new connections expires; null if it is not known. */
+  abstract @Nullable Instant expires();
 
   /** Is told of each successful handshake. */
-  void presented(SSLSession session) {}
+  void presented(SSLSession session, Instant now) {}
 
   private static final class FromFiles extends TlsEngines {
     private final RotatingCredentials credentials;
@@ -86,8 +85,8 @@ abstract class TlsEngines {
     }
 
     @Override
-    Duration validity() {
-      return credentials.validity();
+    Instant expires() {
+      return contexts.credentials().firstToExpire().getNotAfter().toInstant();
     }
   }
 
@@ -129,17 +128,16 @@ abstract class TlsEngines {
     }
 
     @Override
-    void presented(SSLSession session) {
-      TlsSession.relevant(session.getLocalCertificates()).stream()
+    void presented(SSLSession session, Instant now) {
+      TlsSession.relevant(session.getLocalCertificates(), now).stream()
           .map(certificate -> certificate.getNotAfter().toInstant())
           .min(Comparator.naturalOrder())
           .ifPresent(first -> expires = first);
     }
 
     @Override
-    @Nullable Duration validity() {
-      Instant known = expires;
-      return known == null ? null : Duration.between(Instant.now(), known);
+    @Nullable Instant expires() {
+      return expires;
     }
   }
 }

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 record TlsSession(List<X509Certificate> peerChain, List<X509Certificate> ownChain) {
 
   /** Returns the session of a channel whose TLS handshake has succeeded. */
-  static TlsSession of(Channel channel) {
+  static TlsSession of(Channel channel, Instant now) {
     SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
     try {
       return new TlsSession(
-          relevant(session.getPeerCertificates()), relevant(session.getLocalCertificates()));
+          relevant(session.getPeerCertificates(), now), relevant(session.getLocalCertificates(), now));
     } catch (SSLPeerUnverifiedException e) {
       throw new IllegalStateException("a TLS handshake without a certificate of the peer", e);
     }
@@ -37,9 +37,8 @@ record TlsSession(List<X509Certificate> peerChain, List<X509Certificate> ownChai
    * Returns a chain that was just accepted, without the issuers that have expired: trust cannot
    * have depended on them.
    */
-  static List<X509Certificate> relevant(Certificate @Nullable [] chain) {
+  static List<X509Certificate> relevant(Certificate @Nullable [] chain, Instant now) {
     List<X509Certificate> relevant = new ArrayList<>();
-    Instant now = Instant.now();
     for (Certificate each : chain == null ? new Certificate[0] : chain) {
       X509Certificate certificate = (X509Certificate) each;
       if (relevant.isEmpty() || certificate.getNotAfter().toInstant().isAfter(now)) {

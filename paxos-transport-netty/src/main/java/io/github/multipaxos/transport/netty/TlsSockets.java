@@ -7,6 +7,8 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -32,6 +34,7 @@ final class TlsSockets implements AutoCloseable {
   private static final int THREADS = 2;
 
   private final TlsEngines engines;
+  private final InstantSource clock;
   private final ScheduledThreadPoolExecutor threads;
 
   /**
@@ -41,6 +44,7 @@ final class TlsSockets implements AutoCloseable {
    */
   TlsSockets(String threadName, Tls tls, Predicate<X509Certificate> isOwn) throws IOException {
     engines = tls.source().open(isOwn);
+    clock = tls.clock();
     threads =
         new ScheduledThreadPoolExecutor(
             THREADS,
@@ -67,9 +71,14 @@ final class TlsSockets implements AutoCloseable {
     }
   }
 
+  Instant now() {
+    return clock.instant();
+  }
+
   /** Returns the time until this node's certificate chain expires; null if it is not known. */
   @Nullable Duration validity() {
-    return engines.validity();
+    Instant expires = engines.expires();
+    return expires == null ? null : Duration.between(now(), expires);
   }
 
   /** Returns the TLS handler for an outbound connection. */
@@ -95,7 +104,7 @@ final class TlsSockets implements AutoCloseable {
         .addListener(
             done -> {
               if (done.isSuccess()) {
-                engines.presented(engine.getSession());
+                engines.presented(engine.getSession(), now());
               }
             });
     handler.setHandshakeTimeoutMillis(0); // Connection has a deadline for both handshakes

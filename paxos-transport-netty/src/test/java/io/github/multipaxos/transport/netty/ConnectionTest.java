@@ -22,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -79,7 +80,7 @@ class ConnectionTest {
         new TestReceiver()
             .withFirstMembers(members)
             .local(TestNode.identity(1, 11, 1), "", memory, OPTIONS.maxFrameBytes());
-    return new Connection(local, null, Runnable::run, recorder, options, decoder, nanos::get);
+    return new Connection(local, null, Runnable::run, recorder, options, decoder, nanos::get, Instant::now);
   }
 
   private static byte[] hello() {

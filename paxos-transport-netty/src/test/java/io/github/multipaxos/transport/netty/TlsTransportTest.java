@@ -28,7 +28,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +44,8 @@ class TlsTransportTest {
 
   @TempDir private Path directory;
   private final List<TestNode> nodes = new ArrayList<>();
+  private volatile Instant now = Instant.now(); // of the nodes
+  private final Instant expires = now.plus(Duration.ofHours(24));
   private LogCapture log;
   private Members members;
 
@@ -52,21 +53,6 @@ class TlsTransportTest {
   static void maxWait() {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
-  }
-
-  /** Loading the classes of TLS can take longer than the short-lived certificates last. */
-  @BeforeAll
-  static void connectOnce(@TempDir Path keys) throws IOException {
-    TlsTransportTest first = new TlsTransportTest();
-    first.directory = keys;
-    first.begin();
-    try {
-      TestNode one = first.start(1);
-      TestNode two = first.start(2);
-      await().atMost(Duration.ofSeconds(60)).until(() -> one.isConnected(2) && two.isConnected(1));
-    } finally {
-      first.closeAll();
-    }
   }
 
   @BeforeEach
@@ -89,7 +75,8 @@ class TlsTransportTest {
     var files = AUTHORITY.write(directory.resolve("node-" + node), certificate);
     return PLAIN.withTls(
         Tls.fromPem(files.certificateChain(), files.privateKey(), files.authorities())
-            .withReload(Duration.ofMillis(50)));
+            .withReload(Duration.ofMillis(50))
+            .withClock(() -> now));
   }
 
   private TestNode start(int node, NettyOptions options) throws IOException {
@@ -260,15 +247,13 @@ class TlsTransportTest {
   }
 
   @Test
-  @Tag("full")
   void refusesToResumeASessionWhoseCertificateHasExpired() throws Exception {
     start(1);
-    Instant expires = Instant.now().plusSeconds(20); // a busy machine connects slowly
-    SSLContext sessions = TlsPeers.context(shortLived(2, expires));
+    SSLContext sessions = TlsPeers.context(shortLived(2));
     try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), sessions))) {
       assertThat(peer.say(RawPeer.hello(2, 1, 22, 1)).hear()).isInstanceOf(Hello.class);
     }
-    await().until(() -> Instant.now().isAfter(expires));
+    now = expires.plusSeconds(1);
 
     try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), sessions))) {
       peer.say(RawPeer.hello(2, 1, 22, 2));
@@ -356,18 +341,21 @@ class TlsTransportTest {
   // ---- certificates that are replaced while they are in use
 
   @Test
-  @Tag("full")
   void renewsConnectionsUnderLoadWithoutLosingOrReorderingMessages() throws Exception {
-    Instant expires = connectShortLived();
-    TestNode one = nodes.get(0);
-    TestNode two = nodes.get(1);
-    tls(1, certificate(1));
-    tls(2, certificate(2));
+    TestNode one = start(1, tls(1, shortLived(1)));
+    TestNode two = start(2, tls(2, shortLived(2)));
+    awaitConnected(one, two);
+    for (TestNode node : nodes) {
+      int id = nodes.indexOf(node) + 1;
+      tls(id, certificate(id));
+      await().until(() -> node.transport().certificateValidity().orElseThrow().toDays() > 1);
+    }
 
     long sent = 0;
-    while (log.lines("renewed the connection to peer=1").isEmpty()
-        || log.lines("renewed the connection to peer=2").isEmpty()
-        || Instant.now().isBefore(expires)) {
+    for (int roundsAfter = 0; roundsAfter < 100; ) {
+      boolean isRenewed = log.lines("renewed the connection").size() >= 2;
+      roundsAfter += isRenewed ? 1 : 0;
+      now = isRenewed ? expires.plusSeconds(1) : expires.minusSeconds(60);
       for (int i = 0; i < 50; i++) {
         one.send(2, new ReadIndexRequest(1, sent));
         two.send(1, new ReadIndexRequest(2, sent++));
@@ -375,15 +363,15 @@ class TlsTransportTest {
       one.transport().flush();
       two.transport().flush();
       long all = sent;
-      await().until(() -> one.receivedCount() > all - 2000 && two.receivedCount() > all - 2000);
+      await().pollDelay(Duration.ofMillis(1)).until(() -> one.receivedCount() > all - 2000 && two.receivedCount() > all - 2000);
     }
 
     long all = sent;
     await().until(() -> one.receivedCount() == all && two.receivedCount() == all);
     assertThat(two.receivedFrom(1)).isEqualTo(requests(1, all));
     assertThat(one.receivedFrom(2)).isEqualTo(requests(2, all));
-    // A renewal that comes when only one node has reloaded its files is followed by another.
-    assertThat(log.lines("renewed the connection")).hasSizeBetween(2, 4);
+    assertThat(log.lines("renewed the connection")).hasSize(2);
+    assertThat(log.lines("renewed the connection to peer=1")).hasSize(1);
   }
 
   private static List<Message> requests(long boot, long count) {
@@ -394,53 +382,25 @@ class TlsTransportTest {
     return requests;
   }
 
-  /**
-   * Connects nodes 1 and 2 with certificates that expire soon, and returns when. If that takes half
-   * of their life, as on a busy machine, begins again with a longer one.
-   */
-  private Instant connectShortLived() throws IOException {
-    for (int seconds = 8; seconds <= 64; seconds *= 2) {
-      Instant expires = Instant.now().plusSeconds(seconds);
-      Instant half = expires.minusSeconds(seconds / 2);
-      try {
-        TestNode one = start(1, tls(1, shortLived(1, expires)));
-        TestNode two = start(2, tls(2, shortLived(2, expires)));
-        await()
-            .until(() -> (one.isConnected(2) && two.isConnected(1)) || Instant.now().isAfter(half));
-        if (Instant.now().isBefore(half)) {
-          return expires;
-        }
-      } catch (IOException e) {
-        if (Instant.now().isBefore(half)) {
-          throw e;
-        }
-      }
-      closeAll();
-      nodes.clear();
-      begin();
-    }
-    throw new AssertionError("the nodes did not connect within 32 s");
-  }
-
-  /** Issues a certificate in the last third of its life. */
-  private static X509Bundle shortLived(int node, Instant expires) {
+  private X509Bundle shortLived(int node) {
     return AUTHORITY.issue(
         it ->
-            it.notBefore(Instant.now().minusSeconds(60))
+            it.notBefore(now.minusSeconds(60))
                 .notAfter(expires)
                 .addSanUriName(URI.create("paxos://" + TestNode.CLUSTER + "/" + node)));
   }
 
   @Test
-  @Tag("full")
   void keepsAConnectionWhoseCertificateHasExpired() throws Exception {
-    connectShortLived();
-    TestNode one = nodes.get(0);
-    TestNode two = nodes.get(1);
+    TestNode one = start(1, tls(1, shortLived(1)));
+    TestNode two = start(2, tls(2, shortLived(2)));
+    awaitConnected(one, two);
 
-    await().until(() -> one.transport().certificateValidity().orElseThrow().isNegative());
+    now = expires.plusSeconds(1);
+    awaitLog("has expired; replace it"); // a renewal has failed
     one.sendNow(2, new ReadIndexRequest(1, 1));
 
     await().until(() -> two.receivedCount() == 1);
+    assertThat(one.transport().certificateValidity().orElseThrow()).isNegative();
   }
 }

@@ -88,9 +88,9 @@ public final class WireHandshake {
    * outbound connection, does not belong to the dialled node. Expiry is checked here because TLS
    * skips that check when a peer resumes an earlier session.
    */
-  public Optional<Refusal> authenticate(X509Certificate presented) {
+  public Optional<Refusal> authenticate(X509Certificate presented, Instant now) {
     certificate = presented;
-    if (presented.getNotAfter().toInstant().isBefore(Instant.now())) {
+    if (presented.getNotAfter().toInstant().isBefore(now)) {
       return refuse(
           RefusalReason.WRONG_CERTIFICATE,
           "the certificate of the other side has expired; replace it, or check the clocks");
