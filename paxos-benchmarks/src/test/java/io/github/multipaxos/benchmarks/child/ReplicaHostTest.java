@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated // sets a system property
 class ReplicaHostTest {
 
   @TempDir private Path directory;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the reported memory size of commands, decrees and sessions, which all memory budgets
  * use, with the memory that the JVM allocates for them.
  */
+@Isolated // measures the heap
 class MemoryBudgetTest {
 
   private static final int COUNT = 1000;

@@ -15,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** An appender may block for ever, as one that writes to a pipe without a reader. */
+@Isolated // blocks the log
 class BlockedLogTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);

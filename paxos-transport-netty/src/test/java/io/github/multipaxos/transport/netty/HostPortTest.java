@@ -28,8 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Hosts with several groups, over real sockets. */
+@Isolated // captures the log
 class HostPortTest {
 
   private TestHosts hosts;

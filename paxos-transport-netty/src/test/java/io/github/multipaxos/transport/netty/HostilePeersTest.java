@@ -37,8 +37,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** One node of three, with a good peer 2, and a peer 3 that is up to no good. */
+@Isolated // captures the log
 class HostilePeersTest {
 
   private static NettyOptions.Builder options() {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated // captures the log
 class RateLimitedLogTest {
 
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5); // time may wrap around

@@ -22,8 +22,10 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The port of a host, and callers that are slow, wrong or many. */
+@Isolated // captures the log
 class ReceptionTest {
 
   private static final byte[] CALL = Preface.call("locks").toArray();

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two transports over real sockets, whose memories of each other outlive them. */
+@Isolated // captures the log
 class RejectedNodeTest {
 
   private static final NettyOptions OPTIONS =

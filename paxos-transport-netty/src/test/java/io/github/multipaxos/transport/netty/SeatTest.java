@@ -22,8 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a replica does unlike a lone node: it has the certificate of its host, and rests. */
+@Isolated // captures the log
 class SeatTest {
 
   private static final TestAuthority AUTHORITY = new TestAuthority();

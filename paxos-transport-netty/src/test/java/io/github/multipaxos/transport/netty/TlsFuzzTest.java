@@ -28,12 +28,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Sends damaged TLS handshakes, hellos and messages to a node that serves another one meanwhile. A
  * longer run: {@code -Dfuzz.seconds=600}, and {@code -Dfuzz.seed} repeats the input of a run.
  */
 @Tag("full")
+@Isolated // captures the log
 class TlsFuzzTest {
 
   private static final int SECONDS = Integer.getInteger("fuzz.seconds", 3);

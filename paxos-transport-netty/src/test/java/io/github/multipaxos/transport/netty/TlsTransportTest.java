@@ -30,8 +30,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Real sockets, real certificates, and peers that present wrong ones. */
+@Isolated // captures the log
 class TlsTransportTest {
 
   private static final TestAuthority AUTHORITY = new TestAuthority();
