@@ -7,6 +7,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public final class FloodedReplica implements Answers {
             .members(members)
             .config(config())
             .log(FileLog.in(site.resolve("data-" + id)))
-            .transport(NettyTransport.create())
+            .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
             .start();
   }
 

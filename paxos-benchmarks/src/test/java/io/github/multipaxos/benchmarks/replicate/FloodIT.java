@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * processes survive, and that the cluster works afterwards.
  */
 @Tag("full")
+@TestInstance(Lifecycle.PER_CLASS) // the floods share a cluster
 class FloodIT {
 
   private static final int REPLICAS = 3;
@@ -43,9 +46,10 @@ class FloodIT {
       List.of("-Xmx256m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
 
   private Site site;
+  private int nextNumber; // of a command
   private final List<ReplicaProcess> replicas = new ArrayList<>();
 
-  @BeforeEach
+  @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     site = Site.in(directory, SMALL_JVM);
     String members = Loopback.members(REPLICAS).toString();
@@ -57,7 +61,7 @@ class FloodIT {
     }
   }
 
-  @AfterEach
+  @AfterAll
   void end() {
     site.close();
   }
@@ -113,7 +117,8 @@ class FloodIT {
   private void flood(List<ReplicaProcess> flooded) {
     List<CompletableFuture<Line>> floods = new ArrayList<>();
     for (ReplicaProcess replica : flooded) {
-      int first = floods.size() * COMMANDS;
+      int first = nextNumber;
+      nextNumber += COMMANDS;
       floods.add(CompletableFuture.supplyAsync(() -> propose(replica, first, COMMANDS, FLOOD)));
     }
     for (CompletableFuture<Line> flood : floods) {
@@ -147,9 +152,8 @@ class FloodIT {
   }
 
   private void assertClusterWorks() throws Exception {
-    int unused = REPLICAS * COMMANDS;
     for (ReplicaProcess replica : replicas) {
-      Line after = propose(replica, unused++, 1, FLOOD);
+      Line after = propose(replica, nextNumber++, 1, FLOOD);
       assertConsistent(after);
       assertThat(after.count("acknowledged")).as("after the flood: %s", after).isEqualTo(1);
     }

@@ -5,6 +5,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.Closeable;
 import java.io.IOException;
@@ -31,7 +32,7 @@ record Replica<C, R>(PaxosNode<C, R> node, RocksMachine machine, RocksStore stor
     return builder
         .log(
             FileLog.in(data.resolve("log"), FileLogOptions.DEFAULT.withSegmentBytes(SEGMENT_BYTES)))
-        .transport(NettyTransport.create())
+        .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
         .config(
             PaxosConfig.builder()
                 .operationTimeout(Duration.ofSeconds(90))

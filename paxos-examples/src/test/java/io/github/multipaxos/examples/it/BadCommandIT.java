@@ -234,7 +234,7 @@ class BadCommandIT {
         PaxosNode.builder(new Careless(), Codec.strings())
             .settings(settings)
             .log(FileLog.from(settings))
-            .transport(NettyTransport.create(NettyOptions.defaults()))
+            .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()))
             .start()) {
       assertThat(node.propose("hunter2", PATIENCE).handle((it, e) -> e).join())
           .as("what the proposer learns")
@@ -291,6 +291,7 @@ class BadCommandIT {
 
   private Child start(Jvm jvm) throws IOException {
     int number = children.size();
+    jvm.environment(KvProcess.QUICK_FOUNDING);
     children.add(jvm.start(directory.resolve(number + ".out"), directory.resolve(number + ".err")));
     return children.get(number);
   }

@@ -21,23 +21,20 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashIT {
 
   private static final int CLIENTS = 6;
+  private static final int CRASHES_OF_LEADERS = 8;
   private static final int CRASHES_OF_ALL = Boolean.getBoolean("tests.full") ? 10 : 2;
 
   @TempDir private Path directory;
 
   @Test
   @Tag("full")
-  void survivesLeaderCrashesEveryFewSecondsForAMinute() {
+  void survivesOneCrashOfTheLeaderAfterAnother() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
-      long endNanos = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-      int crashes = 0;
-      while (System.nanoTime() < endNanos || crashes < 6) { // a slow machine takes longer
-        runFor(workload, Duration.ofSeconds(3));
-        KvProcess leader = cluster.awaitLeader();
-        leader.kill();
-        crashes++;
+      for (int crash = 0; crash < CRASHES_OF_LEADERS; crash++) {
+        awaitProgress(workload, 500);
+        cluster.awaitLeader().kill();
         awaitProgress(workload, 50);
         cluster.startAll();
       }
@@ -47,7 +44,7 @@ class CrashIT {
       assertThat(workload.longestGapMillis())
           .as("longest time without an acknowledged write, about 4 s on an idle machine")
           .isLessThan(20_000);
-      System.out.println(crashes + " leaders killed: " + workload);
+      System.out.println(CRASHES_OF_LEADERS + " leaders killed: " + workload);
     }
   }
 
@@ -81,7 +78,7 @@ class CrashIT {
 
       paused.pause();
       try {
-        runFor(workload, Duration.ofSeconds(10));
+        runFor(Duration.ofSeconds(10));
         assertThat(cluster.nodes().stream().filter(node -> node != paused))
             .extracting(node -> KvCluster.info(node).get("leader_id"))
             .doesNotContain(Integer.toString(paused.id()));
@@ -126,12 +123,9 @@ class CrashIT {
         .until(() -> workload.acknowledged() >= enough);
   }
 
-  static void runFor(KvWorkload workload, Duration duration) {
-    long endNanos = System.nanoTime() + duration.toNanos();
-    Awaitility.await("the stop of " + duration + " with " + workload)
-        .atMost(duration.plusSeconds(30))
-        .pollInterval(Duration.ofMillis(50))
-        .until(() -> System.nanoTime() >= endNanos);
+  /** Lets the clients go on, where the length of a fault is the subject. */
+  static void runFor(Duration duration) {
+    Awaitility.await().pollDelay(duration).atMost(duration.plusMinutes(1)).until(() -> true);
   }
 
   static void verify(KvCluster cluster, KvWorkload workload) {

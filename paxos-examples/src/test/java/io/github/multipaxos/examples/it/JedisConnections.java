@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.it;
 
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -37,9 +38,11 @@ final class JedisConnections {
     return result.get();
   }
 
-  private static boolean isTransient(Throwable error) {
+  /** Returns whether the manual lets a client repeat an idempotent command after this error. */
+  static boolean isTransient(Throwable error) {
     return error instanceof JedisDataException
-        && error.getMessage().matches("(REJECTED|OVERLOADED|UNKNOWN).*");
+        ? error.getMessage().matches("(REJECTED|OVERLOADED|UNKNOWN).*")
+        : error.getCause() instanceof SocketTimeoutException;
   }
 
   static Jedis open(KvProcess node) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
 /** Starts new members in the wrong way, and checks that the cluster is unharmed. */
@@ -41,17 +40,10 @@ class JoinMistakesIT {
     return node;
   }
 
-  private static void awaitValue(KvProcess node, String value) {
-    await()
-        .atMost(TIMEOUT)
-        .ignoreExceptionsInstanceOf(JedisException.class)
-        .until(
-            () -> {
-              try (Jedis jedis = JedisConnections.open(node)) {
-                jedis.set("owner", value, SetParams.setParams().nx());
-                return value.equals(jedis.get("owner"));
-              }
-            });
+  private static void assertValue(KvProcess node, String value) {
+    JedisConnections.retrying(node, jedis -> jedis.set("owner", value, SetParams.setParams().nx()));
+    String found = JedisConnections.retrying(node, jedis -> jedis.get("owner"));
+    assertThat(found).isEqualTo(value);
   }
 
   /** Rule N5. Nodes 2 and 3 would be a majority of their own first epoch. */
@@ -70,7 +62,7 @@ class JoinMistakesIT {
         await().atMost(TIMEOUT).until(() -> node.logged("joinsAs() or --join-as") > 0);
       }
 
-      awaitValue(first, "first");
+      assertValue(first, "first");
       assertThat(started).allMatch(it -> it.logged("this node votes now") == 0);
     }
   }
@@ -80,8 +72,8 @@ class JoinMistakesIT {
   void refusesAJoiningNodeThatHasReachedAnotherClusterBefore() throws IOException {
     try (KvCluster wrong = KvCluster.start(2, Files.createDirectory(directory.resolve("a")));
         KvCluster right = KvCluster.start(2, Files.createDirectory(directory.resolve("b")))) {
-      awaitValue(wrong.node(1), "wrong");
-      awaitValue(right.node(1), "right");
+      assertValue(wrong.node(1), "wrong");
+      assertValue(right.node(1), "right");
       KvProcess joiner = wrong.join(4).get(0);
       await().atMost(TIMEOUT).until(() -> !KvCluster.info(joiner).get("applied_slot").equals("0"));
       joiner.kill();
@@ -92,7 +84,7 @@ class JoinMistakesIT {
 
       for (KvProcess voter : right.nodes()) {
         await().atMost(TIMEOUT).until(() -> voter.logged("belong to different clusters") > 0);
-        awaitValue(voter, "right");
+        assertValue(voter, "right");
       }
     }
   }
@@ -112,7 +104,7 @@ class JoinMistakesIT {
             KvCluster.start(1, Files.createDirectory(directory.resolve("a")), options);
         KvCluster right =
             KvCluster.start(2, Files.createDirectory(directory.resolve("b")), options)) {
-      awaitValue(wrong.node(1), "wrong");
+      assertValue(wrong.node(1), "wrong");
       try (Jedis jedis = JedisConnections.open(wrong.node(1))) {
         for (int i = 0; i < 5_000; i++) {
           jedis.incr("slots");
@@ -123,15 +115,15 @@ class JoinMistakesIT {
       wrong.node(1).kill();
       KvProcess five = wrong.join(5).get(0);
       wrong.change(four, List.of("ADD", "5", five.peerAddress()), List.of(four, five));
-      awaitValue(right.node(1), "right");
+      assertValue(right.node(1), "right");
 
       KvCluster.request(right.node(1), List.of("LEARNER", "5", five.peerAddress()));
 
       await()
           .atMost(TIMEOUT)
           .until(() -> right.nodes().stream().anyMatch(it -> it.logged(complaint) > 0));
-      right.nodes().forEach(voter -> awaitValue(voter, "right"));
-      awaitValue(five, "wrong");
+      right.nodes().forEach(voter -> assertValue(voter, "right"));
+      assertValue(five, "wrong");
     }
   }
 }

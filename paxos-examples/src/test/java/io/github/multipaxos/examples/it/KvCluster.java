@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.commands.ProtocolCommand;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -100,7 +101,8 @@ final class KvCluster implements AutoCloseable {
     Awaitility.await("the change " + edits)
         .atMost(Duration.ofSeconds(60))
         .pollInterval(Duration.ofMillis(200))
-        .ignoreExceptionsInstanceOf(JedisException.class)
+        .ignoreExceptionsMatching( // a member that restarts does not listen yet
+            it -> it instanceof JedisConnectionException || JedisConnections.isTransient(it))
         .until(() -> isComplete(members) || request(at, edits) && isComplete(members));
     nodes.addAll(members.stream().filter(it -> !nodes.contains(it)).toList());
     nodes.removeIf(it -> !members.contains(it));

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -21,6 +22,9 @@ final class KvProcess {
 
   static final Path JAR =
       Path.of(System.getProperty("kv.server", "target/kv-server.jar")).toAbsolutePath();
+
+  /** A founder listens for five times this, instead of 2.5 seconds. */
+  static final Map<String, String> QUICK_FOUNDING = Map.of("PAXOS_MAX_RECONNECT", "100ms");
 
   private final int id;
   private final int port;
@@ -130,6 +134,7 @@ final class KvProcess {
           Child.start(
               Jvm.small(192)
                   .addAll(jvmOptions)
+                  .environment(release.equals(JAR) ? QUICK_FOUNDING : Map.of())
                   .jar(release)
                   .addAll(arguments)
                   .addAll(options)

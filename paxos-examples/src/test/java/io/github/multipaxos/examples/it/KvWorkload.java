@@ -151,11 +151,10 @@ final class KvWorkload implements AutoCloseable {
   void readAll(KvProcess node) {
     List<String> keys =
         history.operations().stream().map(op -> op.input().key()).distinct().toList();
-    try (Jedis jedis = JedisConnections.open(node)) {
-      for (String key : keys) {
-        Input read = new KeyValue.Read(key);
-        history.invoke(Integer.MAX_VALUE, read).ok(JedisCommands.answer(jedis, read));
-      }
+    for (String key : keys) {
+      Input read = new KeyValue.Read(key);
+      var invocation = history.invoke(Integer.MAX_VALUE, read);
+      invocation.ok(JedisConnections.retrying(node, jedis -> JedisCommands.answer(jedis, read)));
     }
   }
 

@@ -6,14 +6,10 @@ import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Checks that a voter does not vote after its data directory was lost or replaced by a backup. */
 @Tag("full")
@@ -84,15 +80,8 @@ class LostDirectoryIT {
 
   /** Waits until the node answers a linearizable read, for which it has to reach the leader. */
   private static void awaitRead(KvProcess node) {
-    Awaitility.await("a read on node " + node.id())
-        .atMost(Duration.ofSeconds(60))
-        .ignoreExceptionsInstanceOf(JedisException.class)
-        .untilAsserted(
-            () -> {
-              try (Jedis jedis = JedisConnections.open(node)) {
-                assertThat(jedis.exists("never written")).isFalse();
-              }
-            });
+    boolean exists = JedisConnections.retrying(node, jedis -> jedis.exists("never written"));
+    assertThat(exists).isFalse();
   }
 
   private static void copy(Path from, Path to) throws IOException {

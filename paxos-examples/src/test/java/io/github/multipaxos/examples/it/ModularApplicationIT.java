@@ -54,6 +54,7 @@ class ModularApplicationIT {
       import io.github.multipaxos.Snapshot;
       import io.github.multipaxos.StateMachine;
       import io.github.multipaxos.log.FileLog;
+      import io.github.multipaxos.transport.netty.NettyOptions;
       import io.github.multipaxos.transport.netty.NettyTransport;
       import java.io.DataInputStream;
       import java.io.DataOutputStream;
@@ -81,12 +82,13 @@ class ModularApplicationIT {
         }
 
         public static void main(String[] args) throws IOException {
+          var quickly = NettyOptions.builder().maxReconnect(java.time.Duration.ofMillis(50)).build();
           try (PaxosNode<Long, Long> node =
               PaxosNode.builder(new Main(), Codec.longs())
                   .self(1)
                   .members("1=127.0.0.1:" + args[0])
                   .log(FileLog.in(Path.of(args[1])))
-                  .transport(NettyTransport.create())
+                  .transport(NettyTransport.create(quickly))
                   .start()) {
             System.out.println("total " + node.propose(5L).join());
           }

@@ -151,15 +151,8 @@ final class PageHosts implements AutoCloseable {
   }
 
   private void write(KvProcess at) {
-    Awaitility.await("a write on node " + at.id())
-        .atMost(Duration.ofSeconds(60))
-        .ignoreExceptions()
-        .until(
-            () -> {
-              try (Jedis jedis = JedisConnections.open(at)) {
-                return "OK".equals(jedis.set("write-" + writes, "" + writes));
-              }
-            });
+    String reply = JedisConnections.retrying(at, jedis -> jedis.set("write-" + writes, "" + writes));
+    assertThat(reply).isEqualTo("OK");
     writes++;
   }
 

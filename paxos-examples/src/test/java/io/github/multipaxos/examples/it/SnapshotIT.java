@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.Jedis;
 
 /** Kills the processes of a cluster while they take, fetch and install snapshots. */
 @Tag("full")
@@ -63,7 +63,8 @@ class SnapshotIT {
         lagging.kill();
         fill(cluster.awaitLeader(), 300, 64);
         lagging.start();
-        runForMillis(300 + random.nextInt(1200)); // into the transfer, or the installation
+        // Into the transfer, or the installation.
+        CrashIT.runFor(Duration.ofMillis(300 + random.nextInt(1200)));
         lagging.kill();
         cluster.startAll();
       }
@@ -112,21 +113,15 @@ class SnapshotIT {
   /** Writes values of 4 KiB to the given number of keys through one node. */
   private static void fill(KvProcess node, int values, int keys) {
     String filler = "x".repeat(FILLER_BYTES);
+    AtomicInteger written = new AtomicInteger();
     JedisConnections.retrying(
-        node, Jedis::dbSize); // the quorum may need a node that is still starting
-    try (Jedis jedis = JedisConnections.open(node)) {
-      for (int i = 0; i < values; i++) {
-        jedis.set("filler-" + i % keys, filler);
-      }
-    }
-  }
-
-  private static void runForMillis(int millis) {
-    long endNanos = System.nanoTime() + Duration.ofMillis(millis).toNanos();
-    Awaitility.await("some time to pass")
-        .atMost(Duration.ofSeconds(60))
-        .pollInterval(Duration.ofMillis(20))
-        .until(() -> System.nanoTime() >= endNanos);
+        node,
+        jedis -> {
+          for (int i = written.get(); i < values; i = written.incrementAndGet()) {
+            jedis.set("filler-" + i % keys, filler);
+          }
+          return written;
+        });
   }
 
   private static long diskBytes(KvProcess node) {

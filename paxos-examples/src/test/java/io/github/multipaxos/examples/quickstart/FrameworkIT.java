@@ -9,6 +9,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.netty.channel.epoll.Epoll;
 import io.netty.util.Version;
@@ -20,6 +21,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -82,7 +84,7 @@ class FrameworkIT {
                   .self(1)
                   .members(Loopback.members(1))
                   .log(FileLog.in(directory.resolve("data")))
-                  .transport(NettyTransport.create())
+                  .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
                   .start();
           OperationsServer server =
               OperationsServer.start(node, OperationsOptions.onPort(Loopback.freePort()))) {

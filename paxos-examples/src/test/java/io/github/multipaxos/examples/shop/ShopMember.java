@@ -5,6 +5,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,6 @@ public final class ShopMember {
   public static void main(String[] args) throws Exception {
     PaxosConfig config =
         PaxosConfig.builder()
-            .electionTimeout(Duration.ofMillis(600))
             .upgradeDelay(Duration.ofMillis(500))
             .snapshotBytes(64 << 10)
             .build();
@@ -31,7 +31,7 @@ public final class ShopMember {
                 .members(args[2])
                 .config(config)
                 .log(FileLog.in(Path.of(args[3])))
-                .transport(NettyTransport.create());
+                .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()));
     Endpoint<?, ?, ?> endpoint =
         args[0].equals("old")
             ? Endpoint.start(OldShop.SERVICE, new OldShop(), options)

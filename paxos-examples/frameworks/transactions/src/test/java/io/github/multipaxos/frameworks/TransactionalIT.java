@@ -119,6 +119,7 @@ class TransactionalIT {
                 "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
                 "paxos.data=" + directory.resolve("node").toUri().getPath(),
                 "paxos.segment-bytes=1m",
+                "paxos.max-reconnect=50ms",
                 "paxos.client.ttl=1m",
                 "paxos.serve.listen=" + clientPort)
             .run(shared.toArray(String[]::new));
