@@ -13,13 +13,17 @@ import java.util.List;
  */
 final class ClassArchive {
 
+  /** Only a test JVM that starts many servers is repaid for a dump. */
+  private static final int STARTS_WITHOUT = 12;
+
   private static Path file;
+  private static int starts;
 
   private ClassArchive() {}
 
-  /** Returns the options for a JVM that runs a jar. Only the many starts of -Pfull repay a dump. */
+  /** Returns the options for a JVM that runs a jar. */
   static synchronized List<String> optionsFor(Path jar) {
-    if (!jar.equals(KvProcess.JAR) || Integer.getInteger("tests.oneIn", 1) > 1) {
+    if (!jar.equals(KvProcess.JAR) || ++starts <= STARTS_WITHOUT) {
       return List.of();
     }
     if (file == null) {
