@@ -43,7 +43,8 @@ final class HostProcess implements Answers {
     Path own = Files.createDirectories(Path.of(args[3], "host-" + id));
     List<List<Integer>> ports =
         Stream.of(args).skip(4).map(port -> List.of(Integer.valueOf(port))).toList();
-    ReplicaPlacement placement = new ReplicaPlacement(id, ports, own, own, own, DurabilityMode.FSYNC);
+    ReplicaPlacement placement =
+        new ReplicaPlacement(id, ports, own, own, own, DurabilityMode.FSYNC);
     HostProcess host = new HostProcess(args[0], placement, Integer.parseInt(args[1]));
     new Thread(host::drive, "benchmark-load").start();
     return host;

@@ -2,7 +2,6 @@ package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.testkit.process.Line;
 
-
 /**
  * The result of one measurement of a {@link Cell}.
  *

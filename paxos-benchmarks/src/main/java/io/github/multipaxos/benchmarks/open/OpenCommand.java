@@ -120,8 +120,7 @@ public final class OpenCommand implements Callable<Integer> {
     return spec;
   }
 
-  private OpenSummary measure(Site site, long made)
-      throws IOException, InterruptedException {
+  private OpenSummary measure(Site site, long made) throws IOException, InterruptedException {
     Path log = site.directory().resolve("log-" + made);
     Progress progress = Progress.of(made, "slots written", given().commandLine().getErr()::println);
     new GeneratedLog(made, payloadBytes, slotsPerSync).writeTo(log, progress::reached);

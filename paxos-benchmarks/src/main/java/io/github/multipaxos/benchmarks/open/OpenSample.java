@@ -2,7 +2,6 @@ package io.github.multipaxos.benchmarks.open;
 
 import io.github.multipaxos.testkit.process.Line;
 
-
 /**
  * The time and memory used to open a log once.
  *

@@ -81,9 +81,7 @@ public final class LocalCluster<M extends StateMachine<byte[], Boolean>> impleme
                 .transport(NettyTransport.create())
                 .start();
     FutureTask<PaxosNode<byte[], Boolean>> start =
-        new FutureTask<>(
-            () ->
-                site.own(node, PaxosNode::close));
+        new FutureTask<>(() -> site.own(node, PaxosNode::close));
     new Thread(threads, start, "benchmark-start-" + id).start();
     try {
       nodes.add(new Node<>(start.get(), machine, threads));

@@ -65,12 +65,15 @@ public final class ReplicateCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     try (Site site = Site.in(options.directory())) {
       TemporaryDirectory memory =
-          site.own(() -> TemporaryDirectory.inMemory(options.directory()), TemporaryDirectory::close);
+          site.own(
+              () -> TemporaryDirectory.inMemory(options.directory()), TemporaryDirectory::close);
       BenchmarkPlan plan = plan(site.directory(), memory.path());
       PrintWriter err = given().commandLine().getErr();
       Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
       List<?> runs =
-          plan.setting().isCold() ? measureCold(site, plan, progress) : measure(site, plan, progress);
+          plan.setting().isCold()
+              ? measureCold(site, plan, progress)
+              : measure(site, plan, progress);
       return runs.isEmpty() ? 1 : 0;
     }
   }

@@ -38,7 +38,9 @@ public final class FloodedReplica implements Answers {
             .members(members)
             .config(config())
             .log(FileLog.in(site.resolve("data-" + id)))
-            .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
+            .transport(
+                NettyTransport.create(
+                    NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
             .start();
   }
 
@@ -61,7 +63,8 @@ public final class FloodedReplica implements Answers {
   @Override
   public Line answer(Line request) {
     return switch (request.verb()) {
-      case "leader" -> Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
+      case "leader" ->
+          Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
       case "flood" -> flood(request);
       case "state" -> state();
       default -> throw new IllegalArgumentException("unknown request '" + request.verb() + "'");

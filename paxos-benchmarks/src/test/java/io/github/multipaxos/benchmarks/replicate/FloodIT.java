@@ -54,7 +54,8 @@ class FloodIT {
     site = Site.in(directory, SMALL_JVM);
     String members = Loopback.members(REPLICAS).toString();
     for (int id = 1; id <= REPLICAS; id++) {
-      replicas.add(site.start("replica-" + id, FloodedReplica.class, id, members, site.directory()));
+      replicas.add(
+          site.start("replica-" + id, FloodedReplica.class, id, members, site.directory()));
     }
     for (ReplicaProcess replica : replicas) {
       replica.awaitReady();

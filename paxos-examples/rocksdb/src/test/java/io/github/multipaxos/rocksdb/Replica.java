@@ -32,11 +32,12 @@ record Replica<C, R>(PaxosNode<C, R> node, RocksMachine machine, RocksStore stor
     return builder
         .log(
             FileLog.in(data.resolve("log"), FileLogOptions.DEFAULT.withSegmentBytes(SEGMENT_BYTES)))
-        .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
+        .transport(
+            NettyTransport.create(
+                NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
         .config(
             PaxosConfig.builder()
                 .operationTimeout(Duration.ofSeconds(90))
-                .upgradeDelay(Duration.ofMillis(100)) // in case a new cluster misses its upgrade
                 .transferBytesPerSecond(1 << 30)
                 .build())
         .start();

@@ -234,7 +234,9 @@ class BadCommandIT {
         PaxosNode.builder(new Careless(), Codec.strings())
             .settings(settings)
             .log(FileLog.from(settings))
-            .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()))
+            .transport(
+                NettyTransport.create(
+                    NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()))
             .start()) {
       assertThat(node.propose("hunter2", PATIENCE).handle((it, e) -> e).join())
           .as("what the proposer learns")

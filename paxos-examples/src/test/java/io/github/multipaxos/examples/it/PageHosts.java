@@ -151,7 +151,8 @@ final class PageHosts implements AutoCloseable {
   }
 
   private void write(KvProcess at) {
-    String reply = JedisConnections.retrying(at, jedis -> jedis.set("write-" + writes, "" + writes));
+    String reply =
+        JedisConnections.retrying(at, jedis -> jedis.set("write-" + writes, "" + writes));
     assertThat(reply).isEqualTo("OK");
     writes++;
   }

@@ -84,7 +84,9 @@ class FrameworkIT {
                   .self(1)
                   .members(Loopback.members(1))
                   .log(FileLog.in(directory.resolve("data")))
-                  .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
+                  .transport(
+                      NettyTransport.create(
+                          NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
                   .start();
           OperationsServer server =
               OperationsServer.start(node, OperationsOptions.onPort(Loopback.freePort()))) {

@@ -9,7 +9,6 @@ import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** A process of the shop. Its arguments: release, id, members, directory and client port. */
@@ -21,25 +20,21 @@ public final class ShopMember {
 
   public static void main(String[] args) throws Exception {
     PaxosConfig config =
-        PaxosConfig.builder()
-            .upgradeDelay(Duration.ofMillis(500))
-            .snapshotBytes(64 << 10)
-            .build();
+        PaxosConfig.builder().upgradeDelay(Duration.ofMillis(500)).snapshotBytes(64 << 10).build();
     Consumer<PaxosNode.Builder<?, ?>> options =
         node ->
             node.self(Integer.parseInt(args[1]))
                 .members(args[2])
                 .config(config)
                 .log(FileLog.in(Path.of(args[3])))
-                .transport(NettyTransport.create(NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()));
+                .transport(
+                    NettyTransport.create(
+                        NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()));
     Endpoint<?, ?, ?> endpoint =
         args[0].equals("old")
             ? Endpoint.start(OldShop.SERVICE, new OldShop(), options)
             : Endpoint.start(NewShop.SERVICE, new NewShop(), options);
     ClientServer.builder(endpoint).bind("127.0.0.1").port(Integer.parseInt(args[4])).start();
-    while (!endpoint.node().status().members().versions().hasNames()) {
-      LockSupport.parkNanos(10_000_000); // no event announces the level
-    }
     endpoint.node().whenReady().get();
     System.out.println(READY);
     endpoint.node().awaitStop();

@@ -40,8 +40,7 @@ public final class ReplicaProcess {
     this.requests = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
   }
 
-  static ReplicaProcess start(String name, Jvm jvm, Path errors)
-      throws IOException {
+  static ReplicaProcess start(String name, Jvm jvm, Path errors) throws IOException {
     Child child = Child.start(jvm.builder().redirectError(errors.toFile()));
     ReplicaProcess replica = new ReplicaProcess(name, child);
     Thread reader = new Thread(replica::read, "benchmark-answers-" + name);

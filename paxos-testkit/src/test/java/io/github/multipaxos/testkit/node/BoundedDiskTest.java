@@ -30,7 +30,8 @@ class BoundedDiskTest {
   private final PaxosConfig config =
       PaxosConfig.builder().snapshotBytes((long) INTERVAL * COMMAND.length()).build();
   private final DrivenCluster<String, String> cluster =
-      new DrivenCluster<>(3, id -> PaxosNode.builder(new Forgetful(), Codec.strings()).config(config));
+      new DrivenCluster<>(
+          3, id -> PaxosNode.builder(new Forgetful(), Codec.strings()).config(config));
 
   private static final class Forgetful implements Stateless<String, String> {
     @Override
@@ -63,7 +64,10 @@ class BoundedDiskTest {
       cluster.driver().await(cluster.node(1).propose(COMMAND));
       cluster.driver().advance(PAUSE);
       for (int id = 1; id <= 3; id++) {
-        assertThat(cluster.disk(id).durableRecords().stream().filter(LogRecord.Voted.class::isInstance).count())
+        assertThat(
+                cluster.disk(id).durableRecords().stream()
+                    .filter(LogRecord.Voted.class::isInstance)
+                    .count())
             .as("votes on disk %d after command %d", id, i)
             .isLessThanOrEqualTo(mostVotes);
       }

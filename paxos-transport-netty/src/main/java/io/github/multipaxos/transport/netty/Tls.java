@@ -115,7 +115,10 @@ public record Tls(
   }
 
   private static Tls from(PemFiles files, Optional<KeyFiles> keyFiles, TlsEngines.Source source) {
-    return new Tls(files, new NamesAndSource(CertificateNames::match, keyFiles, source, InstantSource.system()), RELOAD);
+    return new Tls(
+        files,
+        new NamesAndSource(CertificateNames::match, keyFiles, source, InstantSource.system()),
+        RELOAD);
   }
 
   /** Carries a source of credentials in a component, because exported records must not grow. */

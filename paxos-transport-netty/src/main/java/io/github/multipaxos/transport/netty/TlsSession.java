@@ -27,7 +27,8 @@ record TlsSession(List<X509Certificate> peerChain, List<X509Certificate> ownChai
     SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
     try {
       return new TlsSession(
-          relevant(session.getPeerCertificates(), now), relevant(session.getLocalCertificates(), now));
+          relevant(session.getPeerCertificates(), now),
+          relevant(session.getLocalCertificates(), now));
     } catch (SSLPeerUnverifiedException e) {
       throw new IllegalStateException("a TLS handshake without a certificate of the peer", e);
     }

@@ -80,7 +80,8 @@ class ConnectionTest {
         new TestReceiver()
             .withFirstMembers(members)
             .local(TestNode.identity(1, 11, 1), "", memory, OPTIONS.maxFrameBytes());
-    return new Connection(local, null, Runnable::run, recorder, options, decoder, nanos::get, Instant::now);
+    return new Connection(
+        local, null, Runnable::run, recorder, options, decoder, nanos::get, Instant::now);
   }
 
   private static byte[] hello() {

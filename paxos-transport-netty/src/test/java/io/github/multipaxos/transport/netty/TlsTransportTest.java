@@ -365,7 +365,9 @@ class TlsTransportTest {
       one.transport().flush();
       two.transport().flush();
       long all = sent;
-      await().pollDelay(Duration.ofMillis(1)).until(() -> one.receivedCount() > all - 2000 && two.receivedCount() > all - 2000);
+      await()
+          .pollDelay(Duration.ofMillis(1))
+          .until(() -> one.receivedCount() > all - 2000 && two.receivedCount() > all - 2000);
     }
 
     long all = sent;

@@ -77,7 +77,8 @@ final class Benchmark implements Callable<Integer> {
     try {
       for (long size : sizes) {
         try (Site site = Site.in(directory)) {
-          new Measurement(site, size, repeats, increments, transferRate, spec.commandLine().getErr())
+          new Measurement(
+                  site, size, repeats, increments, transferRate, spec.commandLine().getErr())
               .run()
               .forEach(
                   (name, cell) -> rows.computeIfAbsent(name, it -> new ArrayList<>()).add(cell));

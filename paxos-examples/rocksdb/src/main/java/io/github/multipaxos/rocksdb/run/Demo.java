@@ -84,7 +84,8 @@ final class Demo implements Callable<Integer> {
     check(members, tally);
   }
 
-  private void snapshot(String which, MemberProcess member) throws IOException, InterruptedException {
+  private void snapshot(String which, MemberProcess member)
+      throws IOException, InterruptedException {
     MemberProcess.SnapshotCost cost = member.snapshot();
     say(
         "%s of member %d takes %,d ms, and has %,.1f MiB of new files",
@@ -98,7 +99,8 @@ final class Demo implements Callable<Integer> {
         member.id(), start.startedNanos() / 1_000_000, start.readyNanos() / 1_000_000);
   }
 
-  private void check(List<MemberProcess> members, MemberProcess.Tally tally) throws IOException, InterruptedException {
+  private void check(List<MemberProcess> members, MemberProcess.Tally tally)
+      throws IOException, InterruptedException {
     MemberProcess.State first = members.get(0).read();
     for (MemberProcess member : members) {
       MemberProcess.State state = member.read();

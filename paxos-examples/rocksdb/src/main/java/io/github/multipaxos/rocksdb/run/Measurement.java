@@ -30,7 +30,8 @@ final class Measurement {
   private final Map<String, List<Double>> samples = new LinkedHashMap<>();
   private long count;
 
-  Measurement(Site site, long size, int repeats, int increments, long transferRate, PrintWriter progress) {
+  Measurement(
+      Site site, long size, int repeats, int increments, long transferRate, PrintWriter progress) {
     this.site = site;
     this.member = new MemberProcess(site, 1, Loopback.members(1).toString(), transferRate);
     this.size = size;
@@ -109,7 +110,8 @@ final class Measurement {
     start("without the store", state);
   }
 
-  private void start(String when, MemberProcess.State expected) throws IOException, InterruptedException {
+  private void start(String when, MemberProcess.State expected)
+      throws IOException, InterruptedException {
     MemberProcess.Start start = member.start();
     note("start " + when + ", ms", start.startedNanos() / MILLI);
     note("start " + when + " with replay, ms", start.readyNanos() / MILLI);

@@ -41,8 +41,6 @@ final class MemberMain implements Answers {
     PaxosConfig config =
         PaxosConfig.builder()
             .operationTimeout(Duration.ofMinutes(2))
-            // Snapshots need level 5, which a new cluster on a busy machine gets only after this.
-            .upgradeDelay(Duration.ofSeconds(1))
             .transferBytesPerSecond(transferRate)
             .build();
     store = new RocksStore(data.resolve(STORE), MemberMain::tune);
@@ -65,8 +63,8 @@ final class MemberMain implements Answers {
   }
 
   /**
-   * Takes the directory of the site, the id, the members (or only the own address, to join), and the
-   * bytes per second of a transfer.
+   * Takes the directory of the site, the id, the members (or only the own address, to join), and
+   * the bytes per second of a transfer.
    */
   public static void main(String[] arguments) {
     Path site = Path.of(arguments[0]);
@@ -136,7 +134,6 @@ final class MemberMain implements Answers {
             .join();
       }
       case SNAPSHOT -> {
-        awaitUpgrade();
         long begin = System.nanoTime();
         node.snapshot().join();
         yield new long[] {System.nanoTime() - begin};
@@ -153,13 +150,6 @@ final class MemberMain implements Answers {
                 .sum()
           };
     };
-  }
-
-  /** Gives up after two minutes; {@code snapshot()} then says what is missing. */
-  private void awaitUpgrade() throws InterruptedException {
-    for (int i = 0; i < 2400 && !node.status().members().versions().hasFileSnapshots(); i++) {
-      Thread.sleep(50);
-    }
   }
 
   private long[] tally() {

@@ -1,7 +1,7 @@
 package io.github.multipaxos.rocksdb.run;
 
-
 import static java.util.stream.Collectors.joining;
+
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.rocksdb.Command;
 import io.github.multipaxos.testkit.process.Jvm;

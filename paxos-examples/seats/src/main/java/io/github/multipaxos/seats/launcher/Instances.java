@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The processes of the instances, and their temporary directory, until the JVM exits. Thread-safe. */
+/**
+ * The processes of the instances, and their temporary directory, until the JVM exits. Thread-safe.
+ */
 final class Instances {
 
   static final int COUNT = 3;
