@@ -71,7 +71,6 @@ class FoundingTest {
   void finishesAddingGroupsAfterACrashBeforeTheirNotes() throws IOException {
     try (TestHosts hosts = new VirtualHosts(root, 2).found("old")) {
       hosts.change(1, to -> to.priority(1, 5));
-      hosts.until(() -> hosts.node(1, "old").status().members().epoch() > 0);
       hosts.add(1, "a");
       hosts.add(1, "b");
       hosts.stop(1);

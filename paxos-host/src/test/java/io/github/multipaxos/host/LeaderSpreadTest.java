@@ -6,6 +6,7 @@ import io.github.multipaxos.host.LeaderSpread.Led;
 import io.github.multipaxos.model.Role;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,10 +96,12 @@ class LeaderSpreadTest {
 
   @Test
   void givesARestartedHostItsShareAndRespectsPriorities(@TempDir Path root) throws IOException {
-    try (TestHosts hosts =
-        new VirtualHosts(root, 3).found("main a b", "spread-leaders=true", "close-timeout=3s")) {
+    try (VirtualHosts hosts =
+        new VirtualHosts(root, 3)) {
+ hosts.found("main a b", "spread-leaders=true", "close-timeout=3s");
       hosts.start(3, "main a b", "spread-leaders=true");
-      hosts.until(() -> IntStream.of(1, 2, 3).allMatch(id -> led(hosts, id) == 1));
+      hosts.driver.advance(Duration.ofSeconds(20));
+      assertThat(IntStream.of(1, 2, 3).mapToLong(id -> led(hosts, id))).containsOnly(1L);
 
       hosts.change(1, to -> to.priority(2, 1));
       hosts.until(() -> led(hosts, 2) == 3);

@@ -81,7 +81,7 @@ class MemberChangeTest {
 
       hosts.change(3, edit);
 
-      assertThat(hosts.node(3, "a").status().members().epoch()).isGreaterThan(epoch);
+      assertThat(hosts.node(3, "a").status().members().epoch()).isEqualTo(epoch + 1);
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class VirtualPlatform implements Platform {
 
   private static final Duration WATCHDOG_ROUND = Duration.ofMillis(100);
-  private static final long SYNC_NANOS = 200_000;
+  private static final long SYNC_NANOS = 1_000_000;
 
   private final VirtualHosts site;
   private final HostOptions options;
