@@ -96,9 +96,8 @@ class LeaderSpreadTest {
 
   @Test
   void givesARestartedHostItsShareAndRespectsPriorities(@TempDir Path root) throws IOException {
-    try (VirtualHosts hosts =
-        new VirtualHosts(root, 3)) {
- hosts.found("main a b", "spread-leaders=true", "close-timeout=3s");
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.found("main a b", "spread-leaders=true", "close-timeout=3s");
       hosts.start(3, "main a b", "spread-leaders=true");
       hosts.driver.advance(Duration.ofSeconds(20));
       assertThat(IntStream.of(1, 2, 3).mapToLong(id -> led(hosts, id))).containsOnly(1L);
