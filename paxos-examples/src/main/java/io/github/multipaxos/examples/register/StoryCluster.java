@@ -1,7 +1,6 @@
 package io.github.multipaxos.examples.register;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.local.CuttableTransport;
 import io.github.multipaxos.log.FileLog;
@@ -100,13 +99,8 @@ final class StoryCluster implements AutoCloseable {
         .findFirst();
   }
 
-  /**
-   * A new cluster first chooses its id, and its leader proposes nothing else meanwhile. A story
-   * that dropped the votes for that entry would wait for ever for its own proposal.
-   */
   private static boolean follows(StoryNode node, StoryNode leader) {
-    NodeStatus status = node.register().status();
-    return status.members().clusterId() != 0 && status.leader().equals(Optional.of(leader.id()));
+    return node.register().status().leader().equals(Optional.of(leader.id()));
   }
 
   @Override

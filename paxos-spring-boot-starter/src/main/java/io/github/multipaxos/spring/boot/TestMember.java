@@ -87,13 +87,11 @@ final class TestMember implements AutoCloseable {
     node.transport(new NoPeers());
   }
 
-  /** Lets a test see the newest commands, which a new cluster would use only after a delay. */
+  /** Lets a test see the newest commands, also if the application turns upgrades off. */
   static void upgrade(PaxosNode<?, ?> node) {
     try {
-      // On a slow disk, the new cluster's own upgrade may come first, once (rule M12).
-      node.changeMembers(MembershipEdit::upgrade)
-          .exceptionallyCompose(first -> node.changeMembers(MembershipEdit::upgrade))
-          .join();
+      node.whenReady().join();
+      node.changeMembers(MembershipEdit::upgrade).join();
       // The version of commands changes when the new configuration has been applied.
       node.read(Consistency.LINEARIZABLE, Moment::slot, Duration.ofMinutes(1)).join();
     } catch (RuntimeException e) {
