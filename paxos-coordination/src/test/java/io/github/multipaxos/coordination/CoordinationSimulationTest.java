@@ -17,11 +17,12 @@ class CoordinationSimulationTest {
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
       Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 30 : 8);
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
 
   private static final Coverage COVERAGE = new Coverage();
 
   static LongStream seeds() {
-    return LongStream.range(FIRST, FIRST + SEEDS);
+    return LongStream.range(FIRST, FIRST + SEEDS).filter(seed -> (seed - FIRST) % ONE_IN == 0);
   }
 
   @ParameterizedTest
@@ -39,7 +40,7 @@ class CoordinationSimulationTest {
 
   @AfterAll
   static void reachesWhatItIsMeantToCheck() {
-    if (SEEDS >= 8) {
+    if (SEEDS >= 8 * ONE_IN) {
       assertThat(COVERAGE.counts())
           .containsKeys(
               "granted election",

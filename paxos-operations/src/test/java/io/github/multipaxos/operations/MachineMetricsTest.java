@@ -12,6 +12,7 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -54,10 +55,11 @@ class MachineMetricsTest {
   @Tag("full")
   void countsTheBytesForTheDiskAndForEachPeer(@TempDir Path data) throws IOException {
     String members = Loopback.members(2).toString();
+    NettyOptions quick = NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build();
     try (PaxosNode<Long, Long> node =
-            start(1, members, FileLog.in(data.resolve("1")), NettyTransport.create());
+            start(1, members, FileLog.in(data.resolve("1")), NettyTransport.create(quick));
         PaxosNode<Long, Long> peer =
-            start(2, members, FileLog.in(data.resolve("2")), NettyTransport.create())) {
+            start(2, members, FileLog.in(data.resolve("2")), NettyTransport.create(quick))) {
       peer.propose(1L, Duration.ofMinutes(1)).join(); // includes the founding
       NodeMetrics.bind(node, registry);
       double sent = value("paxos.peer.sent");

@@ -217,7 +217,8 @@ class FuzzTest {
   void survivesDamagedFrames() throws Exception {
     var member = site.single();
     ClientServer server = site.serve(member);
-    for (int round = 0; round < 300; round++) {
+    int rounds = 300 / Integer.getInteger("tests.oneIn", 1);
+    for (int round = 0; round < rounds; round++) {
       try (RawClient client = new RawClient(server.port())) {
         List<byte[]> frames = new ArrayList<>();
         if (round % 4 == 0) {
@@ -234,7 +235,7 @@ class FuzzTest {
         sendUntilRefused(client, frames);
       }
     }
-    assertThat(server.refusals()).isGreaterThan(100);
+    assertThat(server.refusals()).isGreaterThan(rounds / 3);
     assertServes(member, server);
   }
 

@@ -204,7 +204,8 @@ class CoordinationMachineTest {
   @Test
   void aMillionReleasedNamesLeaveNothingInTheSnapshot() throws IOException {
     int empty = replica.snapshot().length;
-    for (int i = 0; i < 1_000_000; i++) {
+    int oneIn = Integer.getInteger("tests.oneIn", 1);
+    for (int i = 0; i < 1_000_000; i += oneIn) {
       replica.apply(1, acquire("n" + i, waiting(i, 1)));
       replica.apply(1, release("n" + i, i));
     }

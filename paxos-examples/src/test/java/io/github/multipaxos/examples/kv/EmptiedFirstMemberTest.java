@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.examples.compatibility.Commands;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.ServerOptions;
@@ -64,7 +65,10 @@ class EmptiedFirstMemberTest {
             it ->
                 options
                     .applyTo(it)
-                    .log(FileLog.in(directory.resolve(data)))
+                    .log(
+                        FileLog.in(
+                            directory.resolve(data),
+                            FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                     .transport(NettyTransport.create(network)));
     nodes.add(node);
     return node;

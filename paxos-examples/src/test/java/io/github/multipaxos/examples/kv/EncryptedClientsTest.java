@@ -8,6 +8,7 @@ import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.examples.kv.resp.ClientSecurity;
 import io.github.multipaxos.examples.kv.resp.Password;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -65,7 +66,7 @@ class EncryptedClientsTest {
     server =
         ServerLifecycle.start(
             new KvNode.Settings("test", 1, Loopback.members(1), PaxosConfig.defaults()),
-            FileLog.in(directory.resolve("data")),
+            FileLog.in(directory.resolve("data"), FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)),
             NettyTransport.create(
                 NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build().withTls(tls)),
             ClientOptions.at("127.0.0.1", 0).with(security));

@@ -6,6 +6,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.examples.kv.store.KvSessions;
 import io.github.multipaxos.examples.kv.store.KvStateMachine;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
@@ -24,7 +25,7 @@ class FormerMembersTest {
 
   @Test
   void outlivesMoreMembersThanThePeersFileHolds(@TempDir Path data) throws IOException {
-    DurableLog log = FileLog.in(data);
+    DurableLog log = FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20));
     try (var node =
         PaxosNode.builder(KvSessions.around(new KvStateMachine()), KvSessions.codec())
             .self(1)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -146,7 +147,7 @@ class InstallationFilesTest {
     try (KvNode node =
             KvNode.start(
                 settings,
-                FileLog.in(data),
+                FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)),
                 NettyTransport.create(
                     NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()),
                 event -> {});

@@ -300,6 +300,7 @@ class KvServerTest {
     options.put("--members", Loopback.members(1).toString());
     options.put("--data", scratch.resolve("data").toString());
     options.put("--port", "0");
+    options.put("--set", "max-reconnect=50ms");
     options.put(option, value);
     List<String> args = new ArrayList<>();
     options.forEach((name, text) -> args.addAll(List.of(name, text)));

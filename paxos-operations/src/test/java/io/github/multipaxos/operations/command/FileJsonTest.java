@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
@@ -35,7 +36,7 @@ class FileJsonTest {
                 .cluster("shop")
                 .self(1)
                 .members("1=a:1")
-                .log(FileLog.in(data))
+                .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                 .transport(MemoryNetwork.threaded().newTransport())
                 .start();
         OperationsServer server =

@@ -7,6 +7,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
@@ -66,7 +67,10 @@ class RestoreTest {
             .cluster(cluster)
             .self(id)
             .members(members)
-            .log(FileLog.in(directory.resolve(cluster + "-" + id)))
+            .log(
+                FileLog.in(
+                    directory.resolve(cluster + "-" + id),
+                    FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
             .transport(network.newTransport());
     Adder adder = new Adder(total, (joins ? builder.joins() : builder).start());
     started.add(adder);

@@ -18,7 +18,7 @@ class ReplayTest {
   private final KvCodec codec = new KvCodec();
 
   static LongStream seeds() {
-    return LongStream.range(0, 20);
+    return LongStream.range(0, 20).filter(seed -> seed % Integer.getInteger("tests.oneIn", 1) == 0);
   }
 
   @ParameterizedTest
