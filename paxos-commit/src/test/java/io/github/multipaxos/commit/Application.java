@@ -26,7 +26,7 @@ final class Application implements AutoCloseable {
       new Pace(
           Duration.ofMillis(10),
           Duration.ofMillis(20),
-          Duration.ofMillis(100),
+          Duration.ofMillis(30),
           Duration.ofMillis(100),
           LockCluster.LONG);
 
@@ -57,16 +57,47 @@ final class Application implements AutoCloseable {
     }
   }
 
+  static void insert(Transaction transaction, int row) throws SQLException {
+    execute(transaction, "first", "INSERT INTO t VALUES (" + row + ")");
+    execute(transaction, "second", "INSERT INTO t VALUES (" + row + ")");
+  }
+
   /** Begins a transaction that inserts a row into both databases. */
   Transaction insert(int row, Duration timeout) throws SQLException {
     Transaction transaction = commit.begin(timeout);
     try {
-      execute(transaction, "first", "INSERT INTO t VALUES (" + row + ")");
-      execute(transaction, "second", "INSERT INTO t VALUES (" + row + ")");
+      insert(transaction, row);
       return transaction;
     } catch (SQLException e) {
       transaction.close();
       throw e;
+    }
+  }
+
+  /** What a test does in a transaction before its time is up. */
+  interface Work {
+    void doIn(Transaction transaction) throws SQLException;
+  }
+
+  /**
+   * Returns a transaction whose time will soon be up. If that happens before its work is done, the
+   * machine is too slow for the timeout, and the next transaction gets twice as long.
+   */
+  Transaction beginBrief(Work work) throws SQLException {
+    for (Duration timeout = Duration.ofMillis(300); ; timeout = timeout.multipliedBy(2)) {
+      long deadlineNanos = Threads.after(timeout);
+      Transaction transaction = null;
+      try {
+        transaction = commit.begin(timeout);
+        work.doIn(transaction);
+        return transaction;
+      } catch (RejectedException | SQLException e) {
+        if (!Threads.hasPassed(deadlineNanos)) {
+          throw e;
+        } else if (transaction != null) {
+          transaction.close();
+        }
+      }
     }
   }
 

@@ -411,14 +411,10 @@ abstract class CommitScenarios extends TwoDatabases {
   }
 
   @Test
-  void aTransactionWhoseTimeIsUpFreesItsRows() {
+  void aTransactionWhoseTimeIsUpFreesItsRows() throws SQLException {
     Application it = coordinator();
     int row = newRow();
-    // On a slow machine the time may be up before the rows are locked.
-    Transaction forgotten =
-        eventually()
-            .ignoreExceptions()
-            .until(() -> it.insert(row, Duration.ofMillis(300)), any -> true);
+    Transaction forgotten = it.beginBrief(transaction -> Application.insert(transaction, row));
 
     assertThat(it.write(row).join()).isEqualTo(COMMITTED);
 

@@ -10,9 +10,10 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
@@ -75,13 +76,6 @@ class TransactionTest {
     }
   }
 
-  private Transaction beginBrief() {
-    Transaction transaction = coordinator.commit.begin(Duration.ofMillis(300));
-    transaction.enlist("a");
-    transaction.enlist("b");
-    return transaction;
-  }
-
   private Set<String> decisions() {
     return coordinator.coordination.config(Codec.strings()).list(Verdicts.OPEN).join().keySet();
   }
@@ -89,10 +83,6 @@ class TransactionTest {
   @Test
   void theNextDecisionDeletesTheLast() {
     start(cluster, NO_TIMER);
-    eventually()
-        .ignoreExceptions()
-        .until(() -> cluster.node(1).changeMembers(it -> it.upgrade()).join() != null);
-    eventually().until(() -> cluster.node(1).commandVersion() > 1);
 
     String first = commit();
     assertThat(decisions()).contains(first);
@@ -178,20 +168,18 @@ class TransactionTest {
   }
 
   @Test
-  void anEndThatHangsKeepsNoOtherResourceLocked() {
+  void anEndThatHangsKeepsNoOtherResourceLocked() throws SQLException {
     hangInEnd(() -> {});
   }
 
   @Test
-  void closingDoesNotStopTheTimerOfAnEndThatHangs() {
+  void closingDoesNotStopTheTimerOfAnEndThatHangs() throws SQLException {
     hangInEnd(() -> coordinator.commit.close());
   }
 
-  private void hangInEnd(Runnable meanwhile) {
+  private void hangInEnd(Runnable meanwhile) throws SQLException {
     start(cluster, Application.NO_RESOLVER);
-    // On a slow machine the time may be up before both branches have started.
-    Transaction transaction =
-        eventually().ignoreException(RejectedException.class).until(this::beginBrief, it -> true);
+    Transaction transaction = coordinator.beginBrief(it -> List.of("a", "b").forEach(it::enlist));
     faults.stallAt("a.end.before");
     var told = CompletableFuture.runAsync(transaction::commit, task -> new Thread(task).start());
     faults.await("a.end.before");
@@ -207,7 +195,7 @@ class TransactionTest {
   /** Before the restore, a resolver may have found the lock ended, and rolled a branch back. */
   @Test
   @Tag("full")
-  void aLockThatARestoreRevivesDecidesNothing(@TempDir Path directory) {
+  void aLockThatARestoreRevivesDecidesNothing(@TempDir Path directory) throws IOException {
     try (LockCluster servers = new LockCluster(LockCluster.Mode.REMOTE)) {
       start(servers, Application.NO_RESOLVER);
       faults.stallAt("b.prepare.after");

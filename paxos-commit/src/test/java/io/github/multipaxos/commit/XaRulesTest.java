@@ -13,9 +13,7 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -274,13 +272,7 @@ class XaRulesTest {
   @Test
   void aMemberNoticesThatItsClusterHasAnotherName() throws IOException {
     try (Coordination member =
-        Coordination.start(
-            node ->
-                node.cluster("new")
-                    .self(1)
-                    .members("1=127.0.0.1:1")
-                    .log(MemoryLog.threaded(new MemoryDisk()))
-                    .transport(MemoryNetwork.threaded().newTransport()))) {
+        Coordination.start(node -> ClusterFixture.alone(node).cluster("new"))) {
       Config<String> entries = member.config(Codec.strings());
       entries.put(History.KEY, "0123456789ab new").join();
       assertThat(History.of(member)).isEqualTo("0123456789ab");

@@ -10,9 +10,7 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.text.Secret;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,13 +49,7 @@ class AuthorizerTest {
 
   @Test
   void aWaiterGetsItsLockAlsoWhenItsOwnWatchesHaveUsedUpTheLimit() throws IOException {
-    try (var member =
-            CoordinationService.start(
-                node ->
-                    node.self(1)
-                        .members("1=127.0.0.1:1")
-                        .log(MemoryLog.threaded(new MemoryDisk()))
-                        .transport(MemoryNetwork.threaded().newTransport()));
+    try (var member = CoordinationService.start(ClusterFixture::alone);
         ClientServer server =
             ClientServer.builder(member)
                 .bind("127.0.0.1")

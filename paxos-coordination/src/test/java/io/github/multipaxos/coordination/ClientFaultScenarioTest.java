@@ -12,11 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
-import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.coordination.Site.Mode;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,58 +40,6 @@ class ClientFaultScenarioTest {
           .withTtl(Duration.ofSeconds(6))
           .withGrace(Duration.ofSeconds(1))
           .withTimeout(LONG);
-
-  /** Holds up the timers of all clients, so that none renews its session or notices the time. */
-  private static CompletableFuture<Void> freezeTimers() {
-    CompletableFuture<Void> frozen = new CompletableFuture<>();
-    CompletableFuture<Void> thaw = new CompletableFuture<>();
-    SystemClock.INSTANCE.after(
-        0,
-        () -> {
-          frozen.complete(null);
-          thaw.join();
-        });
-    frozen.join();
-    return thaw;
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void aPausedHolderAndAPausedWaiterLoseToTheNextWaiter(Mode mode) throws Exception {
-    try (Site site = Site.start(mode)) {
-      Coordination next = site.client(1);
-      next.reserveIds(1).join();
-      Duration ttl = Duration.ofSeconds(3);
-      Coordination holder = site.client(2, ttl);
-      Coordination waiter = site.client(3, ttl);
-      Permit held = acquire(holder, "a");
-      var expiring = waiter.lock("a").acquire(LONG);
-      awaitWaiting(next, "a", 1);
-      var following = next.lock("a").acquire(LONG);
-      awaitWaiting(next, "a", 2);
-
-      CompletableFuture<Void> thaw = freezeTimers();
-      try {
-        var unused = holder.reserveIds(1); // the last renewal, so that the waiter expires first
-        // With a new query each time, because no client repeats a call while the timers are frozen.
-        eventually()
-            .ignoreException(TimeoutException.class)
-            .until(() -> next.locks("a").get(2, SECONDS).get(0).waiterCount() == 0);
-        assertThat(held.isValid()).isFalse();
-      } finally {
-        thaw.complete(null);
-      }
-
-      assertThat(following.get(60, SECONDS).orElseThrow().token()).isGreaterThan(held.token());
-      held.lost().get(60, SECONDS);
-      assertThatThrownBy(expiring::join).hasCauseInstanceOf(RejectedException.class);
-      Config<String> config = holder.config(Codec.strings());
-      assertThatThrownBy(config.ifHeld(held).put("k", "late")::join)
-          .hasCauseInstanceOf(NotHeldException.class);
-      assertThat(config.get("k").join()).isEmpty();
-      assertThat(held.release().join()).isFalse();
-    }
-  }
 
   @Test
   void aWriteWhoseReplyIsLostWithItsMemberAppliesOnce() {

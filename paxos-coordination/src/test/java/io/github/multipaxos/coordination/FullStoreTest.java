@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -16,13 +14,7 @@ class FullStoreTest {
 
   @Test
   void aFullConfigurationDoesNotAdviseToWait() throws IOException {
-    try (Coordination member =
-        Coordination.start(
-            node ->
-                node.self(1)
-                    .members("1=127.0.0.1:1")
-                    .log(MemoryLog.threaded(new MemoryDisk()))
-                    .transport(MemoryNetwork.threaded().newTransport()))) {
+    try (Coordination member = Coordination.start(ClusterFixture::alone)) {
       Config<String> config = member.config(Codec.strings());
       String value = "x".repeat(250_000);
 

@@ -23,9 +23,7 @@ import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.watch.Update;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,14 +103,8 @@ class HinderedClientTest {
 
   @BeforeEach
   void start() throws IOException {
-    member =
-        CoordinationService.start(
-            node ->
-                node.self(1)
-                    .members("1=127.0.0.1:1")
-                    .log(MemoryLog.threaded(new MemoryDisk()))
-                    .transport(MemoryNetwork.threaded().newTransport()));
-    eventually().until(() -> member.node().commandVersion() == 2);
+    member = CoordinationService.start(ClusterFixture::alone);
+    member.node().whenReady().join();
     other = Coordination.over(member.client(OPTIONS));
     client = Coordination.over(LinkedClient.start(link, OPTIONS));
   }

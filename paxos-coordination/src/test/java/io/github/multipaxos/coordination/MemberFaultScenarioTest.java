@@ -10,8 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Site.Mode;
-import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.session.OwningSessions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import picocli.CommandLine;
 
 /** What happens to locks when members fail. Each case has been a bug of another system. */
 @Tag("full")
@@ -40,12 +37,12 @@ class MemberFaultScenarioTest {
       Coordination waiter = site.client(1);
       long token = acquire(holder, "a").token();
       var next = waiter.lock("a").acquire(LONG);
-      site.moveLeadershipTo(3);
+      site.elect(3);
 
       site.cutOff(holder);
       int terms = 0;
       for (; terms < 12 && waiter.isHeld(token).join(); terms++) {
-        site.moveLeadershipTo(1 + terms % 2);
+        site.elect(1 + terms % 2);
         age(site, waiter, ttl.dividedBy(4));
       }
 
@@ -137,14 +134,9 @@ class MemberFaultScenarioTest {
       for (int id = 1; id <= 3; id++) {
         int old = id;
         site.start(old + 3);
-        var asked = site.caughtUp(old == 3 ? 4 : 3);
-        eventually() // a leader refuses if the answers take an election timeout
-            .ignoreExceptions()
-            .untilAsserted(
-                () ->
-                    asked
-                        .changeMembers(to -> to.replace(old, old + 3, Site.address(old + 3)))
-                        .join());
+        site.caughtUp(old == 3 ? 4 : 3)
+            .changeMembers(to -> to.replace(old, old + 3, site.addressOf(old + 3)))
+            .join();
         pass(Duration.ofSeconds(1)); // the servers announce the members with their next ping
         site.kill(old);
         assertThat(client.config(Codec.strings()).ifHeld(permit).put("k", "v").join()).isPositive();
@@ -169,20 +161,7 @@ class MemberFaultScenarioTest {
       long highest = client.reserveIds(1024).join() + 1023;
       eventually().until(() -> seen.containsKey("new"));
 
-      List.of(1, 2, 3).forEach(site::kill);
-      Path data = directory.resolve("data");
-      CommandLine paxos =
-          FileCommands.addTo(
-              new CommandLine(CommandLine.Model.CommandSpec.create()), String::valueOf);
-      assertThat(
-              paxos.execute(
-                  "restore", backup.toString(), "--to", data.toString(), "--cluster", "again"))
-          .isZero();
-      // On the port of member 1, which the client knows.
-      site.start(
-          1,
-          FileLog.in(data),
-          node -> node.cluster("again").self(4).members("4=" + Site.address(4)).existing());
+      site.restore(backup, directory.resolve("data"));
 
       permit.lost().get(60, SECONDS);
       beforeBackup.lost().get(60, SECONDS);

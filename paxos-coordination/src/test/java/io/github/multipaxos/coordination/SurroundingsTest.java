@@ -36,21 +36,12 @@ class SurroundingsTest {
     site.close();
   }
 
-  /** A cluster on the network in memory begins with the first version of commands. */
-  private void upgrade() {
-    eventually()
-        .ignoreExceptions()
-        .until(() -> site.node(site.leader()).changeMembers(it -> it.upgrade()).join() != null);
-    List.of(1, 2, 3).forEach(site::caughtUp);
-  }
-
   private static void revoke(Coordination operator, long token) {
     assertThat(operator.revoke(token).join()).isTrue();
   }
 
   @Test
   void warnsWhileCallbacksAndTheExecutorBlock() {
-    upgrade();
     Executor callerRuns = Runnable::run;
     Coordination holder = site.client(1, OPTIONS.withExecutor(callerRuns));
     Coordination operator = site.client(2);
@@ -83,7 +74,6 @@ class SurroundingsTest {
 
   @Test
   void passesOnARevokedLockAndKeepsTheSession() {
-    upgrade();
     Coordination holder = site.client(1);
     Coordination next = site.client(2);
     FencedLock lock = holder.lock("lock").asLock();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +22,10 @@ import jdk.jfr.consumer.RecordingStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Causes each event of a node in the JDK Flight Recorder. */
+@Isolated // records the events of all nodes in the process
 class FlightRecorderTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
@@ -56,7 +57,7 @@ class FlightRecorderTest {
   @Test
   void recordsOperationsAndTheWorkForThem() {
     startRecording("Proposal", "Read", "LogSync", "Apply", "Election", "SnapshotWrite");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+    try (Total.Cluster cluster = Total.cluster(3)) {
       PaxosNode<Long, Long> node = cluster.node(1);
       node.propose(7L).join();
       node.read(Consistency.LINEARIZABLE, () -> 0L).join();
@@ -78,7 +79,7 @@ class FlightRecorderTest {
   @Test
   void recordsWhyAProposalFailed() {
     startRecording("Proposal");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       cluster.node(1).close();
 
       assertThat(cluster.node(1).propose(7L)).failsWithin(MAX_WAIT);
@@ -90,7 +91,7 @@ class FlightRecorderTest {
   @Test
   void recordsTheTransferOfASnapshot() {
     startRecording("SnapshotTransfer");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+    try (Total.Cluster cluster = Total.cluster(3)) {
       cluster.node(1).propose(1L).join();
       cluster.kill(3);
       for (int id = 1; id <= 2; id++) { // two snapshots, and then the log before them is deleted
@@ -100,7 +101,7 @@ class FlightRecorderTest {
         }
       }
 
-      cluster.restart(3);
+      cluster.start(3);
 
       RecordedEvent transfer = awaitEvent("SnapshotTransfer");
       assertThat(transfer.getInt("node")).isEqualTo(3);
@@ -127,33 +128,16 @@ class FlightRecorderTest {
   @Test
   void recordsALeadershipTransfer() {
     startRecording("LeadershipTransfer");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
-      cluster.node(1).propose(1L).join();
+    try (Total.Cluster cluster = Total.cluster(3)) {
+      int leader = cluster.leader();
+      int target = leader % 3 + 1;
 
-      // A transfer fails if the leader has changed, or if it takes an election timeout.
-      int target =
-          Awaitility.await()
-              .atMost(MAX_WAIT)
-              .ignoreExceptions()
-              .until(() -> transferToNextNode(cluster), it -> true);
+      cluster.node(leader).transferLeadership(NodeId.of(target)).join();
 
-      Awaitility.await() // the events of failed transfers come first
-          .atMost(MAX_WAIT)
-          .untilAsserted(
-              () -> {
-                RecordedEvent transfer = awaitEvent("LeadershipTransfer");
-                assertThat(transfer.getInt("target")).isEqualTo(target);
-                assertThat(transfer.getBoolean("hasSucceeded")).isTrue();
-              });
+      RecordedEvent transfer = awaitEvent("LeadershipTransfer");
+      assertThat(transfer.getInt("target")).isEqualTo(target);
+      assertThat(transfer.getBoolean("hasSucceeded")).isTrue();
     }
-  }
-
-  /** Returns the new leader. */
-  private static int transferToNextNode(MemoryCluster<Total, Long, Long> cluster) {
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
-    int target = leader % 3 + 1;
-    cluster.node(leader).transferLeadership(NodeId.of(target)).join();
-    return target;
   }
 
   @Test
@@ -161,7 +145,7 @@ class FlightRecorderTest {
     List<Duration> recorded = new CopyOnWriteArrayList<>();
     stream.onEvent(PREFIX + "Read", event -> recorded.add(event.getDuration()));
     startRecording();
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       for (int i = 0; i < 10; i++) {
         cluster.node(1).read(Consistency.LOCAL, () -> 0L).join();
       }

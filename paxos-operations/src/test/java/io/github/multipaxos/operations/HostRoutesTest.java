@@ -73,15 +73,10 @@ class HostRoutesTest {
     host.start("orders");
     server.addTable("Locks", List.of("Name"), () -> List.of(List.of("billing")));
 
-    await() // a page omits a table that is late
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              assertThat(get("/status.txt"))
-                  .startsWith("200 host 1 of cluster shop is ready\n")
-                  .contains("\norders ", "billing");
-              assertThat(get("/status")).contains("\"ready\":true", "billing");
-            });
+    assertThat(getWithTable("/status.txt"))
+        .startsWith("200 host 1 of cluster shop is ready\n")
+        .contains("\norders ", "billing");
+    assertThat(getWithTable("/status")).contains("\"ready\":true", "billing");
     assertThat(get("/members")).contains("these are the members of group orders");
     assertThat(post("/backup")).startsWith("400 this host has no main group; use --group");
     assertThat(post("/groups/orders/snapshot")).startsWith("200 took a snapshot");
@@ -148,6 +143,13 @@ class HostRoutesTest {
   private String get(String path) throws Exception {
     HttpResponse<String> answer = send(request(path));
     return answer.statusCode() + " " + answer.body();
+  }
+
+  /** A page waits only briefly for a table, and then says so. */
+  private String getWithTable(String path) {
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> get(path), it -> !it.contains("did not answer in time"));
   }
 
   private String post(String path) throws Exception {

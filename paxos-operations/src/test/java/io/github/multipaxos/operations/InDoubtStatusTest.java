@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -34,20 +31,8 @@ class InDoubtStatusTest {
 
   @BeforeEach
   void start() throws IOException {
-    PaxosConfig quick =
-        PaxosConfig.builder()
-            .heartbeat(Duration.ofMillis(20))
-            .electionTimeout(Duration.ofMillis(100))
-            .build();
     coordination =
-        Coordination.start(
-            ClientOptions.defaults().withTimeout(MAX_WAIT),
-            node ->
-                node.self(1)
-                    .members("1=memory:1")
-                    .config(quick)
-                    .log(MemoryLog.threaded(new MemoryDisk()))
-                    .transport(MemoryNetwork.threaded().newTransport()));
+        Coordination.start(ClientOptions.defaults().withTimeout(MAX_WAIT), ClusterFixture::alone);
     entries = coordination.config(Codec.strings());
   }
 

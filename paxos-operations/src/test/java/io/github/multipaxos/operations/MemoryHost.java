@@ -4,14 +4,11 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -30,16 +27,6 @@ import org.awaitility.Awaitility;
 
 /** Host 1 of the cluster "shop", with groups in memory. A negative command stops a group. */
 public final class MemoryHost implements HostView, AutoCloseable {
-
-  static final PaxosConfig QUICK =
-      PaxosConfig.builder()
-          .heartbeat(Duration.ofMillis(50))
-          .electionTimeout(Duration.ofMillis(300))
-          .retransmit(Duration.ofMillis(100))
-          .operationTimeout(Duration.ofSeconds(30))
-          .closeTimeout(Duration.ZERO)
-          .upgradeDelay(Duration.ZERO)
-          .build();
 
   /** The groups that have data, but are not started. */
   public final List<String> unstarted = new CopyOnWriteArrayList<>();
@@ -81,13 +68,11 @@ public final class MemoryHost implements HostView, AutoCloseable {
   }
 
   PaxosNode.Builder<Long, Long> builder(String name, int id, String members) {
-    return PaxosNode.builder(new Fragile(), Codec.longs())
+    return ClusterFixture.alone(PaxosNode.builder(new Fragile(), Codec.longs()))
         .cluster(name.equals(MAIN) ? "shop" : "shop." + name)
         .self(id)
         .members(members)
-        .config(QUICK)
-        .log(MemoryLog.threaded(new MemoryDisk()))
-        .transport(MemoryNetwork.threaded().newTransport());
+        .config(ClusterFixture.CONFIG);
   }
 
   void add(String name, PaxosNode<Long, Long> node) {
@@ -101,10 +86,7 @@ public final class MemoryHost implements HostView, AutoCloseable {
 
   /** Stops a group by a failure. */
   public void fail(String name) {
-    fail(group(name));
-  }
-
-  static void fail(PaxosNode<Long, Long> node) {
+    PaxosNode<Long, Long> node = group(name);
     var unused = node.propose(-1L);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))

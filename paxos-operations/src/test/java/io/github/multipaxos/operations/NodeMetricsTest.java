@@ -11,8 +11,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Role;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
@@ -47,20 +46,10 @@ class NodeMetricsTest {
     await(name).atMost(MAX_WAIT).until(() -> value(name, tags) == expected);
   }
 
-  private static PaxosNode<Long, Long> leaderOf(MemoryCluster<Total, Long, Long> cluster) {
-    cluster.node(1).propose(1L).join();
-    for (int id = 1; id <= 3; id++) {
-      if (cluster.node(id).status().role() == Role.LEADER) {
-        return cluster.node(id);
-      }
-    }
-    return leaderOf(cluster);
-  }
-
   @Test
   void countsTheWorkOfANode() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(3)) {
-      PaxosNode<Long, Long> node = leaderOf(cluster);
+    try (Total.Cluster cluster = Total.cluster(3)) {
+      PaxosNode<Long, Long> node = cluster.node(cluster.leader());
       NodeMetrics.bind(node, registry);
       double chosen = value("paxos.slots.chosen");
       double applied = value("paxos.slots.applied");
@@ -84,7 +73,7 @@ class NodeMetricsTest {
 
   @Test
   void doesNotCountAMembershipChangeAsALeaderChange() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       PaxosNode<Long, Long> node = cluster.node(1);
       node.propose(1L).join();
       NodeMetrics.bind(node, registry);
@@ -107,8 +96,7 @@ class NodeMetricsTest {
 
   @Test
   void showsTheLossOfAQuorum() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
-      leaderOf(cluster);
+    try (Total.Cluster cluster = Total.cluster(3)) {
       NodeMetrics.bind(cluster.node(1), registry);
       awaitValue(1, "paxos.ready");
       awaitValue(1, "paxos.voters.spare");
@@ -128,7 +116,7 @@ class NodeMetricsTest {
       assertThat(value("paxos.commands.pending")).isEqualTo(8);
 
       double leaders = value("paxos.leader.changes");
-      cluster.restart(2);
+      cluster.start(2);
       waiting.join();
       await().atMost(MAX_WAIT).until(() -> value("paxos.leader.changes") > leaders);
 
@@ -139,8 +127,8 @@ class NodeMetricsTest {
 
   @Test
   void showsHowFarTheStateMachineAndAPeerAreBehind() throws Exception {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.steadyCluster(3)) {
-      PaxosNode<Long, Long> leader = leaderOf(cluster);
+    try (Total.Cluster cluster = Total.cluster(3)) {
+      PaxosNode<Long, Long> leader = cluster.node(cluster.leader());
       int peer = leader.status().identity().node().value() % 3 + 1;
       NodeMetrics.bind(leader, registry);
       awaitValue(0, "paxos.peer.behind", "peer", "" + peer);
@@ -183,11 +171,8 @@ class NodeMetricsTest {
   void countsRejectedCommandsByReason() throws Exception {
     MemoryDisk disk = new MemoryDisk();
     try (PaxosNode<Long, Long> node =
-        PaxosNode.builder(new Total(), Codec.longs())
-            .self(1)
-            .members("1=memory:1")
+        ClusterFixture.alone(PaxosNode.builder(new Total(), Codec.longs()))
             .log(MemoryLog.threaded(disk))
-            .transport(MemoryNetwork.threaded().newTransport())
             .config(PaxosConfig.builder().closeTimeout(Duration.ZERO).build())
             .start()) {
       node.propose(1L).join();
@@ -205,7 +190,7 @@ class NodeMetricsTest {
 
   @Test
   void removesTheMetricsOfANodeAndDocumentsAll() throws IOException {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(2)) {
+    try (Total.Cluster cluster = Total.cluster(2)) {
       NodeMetrics metrics = NodeMetrics.bind(cluster.node(1), registry);
       Set<String> names = new TreeSet<>();
       for (Meter meter : registry.getMeters()) {
@@ -221,15 +206,15 @@ class NodeMetricsTest {
 
   @Test
   void countsFailedQueriesAndUnknownOutcomes() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
-      PaxosNode<Long, Long> node = leaderOf(cluster);
+    try (Total.Cluster cluster = Total.cluster(3)) {
+      PaxosNode<Long, Long> node = cluster.node(cluster.leader());
       NodeMetrics.bind(node, registry);
 
       node.read(Consistency.LOCAL, () -> List.of().get(0));
       awaitValue(1, "paxos.reads", "outcome", "failed", "reason", "exception");
 
       cluster.network().loseIf(sent -> sent.message() instanceof Message.Accepted);
-      node.propose(1L, Duration.ofSeconds(2));
+      node.propose(1L, Duration.ofMillis(200));
       awaitValue(1, "paxos.proposals", "outcome", "unknown", "reason", "deadline");
 
       cluster.network().loseIf(sent -> true);
@@ -258,7 +243,7 @@ class NodeMetricsTest {
 
   @Test
   void answersCallersAlthoughTheRegistryThrows() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       NodeMetrics.bind(cluster.node(1), registry);
       registry
           .config()
@@ -277,10 +262,10 @@ class NodeMetricsTest {
 
   @Test
   void neverShowsTheValuesOfANodeBeforeItsRestart() {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       NodeMetrics earlier = NodeMetrics.bind(cluster.node(1), registry);
       cluster.kill(1);
-      cluster.restart(1);
+      cluster.start(1);
 
       assertThatThrownBy(() -> NodeMetrics.bind(cluster.node(1), registry))
           .hasMessageContaining("close the NodeMetrics");

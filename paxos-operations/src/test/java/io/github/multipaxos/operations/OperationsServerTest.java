@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -23,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +37,7 @@ class OperationsServerTest {
   private static final String PASSWORD = "correct horse";
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final MemoryCluster<Total, Long, Long> cluster = Total.clusterAtFirstLevel(3);
+  private final Total.Cluster cluster = Total.cluster(3);
 
   @AfterEach
   void closeCluster() {
@@ -66,7 +64,7 @@ class OperationsServerTest {
   @Test
   void saysWhyAClusterWithTwoDeadMembersDoesNotAnswer() throws Exception {
     try (OperationsServer server = serve()) {
-      await().atMost(MAX_WAIT).until(() -> get(server, "ready").statusCode() == 200);
+      assertThat(get(server, "ready").statusCode()).isEqualTo(200);
 
       cluster.kill(2);
       cluster.kill(3);
@@ -85,23 +83,14 @@ class OperationsServerTest {
 
   @Test
   void tellsASilentVoterFromAnUnreachableOne() throws Exception {
-    cluster.node(1).propose(1L).join();
-    NodeId silent = NodeId.of(3);
-    cluster.network().loseIf(it -> it.from().equals(silent));
-
-    await() // the leader may change at any time
-        .atMost(MAX_WAIT)
-        .ignoreException(NoSuchElementException.class)
-        .untilAsserted(() -> assertReportsSilence(leaderKnownTo(1), silent));
-  }
-
-  private PaxosNode<Long, Long> leaderKnownTo(int id) {
-    return cluster.node(cluster.node(id).status().leader().orElseThrow().value());
-  }
-
-  private void assertReportsSilence(PaxosNode<Long, Long> node, NodeId silent) throws Exception {
-    assertThat(node.details().isSilent(silent)).isTrue();
+    int leader = cluster.leader();
+    NodeId silent = NodeId.of(leader % 3 + 1);
+    PaxosNode<Long, Long> node = cluster.node(leader);
     try (OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0))) {
+      cluster.network().loseIf(it -> it.from().equals(silent));
+
+      await().atMost(MAX_WAIT).until(() -> node.details().isSilent(silent));
+
       assertThat(get(server, "status.txt").body())
           .contains("node " + silent + " is silent")
           .containsPattern("voter +silent")
@@ -128,43 +117,30 @@ class OperationsServerTest {
     try (OperationsServer server = serve(OperationsOptions.onPort(0).withData(data))) {
       cluster.node(1).propose(7L).join();
 
-      HttpResponse<String> status =
-          await()
-              .atMost(MAX_WAIT)
-              .until(() -> get(server, "status"), it -> it.body().contains("\"ready\":true"));
+      HttpResponse<String> status = get(server, "status");
 
       assertThat(status.headers().firstValue("Content-Type")).hasValue("application/json");
       assertThat(status.body())
-          .startsWith("{\"cluster\":\"memory\",\"node\":1,\"live\":true,\"ready\":true,")
+          .startsWith("{\"cluster\":\"memory\",\"clusterId\":\"")
+          .contains("\",\"node\":1,\"live\":true,\"ready\":true,")
           .contains("\"voters\":{\"count\":3,\"spare\":")
           .contains("{\"node\":2,\"kind\":\"voter\",\"self\":false,\"connected\":true,")
           .contains("\"disk\":{\"directory\":\"" + data + "\",\"usedBytes\":0,\"freeBytes\":");
     }
   }
 
-  /** The members of this cluster support more than it uses. */
   @Test
   void saysForWhichMemberAnUpgradeWaits() throws Exception {
-    cluster.node(1).propose(7L).join();
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
-    int killed = leader % 3 + 1;
-    try (OperationsServer server =
-        OperationsServer.start(cluster.node(leader), OperationsOptions.onPort(0))) {
-      await()
-          .atMost(MAX_WAIT)
-          .until(() -> get(server, "status").body().contains("\"upgradeWaitsFor\":[]"));
-    }
+    try (Total.Cluster old = Total.clusterAtFirstLevel(3);
+        OperationsServer server =
+            OperationsServer.start(old.node(old.leader()), OperationsOptions.onPort(0))) {
+      String waitsForNobody = "\"upgradeWaitsFor\":[]";
+      int killed = old.leader() % 3 + 1;
+      await().atMost(MAX_WAIT).until(() -> get(server, "status").body().contains(waitsForNobody));
 
-    cluster.kill(killed);
+      old.kill(killed);
 
-    await() // either survivor may lead
-        .atMost(MAX_WAIT)
-        .ignoreExceptions()
-        .untilAsserted(() -> assertUpgradeWaits(leaderKnownTo(leader), killed));
-  }
-
-  private void assertUpgradeWaits(PaxosNode<Long, Long> node, int killed) throws Exception {
-    try (OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0))) {
+      await().atMost(MAX_WAIT).until(() -> !get(server, "status").body().contains(waitsForNobody));
       assertThat(get(server, "status").body())
           .contains("\"upgradeWaitsFor\":[" + killed + "]")
           .contains("\"versions\":{\"level\":1,\"commands\":1}")
@@ -180,22 +156,23 @@ class OperationsServerTest {
   @Test
   void reportsTheStatusAsTextForTerminals() throws Exception {
     try (OperationsServer server = serve()) {
+      cluster.elect(2);
       cluster.node(1).propose(7L).join();
+
       cluster.kill(3);
 
-      // If node 3 has led, the text describes an election for a while.
-      await().atMost(MAX_WAIT).untilAsserted(() -> assertOnlyNode3IsUnreachable(server));
+      await().atMost(MAX_WAIT).until(() -> get(server, "status.txt").body().contains("node 3 is"));
+      await()
+          .atMost(MAX_WAIT)
+          .until(() -> get(server, "status.txt").body().contains("node 3 disc"));
+      assertThat(get(server, "status.txt").body())
+          .startsWith("node 1 of cluster memory is ")
+          .containsPattern("\nnode 3 is unreachable; the cluster stops if one more voter fails\n")
+          .containsPattern("\nNODE  ROLE     CONNECTION     BEHIND  ADDRESS\n1     ")
+          .containsPattern("\n2     leader   connected  .*  memory:2\n")
+          .containsPattern("\n3     voter    unreachable +-  memory:3\n")
+          .containsPattern("\n[0-9:]{8}  node 3 disconnected: ");
     }
-  }
-
-  private void assertOnlyNode3IsUnreachable(OperationsServer server) throws Exception {
-    assertThat(get(server, "status.txt").body())
-        .startsWith("node 1 of cluster memory is ")
-        .containsPattern("\nnode 3 is unreachable; the cluster stops if one more voter fails\n")
-        .containsPattern("\nNODE  ROLE     CONNECTION     BEHIND  ADDRESS\n1     ")
-        .containsPattern("\n2     (voter |leader)   connected  .*  memory:2\n")
-        .containsPattern("\n3     (voter |leader)   unreachable +-  memory:3\n")
-        .containsPattern("\n[0-9:]{8}  node 3 disconnected: ");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.github.multipaxos.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ class StatusPageTest {
   @Test
   void showsWhatHappensToTheCluster(@TempDir Path profile) throws Exception {
     Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3);
+    try (Total.Cluster cluster = Total.cluster(3);
         Browser browser = Browser.start(profile)) {
       showAndStop(cluster, browser);
 
@@ -42,8 +41,7 @@ class StatusPageTest {
     }
   }
 
-  private static void showAndStop(MemoryCluster<Total, Long, Long> cluster, Browser browser)
-      throws IOException {
+  private static void showAndStop(Total.Cluster cluster, Browser browser) throws IOException {
     try (OperationsServer server =
         OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0))) {
       cluster.node(1).propose(7L).join();

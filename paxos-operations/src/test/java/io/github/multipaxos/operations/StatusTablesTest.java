@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class StatusTablesTest {
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final MemoryCluster<Total, Long, Long> cluster = Total.cluster(1);
+  private final Total.Cluster cluster = Total.cluster(1);
   private final OperationsServer server;
 
   StatusTablesTest() throws IOException {

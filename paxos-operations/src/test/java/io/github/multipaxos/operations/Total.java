@@ -3,48 +3,62 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.testkit.simulation.engine.HeldClock;
+import io.github.multipaxos.text.Settings;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** A replicated sum. */
 public final class Total implements StateMachine<Long, Long> {
 
   private long sum;
 
-  /** Starts a cluster whose nodes add up numbers. */
-  public static MemoryCluster<Total, Long, Long> cluster(int nodes) {
-    return MemoryCluster.start(nodes, Total::new, Codec.longs());
+  /** The cluster "memory", whose nodes add up numbers. */
+  public static final class Cluster extends ClusterFixture<PaxosNode<Long, Long>> {
+    private final PaxosConfig config;
+
+    private Cluster(int nodes, PaxosConfig config) {
+      super("memory", new HeldClock());
+      this.config = config;
+      found(nodes);
+    }
+
+    @Override
+    protected PaxosNode<Long, Long> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
+        throws IOException {
+      var builder = PaxosNode.builder(new Total(), Codec.longs());
+      place.accept(builder);
+      return builder.cluster("memory").config(config).start();
+    }
+
+    @Override
+    protected PaxosNode<?, ?> nodeOf(PaxosNode<Long, Long> member) {
+      return member;
+    }
+
+    @Override
+    public PaxosNode<Long, Long> node(int id) {
+      return member(id);
+    }
   }
 
-  /** Starts a cluster whose leader outlasts a short pause of this process. */
-  public static MemoryCluster<Total, Long, Long> steadyCluster(int nodes) {
-    PaxosConfig config =
-        PaxosConfig.builder()
-            .electionTimeout(Duration.ofSeconds(2))
-            .operationTimeout(Duration.ofSeconds(30))
-            .closeTimeout(Duration.ZERO)
-            .build();
-    return MemoryCluster.start(nodes, Total::new, Codec.longs(), config);
+  /** Starts a cluster. */
+  public static Cluster cluster(int nodes) {
+    return new Cluster(nodes, ClusterFixture.CONFIG);
   }
 
   /** Starts a cluster that stays at level 1 until it is asked to upgrade. */
-  public static MemoryCluster<Total, Long, Long> clusterAtFirstLevel(int nodes) {
-    PaxosConfig config =
-        PaxosConfig.builder()
-            .heartbeat(Duration.ofMillis(50))
-            .electionTimeout(Duration.ofMillis(300))
-            .retransmit(Duration.ofMillis(100))
-            .operationTimeout(Duration.ofSeconds(30))
-            .closeTimeout(Duration.ZERO)
-            .upgradeDelay(Duration.ZERO)
-            .build();
-    return MemoryCluster.start(nodes, Total::new, Codec.longs(), config);
+  public static Cluster clusterAtFirstLevel(int nodes) {
+    return new Cluster(
+        nodes, ClusterFixture.CONFIG.with(Settings.of(Map.of("upgrade-delay", "0"))));
   }
 
   @Override

@@ -149,20 +149,17 @@ class ApplicationTest {
                 "paxos.members[0]=1=127.0.0.1:" + Loopback.freePort(),
                 "paxos.data=" + data.resolve("node").toUri().getPath(),
                 "paxos.segmentBytes=1MB",
+                "paxos.maxReconnect=50ms",
                 "paxos.client.timeout=1m",
                 "paxos.status.listen=127.0.0.1:" + status)
             .run()) {
-      // All at once, because a new cluster elects its leader again when it draws its id.
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
-                assertThat(get("/actuator/health/paxos").body()).contains("\"UP\"", "\"leader\":1");
-                assertThat(get("/actuator/health/liveness").statusCode()).isEqualTo(200);
-                assertThat(get("/actuator/metrics/paxos.leading").body()).contains("\"value\":1.0");
-                assertThat(get(status, "/ready").statusCode()).isEqualTo(200);
-              });
+          .until(() -> get("/actuator/health/readiness").statusCode() == 200);
+      assertThat(get("/actuator/health/paxos").body()).contains("\"UP\"", "\"leader\":1");
+      assertThat(get("/actuator/health/liveness").statusCode()).isEqualTo(200);
+      assertThat(get("/actuator/metrics/paxos.leading").body()).contains("\"value\":1.0");
+      assertThat(get(status, "/ready").statusCode()).isEqualTo(200);
       assertThat(get("/locks").body()).isEqualTo("true true false");
       assertAnswers("/joined/");
       assertAnswers("/later/");

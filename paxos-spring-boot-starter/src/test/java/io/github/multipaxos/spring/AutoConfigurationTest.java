@@ -79,7 +79,7 @@ class AutoConfigurationTest {
             "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
             "paxos.data=" + data,
             "paxos.segment-bytes=1m",
-            "paxos.election-timeout=300ms",
+            "paxos.max-reconnect=50ms", // a founder listens for five times as long
             "paxos.client.ttl=1m",
             "paxos.client.timeout=1m")
         .withPropertyValues(properties);
@@ -187,7 +187,7 @@ class AutoConfigurationTest {
   }
 
   @Test
-  void theBeansOfTheApplicationWin() throws IOException {
+  void theBeansOfTheApplicationWin() {
     try (TestCluster cluster = new TestCluster(ClientOptions.defaults())) {
       member()
           .withBean(Coordination.class, () -> cluster.member(1))
@@ -268,7 +268,7 @@ class AutoConfigurationTest {
             wasLiveAtTheEnd.complete(node.get().status().health().isLive());
           }
         };
-    member("paxos.upgrade-delay=0", "paxos.election-timeout=1m") // only the stop ends the term
+    member()
         .withUserConfiguration(PlainMachine.class)
         .withBean(LeaderTask.class, () -> task)
         .run(
@@ -361,7 +361,7 @@ class AutoConfigurationTest {
     SslBundles bundles = new DefaultSslBundleRegistry("a", bundle("member", authority));
     int peers = Loopback.freePort();
     ApplicationContextRunner member =
-        member("paxos.ssl-bundle=a", "paxos.coordination=true", "paxos.election-timeout=1s")
+        member("paxos.ssl-bundle=a", "paxos.coordination=true")
             .withPropertyValues("paxos.members=1=127.0.0.1:" + peers + ",2=" + port)
             .withUserConfiguration(PlainMachine.class)
             .withBean(SslBundles.class, () -> bundles);

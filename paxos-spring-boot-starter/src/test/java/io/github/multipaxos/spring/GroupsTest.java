@@ -75,9 +75,7 @@ class GroupsTest {
             members,
             "paxos.data=" + data,
             "paxos.segment-bytes=1m",
-            "paxos.tick=10ms",
-            "paxos.heartbeat=20ms",
-            "paxos.election-timeout=200ms");
+            "paxos.max-reconnect=50ms");
   }
 
   private ApplicationContextRunner inTest(Class<?>... configurations) {

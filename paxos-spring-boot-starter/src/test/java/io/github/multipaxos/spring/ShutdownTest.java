@@ -49,7 +49,7 @@ class ShutdownTest {
           .withPropertyValues(
               "paxos.id=1",
               "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
-              "paxos.election-timeout=300ms");
+              "paxos.max-reconnect=50ms");
 
   /** Tells its jobs when it begins to wait for them. */
   static class Scheduler extends ThreadPoolTaskScheduler {

@@ -42,7 +42,7 @@ class TransactionBeansTest {
             "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
             "paxos.data=" + data,
             "paxos.segment-bytes=1m",
-            "paxos.election-timeout=300ms",
+            "paxos.max-reconnect=50ms",
             "paxos.client.ttl=1m",
             "paxos.client.timeout=1m",
             "orders.url=jdbc:h2:mem:orders",
@@ -115,7 +115,7 @@ class TransactionBeansTest {
   @Test
   void commitsInTwoDatabasesBesideAStateMachineOrNamesTheNextStep() {
     ApplicationContextRunner application =
-        member("paxos.transactions.enabled=true", "paxos.tick=10ms")
+        member("paxos.transactions.enabled=true")
             .withClassLoader(new FilteredClassLoader("jakarta.jms"))
             .withUserConfiguration(Databases.class, GroupsTest.Words.class);
     assertFails(application, "needs the lock service; set paxos.coordination=true");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
@@ -16,23 +16,20 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.SessionStatus;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.watch.Update;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -54,9 +51,19 @@ class EmbeddedClientTest {
                 }
               });
 
-  private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final List<Endpoint<String, Long, String>> members = new ArrayList<>();
-  private final List<PaxosClient<?, ?, ?>> clients = new ArrayList<>();
+  private final ClusterFixture<Endpoint<String, Long, String>> cluster =
+      new ClusterFixture<>() {
+        @Override
+        protected Endpoint<String, Long, String> launch(
+            int id, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
+          return Endpoint.start(SERVICE, new Counter(), place);
+        }
+
+        @Override
+        protected PaxosNode<?, ?> nodeOf(Endpoint<String, Long, String> member) {
+          return member.node();
+        }
+      };
 
   /** Counts and publishes commands, and publishes the ends of sessions. */
   private static final class Counter implements ServiceMachine<String, Long, String> {
@@ -100,44 +107,17 @@ class EmbeddedClientTest {
   }
 
   @BeforeEach
-  void start() throws IOException {
-    PaxosConfig config =
-        PaxosConfig.builder()
-            .heartbeat(Duration.ofMillis(50))
-            .electionTimeout(Duration.ofMillis(300))
-            .retransmit(Duration.ofMillis(100))
-            .closeTimeout(Duration.ZERO)
-            .build();
-    for (int id : List.of(1, 2, 3)) {
-      members.add(
-          Endpoint.start(
-              SERVICE,
-              new Counter(),
-              node ->
-                  node.self(id)
-                      .members("1=memory:1,2=memory:2,3=memory:3")
-                      .config(config)
-                      .log(MemoryLog.threaded(new MemoryDisk()))
-                      .transport(network.newTransport())));
-    }
-    members.forEach(it -> it.node().whenReady().join());
+  void start() {
+    cluster.found(3);
   }
 
   @AfterEach
   void close() {
-    network.healAll();
-    clients.forEach(PaxosClient::close);
-    members.forEach(Endpoint::close);
+    cluster.close();
   }
 
   private PaxosClient<String, Long, String> client(int id, ClientOptions options) {
-    var client = members.get(id - 1).client(options);
-    clients.add(client);
-    return client;
-  }
-
-  private void isolate(int id) {
-    network.isolate(NodeId.of(id), List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3)));
+    return cluster.own(cluster.member(id).client(options));
   }
 
   private static void await(Callable<Boolean> condition) {
@@ -190,12 +170,12 @@ class EmbeddedClientTest {
 
   @Test
   void appliesCommandsOfManyThreadsOnceAcrossTheLossOfTheLeader() {
-    int leader = members.get(0).node().status().leader().map(NodeId::value).orElse(1);
+    int leader = cluster.leader();
     var client = client(leader % 3 + 1, PATIENT);
     client.exec("first").join();
 
     var results = IntStream.range(0, 1000).parallel().mapToObj(i -> client.exec("c")).toList();
-    isolate(leader);
+    cluster.isolate(leader);
 
     assertThat(results.stream().map(CompletableFuture::join)).doesNotHaveDuplicates();
     assertThat(client.query("count").join().value()).isEqualTo(1001);
@@ -218,14 +198,14 @@ class EmbeddedClientTest {
     await(() -> session.id().isPresent());
     BlockingQueue<Object> ends = watch(client(2, PATIENT).watch("end", 0));
 
-    isolate(1);
+    cluster.isolate(1);
 
     String expected = "expired " + session.id().orElseThrow();
     while (!ends.take().equals(expected)) {
       // An Open that was repeated leaves another session behind.
     }
     assertThat(session.status()).isNotEqualTo(SessionStatus.SAFE);
-    network.healAll();
+    cluster.heal();
     await(() -> session.status() == SessionStatus.ENDED);
   }
 
@@ -243,7 +223,7 @@ class EmbeddedClientTest {
     var client = client(1, PATIENT);
     BlockingQueue<Object> signals = watch(client.watch("", 0));
 
-    members.get(0).close();
+    cluster.stop(1);
 
     assertThat(signals.take()).isInstanceOf(RejectedException.class);
     for (var result : List.of(client.exec("a"), client.query("count"))) {

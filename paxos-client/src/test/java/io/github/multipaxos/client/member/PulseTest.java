@@ -8,9 +8,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -39,13 +37,7 @@ class PulseTest {
   @Test
   void showsNoClientTheCommandThatHasStoppedTheMember() throws IOException {
     try (PaxosNode<String, String> node =
-        PaxosNode.builder(new Throwing(), Codec.strings())
-            .cluster("shop")
-            .self(1)
-            .members("1=memory:1")
-            .log(MemoryLog.threaded(new MemoryDisk()))
-            .transport(MemoryNetwork.threaded().newTransport())
-            .start()) {
+        ClusterFixture.alone(PaxosNode.builder(new Throwing(), Codec.strings())).start()) {
       var unused = node.propose("card 4711", MINUTE);
       await().atMost(MINUTE).until(() -> node.status().failure().isPresent());
 

@@ -15,8 +15,7 @@ import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.ClientServer;
-import io.github.multipaxos.client.member.Endpoint;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.watch.Update;
 import java.io.IOException;
@@ -44,26 +43,21 @@ class FailoverTest {
     return get(client.query("where")).value();
   }
 
-  private static String leader(Endpoint<?, ?, ?> member) {
-    return member.node().status().leader().map(NodeId::toString).orElse("none");
-  }
-
   @Test
   void appliesACommandOnceIfItsReplyIsLost() throws Exception {
     var member = site.single();
     var local = site.own(member.client());
     ClientServer first = site.serve(member);
-    Relay relay = site.own(new Relay(first.port()));
+    TcpProxy relay = site.own(TcpProxy.to(first.port()));
     var client = site.own(Site.to(relay.port()).start());
     Watcher watcher = Watcher.of(client, "count", Long.MAX_VALUE);
     get(client.exec("add"));
     var session = client.session().id();
 
-    relay.swallowsReplies = true;
+    relay.drop(false, true);
     CompletableFuture<String> sum = client.exec("add");
     until(() -> get(local.query("get")).value().equals("2"));
-    relay.cut();
-    relay.swallowsReplies = false;
+    relay.heal();
 
     assertThat(get(sum)).isEqualTo("2");
     assertThat(get(client.exec("add"))).isEqualTo("3");
@@ -77,14 +71,14 @@ class FailoverTest {
   void leavesASilentServer() throws Exception {
     var member = site.single();
     int port = Loopback.freePort();
-    Relay relay = site.own(new Relay(port));
+    TcpProxy relay = site.own(TcpProxy.to(port));
     // Or it would announce its own port, on which it is not silent.
     site.own(Site.server(member).port(port).clientAddresses("1=127.0.0.1:" + relay.port()).start());
     ClientServer second = site.serve(member);
     var client = site.own(Site.to(relay.port(), second.port()).stayWithFirstSeed().start());
     get(client.exec("add"));
 
-    relay.swallowsReplies = true;
+    relay.drop(false, true);
 
     assertThat(get(client.exec("add"))).isEqualTo("2");
     until(() -> second.connections() == 1);
@@ -175,13 +169,8 @@ class FailoverTest {
     long added = 0;
 
     for (int target : List.of(2, 3)) {
-      until(
-          () -> {
-            for (var member : members) { // only the leader accepts, whichever that is by now
-              var unused = member.node().transferLeadership(NodeId.of(target));
-            }
-            return leader(members.get(0)).equals("" + target) && where(mover).equals("" + target);
-          });
+      site.elect(target);
+      until(() -> where(mover).equals("" + target));
       get(mover.exec("add"));
       assertThat(watcher.events()).containsExactly("" + ++added);
       until(
@@ -231,15 +220,13 @@ class FailoverTest {
   @Tag("full")
   void keepsItsSessionWhenEveryMemberIsReplaced() throws Exception {
     var old = site.single();
-    String address = "127.0.0.1:" + Loopback.freePort();
-    var next = site.member(2, node -> node.joinsAs(2, address));
-    int port = site.serve(next).port();
+    int port = site.serve(site.start(2)).port();
     ClientServer seed = site.own(Site.server(old).clientAddresses("2=127.0.0.1:" + port).start());
     var client = site.own(Site.to(seed.port()).stayWithFirstSeed().start());
     get(client.exec("add"));
     var session = client.session().id();
 
-    get(old.node().changeMembers(to -> to.replace(1, 2, address)));
+    get(old.node().changeMembers(to -> to.replace(1, 2, site.addressOf(2))));
 
     assertThat(get(client.exec("add"))).isEqualTo("2");
     assertThat(where(client)).isEqualTo("2");
@@ -250,7 +237,7 @@ class FailoverTest {
   @Tag("full")
   void anotherClusterEndsTheSessionAndTheWatches() throws Exception {
     var member = site.single();
-    var other = site.single();
+    var other = site.own(new Site()).single();
     ClientServer before = site.serve(member);
     var client = site.client(before);
     get(client.exec("add"));

@@ -16,8 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The pom runs these with the oldest Netty and the newest protobuf too. */
+@Isolated // looks at all threads
 class RemoteClientTest {
 
   private final Site site = new Site();

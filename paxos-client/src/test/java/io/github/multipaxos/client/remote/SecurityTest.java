@@ -198,8 +198,9 @@ class SecurityTest {
 
   @Test
   void explainsAWrongPasswordOrServiceAlthoughASeedIsDown() throws Exception {
-    int port = site.own(Site.server(site.single()).password("alice", PASSWORD).start()).port();
-    ClientServer down = site.serve(site.single());
+    var member = site.single();
+    int port = site.own(Site.server(member).password("alice", PASSWORD).start()).port();
+    ClientServer down = site.serve(member);
     down.close();
 
     assertThat(refusal(Site.to(down.port(), port).password("alice", Secret.of("guess"))))

@@ -3,23 +3,16 @@ package io.github.multipaxos.client.remote;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
-import io.github.multipaxos.model.Members;
-import io.github.multipaxos.spi.ForwardingTransport;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.transport.netty.Loopback;
-import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -30,62 +23,32 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The members, servers and clients of a test, on loopback ports. Closes them all. */
-final class Site implements AutoCloseable {
+/** A cluster of {@link Tally}, with servers and clients on loopback ports. */
+final class Site extends ClusterFixture<Endpoint<String, String, String>> {
 
   static final Duration LONG = Duration.ofSeconds(30);
 
-  private final ArrayDeque<AutoCloseable> open = new ArrayDeque<>();
   Service<String, String, String> service = Tally.SERVICE;
   long feedBytes = 64 << 20;
   final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
 
-  /** Founds a cluster without first listening for an older one, which takes seconds. */
-  private static final class Founding extends ForwardingTransport {
-    Founding() {
-      super(NettyTransport.create());
-    }
-
-    @Override
-    public Duration redialTime() {
-      return Duration.ZERO;
-    }
-  }
-
-  <T extends AutoCloseable> T own(T resource) {
-    open.push(resource);
-    return resource;
-  }
-
-  Endpoint<String, String, String> member(int id, Consumer<PaxosNode.Builder<?, ?>> options)
+  @Override
+  protected Endpoint<String, String, String> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return own(
-        Endpoint.start(
-            service,
-            new Tally(id, feedBytes, unblocked),
-            node ->
-                options.accept(
-                    node.self(id)
-                        .config(PaxosConfig.builder().operationTimeout(LONG).build())
-                        .log(MemoryLog.threaded(new MemoryDisk()))
-                        .transport(new Founding()))));
+    return Endpoint.start(service, new Tally(id, feedBytes, unblocked), place);
   }
 
-  List<Endpoint<String, String, String>> cluster(int size) throws Exception {
-    Members members = Loopback.members(size);
-    List<Endpoint<String, String, String>> all = new ArrayList<>();
-    for (int id = 1; id <= size; id++) {
-      all.add(member(id, node -> node.members(members)));
-    }
-    for (var member : all) {
-      get(member.node().whenReady());
-      // Drawing the id is a change of the members, which must not meet what the test does.
-      until(() -> member.node().status().members().clusterId() != 0);
-    }
-    return all;
+  @Override
+  protected PaxosNode<?, ?> nodeOf(Endpoint<String, String, String> member) {
+    return member.node();
   }
 
-  Endpoint<String, String, String> single() throws Exception {
+  List<Endpoint<String, String, String>> cluster(int size) {
+    found(size);
+    return ids().stream().map(this::member).toList();
+  }
+
+  Endpoint<String, String, String> single() {
     return cluster(1).get(0);
   }
 
@@ -134,12 +97,6 @@ final class Site implements AutoCloseable {
   @Override
   public void close() {
     unblocked.complete(true);
-    while (!open.isEmpty()) {
-      try {
-        open.pop().close();
-      } catch (Exception e) {
-        throw new IllegalStateException(e);
-      }
-    }
+    super.close();
   }
 }

@@ -2,37 +2,55 @@ package io.github.multipaxos.commit.participant;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Three replicas of {@link Accounts}. Any thread may propose while the test's thread does harm. */
-final class Bank implements AutoCloseable {
+final class Bank
+    extends ClusterFixture<PaxosNode<ParticipantCommand<Change>, ParticipantReply<Long>>> {
 
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final List<Integer> IDS = List.of(1, 2, 3);
 
-  private final MemoryCluster<
-          ParticipantMachine<Change, Long>, ParticipantCommand<Change>, ParticipantReply<Long>>
-      cluster =
-          MemoryCluster.start(
-              IDS.size(),
-              () -> new ParticipantMachine<>(new Accounts(), Change.CODEC),
-              ParticipantCommand.codec(Change.CODEC));
+  private final Map<Integer, ParticipantMachine<Change, Long>> machines = new ConcurrentHashMap<>();
   private final Map<Integer, PaxosNode<ParticipantCommand<Change>, ParticipantReply<Long>>> nodes =
       new ConcurrentHashMap<>();
   private final AtomicInteger turn = new AtomicInteger();
 
   Bank() {
-    IDS.forEach(id -> nodes.put(id, cluster.node(id)));
+    found(IDS.size());
   }
 
-  /** Returns each node in turn. */
+  @Override
+  protected PaxosNode<ParticipantCommand<Change>, ParticipantReply<Long>> launch(
+      int id, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
+    machines.put(id, new ParticipantMachine<>(new Accounts(), Change.CODEC));
+    var builder = PaxosNode.builder(machines.get(id), ParticipantCommand.codec(Change.CODEC));
+    place.accept(builder);
+    nodes.put(id, builder.start());
+    return nodes.get(id);
+  }
+
+  @Override
+  protected PaxosNode<?, ?> nodeOf(
+      PaxosNode<ParticipantCommand<Change>, ParticipantReply<Long>> member) {
+    return member;
+  }
+
+  private <T> T read(int id, Function<ParticipantMachine<Change, Long>, T> query) {
+    return node(id).read(Consistency.LINEARIZABLE, () -> query.apply(machines.get(id))).join();
+  }
+
+  /** Returns each node in turn, also one that has been killed. */
   PaxosNode<ParticipantCommand<Change>, ParticipantReply<Long>> node() {
     return List.copyOf(nodes.values()).get(turn.getAndIncrement() % IDS.size());
   }
@@ -50,7 +68,7 @@ final class Bank implements AutoCloseable {
   long balance(String account) {
     List<Long> all =
         IDS.stream()
-            .map(id -> cluster.read(id, it -> ((Accounts) it.innermost()).balance(account)))
+            .map(id -> read(id, it -> ((Accounts) it.innermost()).balance(account)))
             .distinct()
             .toList();
     if (all.size() > 1) {
@@ -60,35 +78,23 @@ final class Bank implements AutoCloseable {
   }
 
   int prepared() {
-    return cluster.read(1, it -> ((Replies.Listing<Long>) it.listing()).prepared().size());
+    return read(1, it -> ((Replies.Listing<Long>) it.listing()).prepared().size());
   }
 
-  /** Kills and restarts the node that node 1 takes for the leader. */
   void restartLeader() {
-    int id = cluster.node(1).status().leader().map(it -> it.value()).orElse(1);
+    int id = leader();
     snapshot(id);
-    cluster.kill(id);
-    restart(id);
+    kill(id);
+    start(id);
   }
 
   void restartAllFromSnapshots() {
     IDS.forEach(this::snapshot);
-    IDS.forEach(cluster::kill);
-    IDS.forEach(this::restart);
+    IDS.forEach(this::kill);
+    IDS.forEach(this::start);
   }
 
   private void snapshot(int id) {
-    cluster.node(id).read(Consistency.LINEARIZABLE, at -> true, PATIENCE).join();
-    cluster.node(id).snapshot().join();
-  }
-
-  private void restart(int id) {
-    cluster.restart(id);
-    nodes.put(id, cluster.node(id));
-  }
-
-  @Override
-  public void close() {
-    cluster.close();
+    caughtUp(id).snapshot().join();
   }
 }

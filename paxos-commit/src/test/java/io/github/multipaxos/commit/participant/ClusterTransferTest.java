@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
@@ -19,9 +18,7 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -64,20 +61,7 @@ class ClusterTransferTest {
 
   @BeforeEach
   void start() throws IOException {
-    PaxosConfig quick =
-        PaxosConfig.builder()
-            .heartbeat(Duration.ofMillis(20))
-            .electionTimeout(Duration.ofMillis(100))
-            .build();
-    locks =
-        closeLater(
-            CoordinationService.start(
-                node ->
-                    node.self(1)
-                        .members("1=memory:1")
-                        .config(quick)
-                        .log(MemoryLog.threaded(new MemoryDisk()))
-                        .transport(MemoryNetwork.threaded().newTransport())));
+    locks = closeLater(CoordinationService.start(ClusterFixture::alone));
     eastBank.deposit("ann", 100);
   }
 

@@ -13,9 +13,7 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.commit.participant.ParticipantCommand.Kind;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.watch.Feed;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -127,11 +125,7 @@ class ParticipantServiceTest {
             Endpoint.start(
                 ParticipantService.of(ACCOUNTS),
                 ParticipantService.machine(ACCOUNTS, new Served()),
-                node ->
-                    node.self(1)
-                        .members("1=memory:1")
-                        .log(MemoryLog.threaded(new MemoryDisk()))
-                        .transport(MemoryNetwork.threaded().newTransport()));
+                ClusterFixture::alone);
         var client = endpoint.client(PATIENT)) {
       BranchId branch;
       try (var first = endpoint.client(PATIENT)) {

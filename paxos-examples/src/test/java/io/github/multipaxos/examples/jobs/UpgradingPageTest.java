@@ -56,9 +56,9 @@ class UpgradingPageTest {
   @Test
   void addsACommandAFieldAndADigestWhileTheClusterServes() throws IOException {
     try (QueueCluster cluster = new QueueCluster()) {
-      PaxosNode<JobCommand, Boolean> first = cluster.start(1, new JobQueue(), JobQueue.COMMANDS);
-      cluster.start(2, new JobQueue(), JobQueue.COMMANDS);
-      cluster.start(3, new JobQueue(), JobQueue.COMMANDS);
+      cluster.found(3);
+      @SuppressWarnings("unchecked") // the founders run the first release
+      var first = (PaxosNode<JobCommand, Boolean>) cluster.node(1);
       assertThat(first.propose(new Submit("report", 5)).join()).isTrue();
       assertThat(first.propose(new Submit("backup", 1)).join()).isTrue();
 

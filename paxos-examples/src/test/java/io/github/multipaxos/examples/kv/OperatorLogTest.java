@@ -13,10 +13,9 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -28,12 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** What the log of a node tells an operator who wonders why nothing gets done. */
 @Tag("full")
+@Isolated // captures the log
 class OperatorLogTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -90,18 +91,17 @@ class OperatorLogTest {
   }
 
   private static PaxosNode.Builder<Long, Long> node(String members, Consumer<Moment> before) {
-    return PaxosNode.builder(new Slow(before), Codec.longs())
-        .self(1)
-        .members(members)
-        .log(MemoryLog.threaded(new MemoryDisk()))
-        .transport(MemoryNetwork.threaded().newTransport());
+    return ClusterFixture.alone(PaxosNode.builder(new Slow(before), Codec.longs()))
+        .members(members);
   }
 
   /** This is part of every upgrade. */
   @Test
   void doesNotWarnOfAMemberThatIsRestarted() {
-    try (MemoryCluster<Slow, Long, Long> cluster =
-        MemoryCluster.start(3, () -> new Slow(at -> {}), Codec.longs())) {
+    try (HeldClock clock = new HeldClock();
+        MemoryCluster<Slow, Long, Long> cluster =
+            MemoryCluster.start(
+                3, () -> new Slow(at -> {}), Codec.longs(), (any, node) -> clock.attach(node))) {
       cluster.node(1).propose(1L).join();
       awaitLine("leads ballot=", "");
       cluster.kill(2);

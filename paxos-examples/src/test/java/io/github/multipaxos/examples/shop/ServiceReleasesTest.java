@@ -2,12 +2,10 @@ package io.github.multipaxos.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.PaxosClient;
@@ -24,18 +22,15 @@ import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
-import io.github.multipaxos.testkit.memory.MemoryDisk;
-import io.github.multipaxos.testkit.memory.MemoryLog;
-import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,39 +40,32 @@ class ServiceReleasesTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
   private static final SessionLimits LIMITS = SessionLimits.defaults();
 
-  private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  /** Member 1 runs the old release, and member 2 the new one. */
+  private final ClusterFixture<Endpoint<?, ?, ?>> cluster =
+      new ClusterFixture<>() {
+        @Override
+        protected Endpoint<?, ?, ?> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
+            throws IOException {
+          return id == 1
+              ? Endpoint.start(OldShop.SERVICE, new OldShop(), place)
+              : Endpoint.start(NewShop.SERVICE, new NewShop(), place);
+        }
+
+        @Override
+        protected PaxosNode<?, ?> nodeOf(Endpoint<?, ?, ?> member) {
+          return member.node();
+        }
+      };
 
   @AfterEach
-  void close() throws Exception {
-    for (AutoCloseable each : opened) {
-      each.close();
-    }
-  }
-
-  private <T extends AutoCloseable> T open(T closeable) {
-    opened.push(closeable);
-    return closeable;
-  }
-
-  private void configure(PaxosNode.Builder<?, ?> node, int id) {
-    node.self(id)
-        .members("1=memory:1,2=memory:2")
-        .config(
-            PaxosConfig.builder()
-                .heartbeat(Duration.ofMillis(50))
-                .electionTimeout(Duration.ofMillis(300))
-                .upgradeDelay(Duration.ofMillis(100))
-                .closeTimeout(Duration.ZERO)
-                .build())
-        .log(MemoryLog.threaded(new MemoryDisk()))
-        .transport(network.newTransport());
+  void close() {
+    cluster.close();
   }
 
   private <C, R> PaxosClient<C, R, String> remote(
       Service<C, R, String> service, Endpoint<?, ?, ?> at) throws IOException {
-    ClientServer server = open(ClientServer.builder(at).bind("127.0.0.1").port(0).start());
-    return open(
+    ClientServer server = cluster.own(ClientServer.builder(at).bind("127.0.0.1").port(0).start());
+    return cluster.own(
         RemoteClient.builder(service)
             .seeds("127.0.0.1:" + server.port())
             .stayWithFirstSeed()
@@ -91,9 +79,9 @@ class ServiceReleasesTest {
 
   @Test
   void servesBothReleasesOfClientsAndRejectsWhatTheOldMemberCannotRead() throws IOException {
-    var old = open(Endpoint.start(OldShop.SERVICE, new OldShop(), it -> configure(it, 1)));
-    var upgraded = open(Endpoint.start(NewShop.SERVICE, new NewShop(), it -> configure(it, 2)));
-    await().atMost(WAIT).until(() -> old.node().status().members().versions().hasNames());
+    cluster.found(2);
+    var old = cluster.member(1);
+    var upgraded = cluster.member(2);
     var newAtOld = remote(NewShop.SERVICE, old);
     var newAtNew = remote(NewShop.SERVICE, upgraded);
     var oldAtNew = remote(OldShop.SERVICE, upgraded);

@@ -6,7 +6,6 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.operations.Total;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
@@ -44,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedEndpointTest {
 
   @TempDir private Path directory;
-  private final MemoryCluster<Total, Long, Long> cluster = Total.cluster(1);
+  private final Total.Cluster cluster = Total.cluster(1);
   private final Terminal terminal = new Terminal();
   private X509Bundle authority;
   private OperationsServer node;

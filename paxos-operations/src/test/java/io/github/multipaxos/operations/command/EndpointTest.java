@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -94,7 +93,7 @@ class EndpointTest {
         new OperationsOptions(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(own));
     Path file = Files.writeString(directory.resolve("password"), sent + "\n");
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1);
+    try (Total.Cluster cluster = Total.cluster(1);
         OperationsServer node = OperationsServer.start(cluster.node(1), options.withChanges())) {
       cluster.node(1).propose(7L).join();
 
@@ -104,7 +103,7 @@ class EndpointTest {
 
   @Test
   void sendsEveryPasswordThatTheServerTakes() throws Exception {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+    try (Total.Cluster cluster = Total.cluster(1)) {
       for (String password : List.of("ends with a newline\n", "costs-12-€-in-Köln")) {
         OperationsOptions options =
             new OperationsOptions(

@@ -6,7 +6,6 @@ import io.github.multipaxos.operations.MemoryHost;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +61,7 @@ class GroupOptionTest {
 
   @Test
   void takesALoneNodeForTheMainGroup() throws IOException {
-    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1);
+    try (Total.Cluster cluster = Total.cluster(1);
         OperationsServer page = OperationsServer.start(cluster.node(1), OPTIONS)) {
       assertThat(terminal.ask(page, "backup", "--all", files.resolve("all"))).isZero();
       assertThat(files.resolve("all/main.backup")).isNotEmptyFile();

@@ -17,6 +17,7 @@ import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,15 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HostedGroupsTest {
 
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
-  private static final PaxosConfig QUICK =
-      PaxosConfig.builder()
-          .tick(Duration.ofMillis(10))
-          .heartbeat(Duration.ofMillis(50))
-          .electionTimeout(Duration.ofMillis(300))
-          .retransmit(Duration.ofMillis(80))
-          .operationTimeout(MAX_WAIT)
-          .closeTimeout(Duration.ZERO)
-          .build();
+  private static final PaxosConfig CONFIG =
+      PaxosConfig.builder().operationTimeout(MAX_WAIT).closeTimeout(Duration.ZERO).build();
 
   private final Terminal terminal = new Terminal();
   private final Members members = Loopback.members(2);
@@ -87,15 +81,14 @@ class HostedGroupsTest {
     keep(Coordination.start(second.group("other")));
     assertThat(terminal.ask(page, "members", "--all", "--dry-run", "add", 2, address(2))).isZero();
     assertThat(terminal.out()).startsWith("groups main, other: nothing was changed");
-    // The upgrade of a new group may come first.
-    await()
-        .atMost(MAX_WAIT)
-        .until(() -> terminal.ask(page, "members", "--all", "add", 2, address(2)) == 0);
+    assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2)))
+        .as(terminal.err())
+        .isZero();
     assertThat(terminal.out())
         .isEqualTo("groups main, other: the hosts are 1 (voter), 2 (voter)\n");
-    await()
-        .atMost(MAX_WAIT)
-        .until(() -> terminal.ask(page, "members", "--all", "add", 2, address(2)) == 0);
+    assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2)))
+        .as(terminal.err())
+        .isZero();
 
     other.close();
     await().atMost(MAX_WAIT).until(() -> registry.get("paxos.live").gauges().size() == 1);
@@ -115,7 +108,8 @@ class HostedGroupsTest {
     return PaxosHost.builder()
         .cluster("shop")
         .data(data.resolve("host-" + id))
-        .config(QUICK)
+        .config(CONFIG)
+        .transport(NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build())
         .log(FileLogOptions.DEFAULT.withSegmentBytes(1 << 20));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Grant;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -23,9 +24,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Ends real processes when a grant is in doubt. */
 @DisabledOnOs(OS.WINDOWS)
+@Isolated // signals all commands in the process
 class JobTest {
 
   private static final String UNTIL_GO =
@@ -76,13 +79,10 @@ class JobTest {
     return run;
   }
 
-  private String awaitLine() {
-    return await()
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(Duration.ofMinutes(1))
-        .ignoreExceptions()
-        .until(() -> Files.readString(directory.resolve("out")), it -> it.endsWith("\n"))
-        .strip();
+  private String awaitLine() throws IOException {
+    Path out = directory.resolve("out");
+    eventually(() -> Files.exists(out) && Files.readString(out).endsWith("\n"));
+    return Files.readString(out).strip();
   }
 
   @Test

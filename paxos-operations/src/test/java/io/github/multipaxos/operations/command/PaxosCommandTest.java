@@ -10,12 +10,10 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
-import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +30,7 @@ class PaxosCommandTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-  private final MemoryCluster<Total, Long, Long> cluster = Total.clusterAtFirstLevel(3);
+  private final Total.Cluster cluster = Total.clusterAtFirstLevel(3);
   private final Terminal terminal = new Terminal();
   private OperationsServer node;
 
@@ -50,7 +48,7 @@ class PaxosCommandTest {
 
   @Test
   void saysWhyAClusterWithTwoDeadMembersDoesNotAnswer() {
-    await().atMost(MAX_WAIT).until(() -> terminal.ask(node, "status") == 0);
+    assertThat(terminal.ask(node, "status")).as(terminal.out()).isZero();
     cluster.kill(2);
     cluster.kill(3);
 
@@ -76,7 +74,7 @@ class PaxosCommandTest {
 
   @Test
   void listsAndChangesTheMembers() {
-    cluster.join(4);
+    cluster.start(4);
 
     assertThat(terminal.ask(node, "members", "--dry-run", "remove", 3)).isZero();
     assertThat(terminal.out()).contains("nothing was changed", "[1, 2]", "survive 0 more failures");
@@ -102,7 +100,7 @@ class PaxosCommandTest {
         new Thread(
             () -> {
               await().atMost(MAX_WAIT).until(() -> !terminal.err().isEmpty());
-              cluster.join(4);
+              cluster.start(4);
             });
     late.start();
 
@@ -200,16 +198,8 @@ class PaxosCommandTest {
   }
 
   @Test
-  void transfersTheLeadership() {
-    // An election may come between any two steps, and a transfer has only an election timeout.
-    await()
-        .atMost(MAX_WAIT)
-        .ignoreException(NoSuchElementException.class)
-        .untilAsserted(this::assertOnlyTheLeaderTransfers);
-  }
-
-  private void assertOnlyTheLeaderTransfers() throws IOException {
-    int leader = cluster.node(1).status().leader().orElseThrow().value();
+  void transfersTheLeadership() throws IOException {
+    int leader = cluster.leader();
     int target = leader == 3 ? 2 : 3;
     try (OperationsServer leading =
         OperationsServer.start(cluster.node(leader), OperationsOptions.onPort(0).withChanges())) {

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
-import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,39 +39,18 @@ class ServiceCommandsTest {
 
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-  private static final PaxosConfig QUICK =
-      PaxosConfig.builder()
-          .heartbeat(Duration.ofMillis(20))
-          .electionTimeout(Duration.ofMillis(100))
-          .build();
-
   @TempDir private Path directory;
   private final Terminal terminal = new Terminal();
   private static Coordination cluster;
   private static ClientServer server;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws IOException {
+  static void start() throws IOException {
     cluster =
         Coordination.start(
             ClientOptions.defaults().withTimeout(MAX_WAIT).withTtl(MAX_WAIT),
-            node ->
-                node.self(1)
-                    .members(Loopback.members(1))
-                    .config(QUICK)
-                    .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
-                    .transport(NettyTransport.create()));
+            ClusterFixture::alone);
     cluster.endpoint().orElseThrow().node().whenReady().join();
-    var node = cluster.endpoint().orElseThrow().node();
-    await()
-        .atMost(MAX_WAIT)
-        .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              var unused =
-                  node.changeMembers(to -> to.upgrade()).exceptionally(busy -> null).join();
-              return node.status().members().versions().commands() > 1;
-            });
     server = ClientServer.builder(cluster.endpoint().orElseThrow()).port(0).start();
   }
 

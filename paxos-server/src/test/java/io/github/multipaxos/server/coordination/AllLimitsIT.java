@@ -64,7 +64,7 @@ class AllLimitsIT {
                             ClientOptions.defaults()
                                 .withTimeout(MAX_WAIT)
                                 .withTtl(Duration.ofHours(1))))) {
-      Programs.eventually().ignoreExceptions().until(() -> !client.isHeld(1).join());
+      assertThat(client.isHeld(1).join()).isFalse(); // waits for the server
       Permit permit = client.lock("kept").acquire(MAX_WAIT).join().orElseThrow();
       Connection writer = new Connection();
       List<Wire.SessionId> sessions = writer.openAllSessions();

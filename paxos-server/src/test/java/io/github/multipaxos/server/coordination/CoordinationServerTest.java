@@ -67,7 +67,7 @@ class CoordinationServerTest {
   }
 
   private String[] words(String more) {
-    return ("--id=1 --segment-size=1MiB --members="
+    return ("--id=1 --segment-size=1MiB --set=max-reconnect=50ms --members="
             + members
             + " --data="
             + directory.resolve("data")
@@ -175,8 +175,6 @@ class CoordinationServerTest {
     RunningServer first = start(Map.of(), words("--port=0"));
     URI page = first.serveStatus(OperationsOptions.onPort(0).withChanges());
     connect(client(first)).config(Codec.strings()).put("key", "value").join();
-    // Drawing the id is a change of the members too, and only one of two at a time succeeds.
-    eventually().until(() -> get(page, "status").contains("clusterId"));
     String two = "127.0.0.1:" + Loopback.freePort();
     String three = "127.0.0.1:" + Loopback.freePort();
     RunningServer second =

@@ -11,6 +11,7 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -74,6 +75,7 @@ class LockServiceIT {
                 "--port=" + ports.get(id - 1),
                 "--advertise=" + advertised,
                 "--segment-size=1MiB",
+                "--set=max-reconnect=100ms",
                 "--status-port=" + pages.get(id - 1))));
   }
 
@@ -81,13 +83,18 @@ class LockServiceIT {
     return "127.0.0.1:" + ports.get(id - 1);
   }
 
+  /** Returns the status of a server; nothing while it starts, and does not listen yet. */
   private String status(int id) throws IOException, InterruptedException {
     URI page = URI.create("http://127.0.0.1:" + pages.get(id - 1) + "/status");
-    return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString()).body();
+    try {
+      return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString()).body();
+    } catch (ConnectException e) {
+      return "";
+    }
   }
 
   private void awaitReady(int id) {
-    eventually().ignoreExceptions().until(() -> status(id).contains("\"ready\":true"));
+    eventually().until(() -> status(id).contains("\"ready\":true"));
   }
 
   private int leader() {

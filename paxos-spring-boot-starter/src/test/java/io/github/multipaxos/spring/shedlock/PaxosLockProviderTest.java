@@ -13,7 +13,6 @@ import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.spring.TestCluster;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +45,7 @@ class PaxosLockProviderTest {
   private PaxosLockProvider provider;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() {
     cluster = new TestCluster(ClientOptions.defaults().withTimeout(PATIENCE).withTtl(PATIENCE));
   }
 

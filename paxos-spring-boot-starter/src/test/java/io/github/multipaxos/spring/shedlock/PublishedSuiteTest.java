@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.spring.TestCluster;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -24,7 +23,7 @@ class PublishedSuiteTest extends AbstractExtensibleLockProviderIntegrationTest {
   private static TestCluster cluster;
 
   @BeforeAll
-  static void start() throws IOException {
+  static void start() {
     cluster = new TestCluster(ClientOptions.defaults().withTimeout(Duration.ofSeconds(30)));
   }
 
