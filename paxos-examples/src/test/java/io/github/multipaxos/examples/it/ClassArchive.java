@@ -13,17 +13,13 @@ import java.util.List;
  */
 final class ClassArchive {
 
-  /** Only a test JVM that starts many servers is repaid for a dump. */
-  private static final int STARTS_WITHOUT = 12;
-
   private static Path file;
-  private static int starts;
 
   private ClassArchive() {}
 
-  /** Returns the options for a JVM that runs a jar. */
+  /** Returns the options for a JVM that runs a jar. Only the many starts of -Pfull repay a dump. */
   static synchronized List<String> optionsFor(Path jar) {
-    if (!jar.equals(KvProcess.JAR) || ++starts <= STARTS_WITHOUT) {
+    if (!jar.equals(KvProcess.JAR) || Integer.getInteger("tests.oneIn", 1) > 1) {
       return List.of();
     }
     if (file == null) {
