@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,9 +79,9 @@ class HostSimulationTest {
     private final RandomSource random;
     private final Change change;
     private final VirtualHosts hosts;
+    private final Site site;
     private final List<Integer> ids = new ArrayList<>(List.of(1, 2, 3));
     private final Map<String, History> groups = new TreeMap<>();
-    private final List<String> story = new ArrayList<>();
 
     Run(long seed, Path root) {
       this.seed = seed;
@@ -88,6 +89,7 @@ class HostSimulationTest {
       this.change = Change.values()[Math.floorMod(seed, Change.values().length)];
       Integer[] witnesses = change == Change.ADD_WITNESS ? new Integer[] {4} : new Integer[0];
       this.hosts = new VirtualHosts(random.fork(), root, 3, witnesses);
+      this.site = hosts.site;
     }
 
     List<String> play() {
@@ -100,10 +102,13 @@ class HostSimulationTest {
           changeMembers();
           add("c");
         }
-        return story;
+        return site.story();
       } catch (IOException | RuntimeException | AssertionError e) {
         throw new AssertionError(
-            "repeat with -Dhosts.seeds=1 -Dhosts.first=" + seed + "\n" + String.join("\n", story),
+            "repeat with -Dhosts.seeds=1 -Dhosts.first="
+                + seed
+                + "\n"
+                + String.join("\n", site.story()),
             e);
       }
     }
@@ -150,11 +155,12 @@ class HostSimulationTest {
             case REPLACE -> to -> to.replace(3, 4, hosts.address(4));
             case REMOVE -> to -> to.remove(3);
           };
-      tell("host " + id + " requests " + change);
+      site.tell("host " + id + " requests " + change);
       return hosts
           .host(id)
           .changeMembers(edit)
-          .whenComplete((done, failure) -> tell("the change on host " + id + " ends: " + failure));
+          .whenComplete(
+              (done, failure) -> site.tell("the change on host " + id + " ends: " + failure));
     }
 
     private boolean hasSucceeded(CompletableFuture<?> request) {
@@ -169,9 +175,11 @@ class HostSimulationTest {
         switch (random.below(10)) {
           case 0, 1 -> end(id);
           case 2 -> {
-            hosts.isolated.clear();
-            hosts.isolated.add(random.pick(List.of(0, id)));
-            tell("cut off: " + hosts.isolated);
+            site.isolated().clear();
+            if (random.chance(0.5)) {
+              site.isolated().add(NodeId.of(id));
+            }
+            site.tell("cut off: " + site.isolated());
           }
           case 3, 4 -> operator.run();
           default -> {
@@ -191,7 +199,7 @@ class HostSimulationTest {
     /** Only a crash of all hosts shows whether they acknowledge what they have not written. */
     private void crashAllAfterAWrite(String group) throws IOException {
       hosts.driver.runUntil(write(random.pick(ids), group)::isDone, Duration.ofSeconds(10));
-      tell("all hosts crash");
+      site.tell("all hosts crash");
       for (int id : ids) {
         hosts.crash(id);
       }
@@ -200,10 +208,10 @@ class HostSimulationTest {
 
     private void end(int id) throws IOException {
       if (hosts.host(id) != null && random.chance(0.75)) {
-        tell("host " + id + " crashes");
+        site.tell("host " + id + " crashes");
         hosts.crash(id);
       } else {
-        tell("host " + id + " is stopped");
+        site.tell("host " + id + " is stopped");
         hosts.stop(id);
       }
     }
@@ -218,14 +226,14 @@ class HostSimulationTest {
       missing.removeAll(hosts.host(id).groups().keySet());
       for (int left = Math.min(count, missing.size()); left > 0; left--) {
         String group = missing.remove(random.below(missing.size()));
-        tell("host " + id + " starts " + group);
+        site.tell("host " + id + " starts " + group);
         hosts.add(id, group);
       }
     }
 
     private void heal() throws IOException {
-      tell("the faults end");
-      hosts.isolated.clear();
+      site.tell("the faults end");
+      site.isolated().clear();
       for (int id : ids) {
         startGroups(id, groups.size());
       }
@@ -288,14 +296,10 @@ class HostSimulationTest {
               assertThat(total & ~history.proposed).as("never proposed in %s", group).isZero();
               history.acknowledged |= total;
             }
-            tell(group + " has " + Long.toBinaryString(history.acknowledged));
+            site.tell(group + " has " + Long.toBinaryString(history.acknowledged));
           });
       checkFoundedOnce();
       ids.forEach(id -> assertThat(hosts.host(id).warnings()).isEmpty());
-    }
-
-    private void tell(String what) {
-      story.add(Duration.ofNanos(hosts.nanos()) + " " + what);
     }
   }
 }

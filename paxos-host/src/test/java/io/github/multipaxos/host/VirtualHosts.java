@@ -1,10 +1,9 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
-import io.github.multipaxos.testkit.simulation.engine.Links;
+import io.github.multipaxos.testkit.simulation.engine.Site;
 import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
 import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
 import java.io.IOException;
@@ -13,24 +12,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
  * Hosts in virtual time, on the thread of the test. Time passes only while the test waits, in
  * {@link #until} or in the {@code join} of a future. A run depends on nothing but its seed.
  */
-final class VirtualHosts extends TestHosts implements HostClock, Links {
+final class VirtualHosts extends TestHosts implements HostClock {
 
   private static final long DELAY_NANOS = 200_000;
 
-  final Driver driver = new Driver();
-  final RandomSource random;
-
-  /** The hosts that are cut off from all others. */
-  final Set<Integer> isolated = new HashSet<>();
+  final Site site;
+  final Driver driver;
 
   private final Map<String, HostNetwork> networks = new HashMap<>();
   private final Map<Integer, VirtualPlatform> platforms = new HashMap<>();
@@ -41,7 +35,8 @@ final class VirtualHosts extends TestHosts implements HostClock, Links {
 
   VirtualHosts(RandomSource random, Path root, int firstHosts, Integer... witnesses) {
     super(root, firstHosts, witnesses);
-    this.random = random;
+    this.site = new Site(random, DELAY_NANOS);
+    this.driver = site.driver();
   }
 
   @Override
@@ -83,7 +78,8 @@ final class VirtualHosts extends TestHosts implements HostClock, Links {
   /** The port of a host gives each call to the group that it names. */
   HostNetwork networkOf(String group) {
     return networks.computeIfAbsent(
-        group, it -> new HostNetwork(new StreamNetwork(driver.timeline(), random.fork(), this)));
+        group,
+        it -> new HostNetwork(new StreamNetwork(driver.timeline(), site.random().fork(), site)));
   }
 
   @Override
@@ -94,35 +90,5 @@ final class VirtualHosts extends TestHosts implements HostClock, Links {
   @Override
   public void pause(long nanos) {
     driver.advance(Duration.ofNanos(nanos));
-  }
-
-  @Override
-  public boolean isCut(NodeId from, NodeId to) {
-    return isolated.contains(PaxosHost.hostOf(from)) || isolated.contains(PaxosHost.hostOf(to));
-  }
-
-  @Override
-  public long delayNanos(NodeId from, NodeId to) {
-    return random.tailed(DELAY_NANOS, DELAY_NANOS);
-  }
-
-  @Override
-  public long transmitNanos(NodeId from, NodeId to, long bytes) {
-    return 0;
-  }
-
-  @Override
-  public boolean isLost(NodeId from, NodeId to) {
-    return false;
-  }
-
-  @Override
-  public boolean isRepeated(NodeId from, NodeId to) {
-    return false;
-  }
-
-  @Override
-  public boolean isCorrupted(NodeId from, NodeId to) {
-    return false;
   }
 }

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
 import io.github.multipaxos.testkit.simulation.wire.HostNetwork;
@@ -26,7 +27,7 @@ final class VirtualPlatform implements Platform {
   private static final Duration WATCHDOG_ROUND = Duration.ofMillis(100);
   private static final long SYNC_NANOS = 1_000_000;
 
-  private final VirtualHosts site;
+  private final VirtualHosts hosts;
   private final HostOptions options;
   private final Runnable onFatal;
   private final List<DrivenNode> nodes = new ArrayList<>();
@@ -34,22 +35,22 @@ final class VirtualPlatform implements Platform {
   private Optional<String> fatal = Optional.empty();
   private boolean isOver;
 
-  VirtualPlatform(VirtualHosts site, HostOptions options, Runnable onFatal) {
-    this.site = site;
+  VirtualPlatform(VirtualHosts hosts, HostOptions options, Runnable onFatal) {
+    this.hosts = hosts;
     this.options = options;
     this.onFatal = onFatal;
   }
 
   @Override
   public void place(String group, PaxosNode.Builder<?, ?> node, Guest<PaxosNode<?, ?>> guest) {
+    RandomSource random = hosts.site.random();
     ProcessFiles files = new ProcessFiles(options.directoryOf(group));
     TimelineThreads writer =
-        new TimelineThreads(
-            site.driver.timeline(), () -> site.random.tailed(SYNC_NANOS, SYNC_NANOS));
-    HostNetwork network = site.networkOf(group);
-    node.log(SimulatedLog.in(files.proxy(), options.logOf(group), writer, site.random::nextLong))
+        new TimelineThreads(hosts.driver.timeline(), () -> random.tailed(SYNC_NANOS, SYNC_NANOS));
+    HostNetwork network = hosts.networkOf(group);
+    node.log(SimulatedLog.in(files.proxy(), options.logOf(group), writer, random::nextLong))
         .transport(transportOf(network));
-    DrivenNode process = site.driver.place(node, group, guest, this::failAll);
+    DrivenNode process = hosts.driver.place(node, group, guest, this::failAll);
     nodes.add(process);
     endedByCrash.add(
         () -> {
@@ -93,7 +94,7 @@ final class VirtualPlatform implements Platform {
   }
 
   private void after(Duration delay, Runnable task) {
-    site.driver.after(
+    hosts.driver.after(
         delay,
         () -> {
           if (!isOver) {
@@ -105,7 +106,7 @@ final class VirtualPlatform implements Platform {
   /** Also after the end, as a pool finishes its tasks: they only complete futures then. */
   @Override
   public Executor changes() {
-    return site.driver;
+    return hosts.driver;
   }
 
   @Override
