@@ -13,8 +13,8 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
 /**
- * Injects {@link Fault#COMPETING_CANDIDATE} in runs without leases: one election at a time, in
- * circumstances that faults at random times almost never bring together.
+ * Injects the part of {@link Fault#COMPETING_CANDIDATE} that needs no leases: one election at a
+ * time, in circumstances that faults at random times almost never bring together.
  */
 final class ElectionFaults {
 
@@ -127,7 +127,7 @@ final class ElectionFaults {
 
   /**
    * Transfers leadership from a node that hears nothing once it has told its successor. For up to
-   * an election timeout, two nodes then believe that they lead (rule R2).
+   * an election timeout, two nodes then believe that they lead (rules R2 and R7).
    */
   private void transferUnnoticed(SimulatedNode<?, ?> leader, NodeId successor) {
     boolean[] hasTold = {false};

@@ -70,7 +70,7 @@ public enum Fault {
   /**
    * In runs with leases, a node that has long been cut off from the leader campaigns at the moment
    * when the other nodes lose the leader too, while their answers to the leader are late or they
-   * restart. In other runs, elections happen at the worst moments: a leader is elected again while
+   * restart. In all runs, elections happen at the worst moments: a leader is elected again while
    * votes of its earlier term are held back, does not hear of its successor, or, with {@link
    * #LOG_ROT}, disappears when another voter has lost the latest votes.
    */

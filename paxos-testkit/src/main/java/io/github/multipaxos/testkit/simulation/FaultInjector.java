@@ -56,12 +56,10 @@ final class FaultInjector<C, R> {
       world.linkFaults().loseIf(this::isWithheld);
       every(2 * SECONDS, Fault.CRASH, this::starve);
     }
-    if (!world.config().leaseDuration().isZero()) {
-      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> atLeader(this::startCompetingCandidate));
-    } else if (world.faults().has(Fault.COMPETING_CANDIDATE)) {
+    if (world.faults().has(Fault.COMPETING_CANDIDATE)) {
       ElectionFaults elections = new ElectionFaults(world, random.fork(), () -> isOver);
       world.linkFaults().loseIf(elections::isLost);
-      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> atLeader(elections::depose));
+      every(2 * SECONDS, Fault.COMPETING_CANDIDATE, () -> depose(elections));
     }
     if (world.faults().has(Fault.MEMBERSHIP_CHANGE)
         && world.faults().has(Fault.INTERRUPTED_CHANGE)) {
@@ -259,8 +257,12 @@ final class FaultInjector<C, R> {
     }
   }
 
-  private void atLeader(Consumer<SimulatedNode<C, R>> fault) {
-    world.nodes().stream().filter(SimulatedNode::isLeading).findFirst().ifPresent(fault);
+  private void depose(ElectionFaults elections) {
+    boolean isForLease = !world.config().leaseDuration().isZero() && random.chance(0.75);
+    world.nodes().stream()
+        .filter(SimulatedNode::isLeading)
+        .findFirst()
+        .ifPresent(isForLease ? this::startCompetingCandidate : elections::depose);
   }
 
   /**

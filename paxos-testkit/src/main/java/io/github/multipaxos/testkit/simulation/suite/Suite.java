@@ -177,15 +177,21 @@ public final class Suite {
   }
 
   /**
-   * Returns a short run of a seed with only those faults that endanger leases: leaders that are cut
-   * off or transfer leadership, nodes that restart at the wrong moment, late messages and wrong
-   * clocks.
+   * Returns a short run with only those faults that endanger leases: leaders that are cut off or
+   * transfer leadership, nodes that restart at the wrong moment, late messages and wrong clocks.
+   * Another one for each number.
    */
-  public static SeedLine leases(long seed) {
+  public static SeedLine leases(long number) {
+    long seed =
+        seedFrom(
+            number * 1000,
+            faults ->
+                faults.degree(Fault.COMPETING_CANDIDATE) > 0.5
+                    && faults.degree(Fault.CLOCK_RATE) <= 0.5); // right enough for leases
     Set<Fault> without =
         allBut(Fault.COMPETING_CANDIDATE, Fault.LEADERSHIP_TRANSFER, Fault.DELAY, Fault.CLOCK_RATE);
     return SeedLine.of(seed)
-        .withNodes(seed % 2 == 0 ? 3 : 5)
+        .withNodes(number % 2 == 0 ? 3 : 5)
         .withClients(2, Duration.ofMillis(100))
         .withDuration(Duration.ofSeconds(30))
         .withWithout(without);

@@ -154,7 +154,7 @@ final class Mutants {
   private Catch hunt(Mutant mutant, String expected, int limit, String classPath)
       throws IOException, InterruptedException {
     Catch came = Catch.NOTHING;
-    while (!came.isCaught && came.seeds < seeds && came.seconds < limit) {
+    do {
       boolean isFirst = came.seeds == 0;
       ProcessBuilder jvm =
           new ProcessBuilder(
@@ -172,7 +172,7 @@ final class Mutants {
               expected,
               mutant.profile());
       came = add(came, lastLineOf(jvm));
-    }
+    } while (!came.isCaught && came.seeds < seeds && came.seconds < limit);
     return came;
   }
 
