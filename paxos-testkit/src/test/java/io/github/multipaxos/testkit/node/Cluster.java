@@ -99,7 +99,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   public void close() {
     network().healAll();
     testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
-    runner.runAll(running().stream().<Runnable>map(it -> it::close).toList());
+    running().forEach(TestMember::close);
     runner.close();
   }
 

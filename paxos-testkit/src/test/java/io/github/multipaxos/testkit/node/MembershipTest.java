@@ -68,10 +68,6 @@ class MembershipTest {
     }
   }
 
-  private static ClusterConfiguration await(CompletableFuture<ClusterConfiguration> change) {
-    return change.join();
-  }
-
   /** Checks that a node has applied everything that was answered, once and in order. */
   private void requireEverything(int node) {
     List<Long> all = cluster.read(node, numbers -> List.copyOf(numbers.all));
@@ -87,7 +83,7 @@ class MembershipTest {
     cluster.start(4);
 
     ClusterConfiguration now =
-        await(cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(4))));
+        cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(4))).join();
 
     assertThat(now.membership().voters()).containsExactly(NodeId.of(1), NodeId.of(2), NodeId.of(4));
     cluster.kill(1); // the new member is needed from now on
@@ -105,14 +101,14 @@ class MembershipTest {
     for (int id = 4; id <= 6; id++) {
       cluster.start(id);
     }
-    await(
-        cluster
-            .node(3)
-            .changeMembers(
-                to ->
-                    to.replace(1, 4, cluster.addressOf(4))
-                        .replace(2, 5, cluster.addressOf(5))
-                        .replace(3, 6, cluster.addressOf(6))));
+    cluster
+        .node(3)
+        .changeMembers(
+            to ->
+                to.replace(1, 4, cluster.addressOf(4))
+                    .replace(2, 5, cluster.addressOf(5))
+                    .replace(3, 6, cluster.addressOf(6)))
+        .join();
     for (int id = 1; id <= 3; id++) {
       cluster.kill(id);
     }
@@ -120,15 +116,15 @@ class MembershipTest {
     requireEverything(6);
     cluster.start(7);
     cluster.start(8);
-    await(
-        cluster
-            .node(6)
-            .changeMembers(to -> to.add(7, cluster.addressOf(7)).add(8, cluster.addressOf(8))));
+    cluster
+        .node(6)
+        .changeMembers(to -> to.add(7, cluster.addressOf(7)).add(8, cluster.addressOf(8)))
+        .join();
     cluster.kill(4);
     cluster.kill(5);
     write(6, 20);
 
-    await(cluster.node(8).changeMembers(to -> to.remove(4).remove(5).remove(6).remove(7)));
+    cluster.node(8).changeMembers(to -> to.remove(4).remove(5).remove(6).remove(7)).join();
     cluster.kill(6);
     cluster.kill(7);
     write(8, 20);
@@ -144,7 +140,7 @@ class MembershipTest {
     NodeId removed = NodeId.of(leader % 3 + 1);
 
     ClusterConfiguration now =
-        await(cluster.node(leader).changeMembers(to -> to.remove(removed.value())));
+        cluster.node(leader).changeMembers(to -> to.remove(removed.value())).join();
 
     NodeId other = NodeId.of(6 - leader - removed.value());
     assertThat(now.members().get(other).incarnation())
@@ -156,12 +152,12 @@ class MembershipTest {
   void answersALearnerThatRemovesItselfWhileAnotherMemberJoins() {
     write(1, 5);
     cluster.start(4);
-    await(cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))));
+    cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))).join();
     write(4, 5); // so that it knows that it is a member
     cluster.start(5);
 
     ClusterConfiguration now =
-        await(cluster.node(4).changeMembers(to -> to.remove(4).add(5, cluster.addressOf(5))));
+        cluster.node(4).changeMembers(to -> to.remove(4).add(5, cluster.addressOf(5))).join();
 
     assertThat(now.membership().all()).containsExactlyInAnyOrder(members(1, 2, 3, 5));
   }
@@ -177,7 +173,7 @@ class MembershipTest {
     cluster.kill(3);
     cluster.start(4);
 
-    await(cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(3))));
+    cluster.node(2).changeMembers(to -> to.replace(3, 4, cluster.addressOf(3))).join();
 
     write(1, 5);
     requireEverything(4);
@@ -191,13 +187,13 @@ class MembershipTest {
 
     cluster.kill(1);
 
-    assertThatThrownBy(() -> await(change)).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(() -> change.join()).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
   void letsALearnerReadButNotVote() {
     cluster.start(4);
-    await(cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))));
+    cluster.node(1).changeMembers(to -> to.addLearner(4, cluster.addressOf(4))).join();
 
     write(4, 10);
 
@@ -226,7 +222,7 @@ class MembershipTest {
         .hasMessageContaining("nodes 2 and 4 would have the same address");
     cluster.kill(2);
     cluster.leaderOf(1, 3);
-    assertThatThrownBy(() -> await(cluster.node(1).changeMembers(to -> to.remove(3))))
+    assertThatThrownBy(() -> cluster.node(1).changeMembers(to -> to.remove(3)).join())
         .cause()
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("missing are [2]");
@@ -271,7 +267,7 @@ class MembershipTest {
 
     cluster.network().loseIf(sent -> false);
 
-    assertThat(await(change).epoch()).isEqualTo(epoch + 1);
+    assertThat(change.join().epoch()).isEqualTo(epoch + 1);
     requireEverything(caller);
   }
 }

@@ -13,9 +13,7 @@ import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +37,6 @@ interface Runner extends Waiter, AutoCloseable {
   long nanos();
 
   void after(Duration delay, Runnable task);
-
-  /** Runs tasks that each wait for a node, at the same time if there are threads. */
-  void runAll(List<Runnable> tasks);
 
   @Override
   void close();
@@ -87,11 +82,6 @@ interface Runner extends Waiter, AutoCloseable {
     @Override
     public void after(Duration delay, Runnable task) {
       driver.after(delay, task);
-    }
-
-    @Override
-    public void runAll(List<Runnable> tasks) {
-      tasks.forEach(Runnable::run);
     }
 
     @Override
@@ -154,14 +144,6 @@ interface Runner extends Waiter, AutoCloseable {
     @Override
     public void after(Duration delay, Runnable task) {
       var unused = clients.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    @Override
-    public void runAll(List<Runnable> tasks) {
-      tasks.stream()
-          .map(task -> CompletableFuture.runAsync(task, clients))
-          .toList()
-          .forEach(CompletableFuture::join);
     }
 
     @Override

@@ -36,22 +36,18 @@ class WitnessTest {
 
   private void addWitness() {
     cluster.startWitness(3);
-    change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))).join();
   }
 
   /** Leaves the voters 1 and 2 and the witness 4. Node 2 is down, and knows only 1, 2 and 3. */
   private void addWitnessWhileNode2IsDown() {
     cluster.start(3);
-    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))).join();
     cluster.kill(2);
     write(1, 3);
     cluster.startWitness(4);
-    change(cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))));
+    cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))).join();
     cluster.kill(3);
-  }
-
-  private static void change(CompletableFuture<?> change) {
-    change.join();
   }
 
   private void write(int node, int count) {
@@ -168,20 +164,20 @@ class WitnessTest {
     write(1, 1);
     cluster.kill(3);
     cluster.startWitness(3);
-    change(corrected);
+    corrected.join();
   }
 
   @Test
   void makesAWitnessOfAVoterAndAVoterOfAWitness() {
     cluster.start(3);
-    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))).join();
     write(3, 10);
 
-    change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))).join();
     cluster.kill(1);
     write(2, 10);
     cluster.start(1);
-    change(cluster.node(2).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.node(2).changeMembers(to -> to.add(3, cluster.addressOf(3))).join();
     cluster.kill(2);
 
     write(3, 10);
@@ -222,7 +218,7 @@ class WitnessTest {
                     .anyMatch(it -> it.commands() == Versions.ANY_COMMANDS));
 
     assertThatThrownBy(
-            () -> change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)))))
+            () -> cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))).join())
         .hasCauseInstanceOf(RejectedException.class)
         .hasMessageContaining("the witnesses [3] run without a state machine");
     write(1, 3);
@@ -231,10 +227,10 @@ class WitnessTest {
   @Test
   void returnsAfterItWasRestartedAsAWitnessTooEarly() throws InterruptedException {
     cluster.start(3);
-    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))).join();
     requireStoppingAsAWitness();
 
-    change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
+    cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))).join();
 
     cluster.kill(3);
     cluster.startWitness(3);
@@ -247,8 +243,7 @@ class WitnessTest {
   @Test
   void stopsAtOnceIfItIsToBeTheOnlyReplica() throws InterruptedException {
     cluster.start(3);
-    change(
-        cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)).remove(1).remove(2)));
+    cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)).remove(1).remove(2)).join();
     write(3, 1);
 
     requireStoppingAsAWitness();
