@@ -96,11 +96,6 @@
       <artifactId>jedis</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Optional in paxos-commit. The tests of the exported API load every type. -->
     <dependency>
       <groupId>jakarta.transaction</groupId>

@@ -60,11 +60,6 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>
