@@ -11,28 +11,14 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A log in which records become durable only when the test says so. It is never read. */
+/** A log in which no record becomes durable. It is never read. */
 public final class HeldLog implements DurableLog {
 
-  private final List<LogRecord> records = new ArrayList<>();
-  private final Deque<Runnable> waiting = new ArrayDeque<>();
   private final ListedSnapshots snapshots = new ListedSnapshots();
-
-  List<LogRecord> records() {
-    return records;
-  }
-
-  /** Makes the oldest append durable. */
-  void syncOne() {
-    waiting.remove().run();
-  }
 
   @Override
   public Identity open(
@@ -45,10 +31,7 @@ public final class HeldLog implements DurableLog {
   }
 
   @Override
-  public void append(List<LogRecord> more, Runnable whenDurable) {
-    records.addAll(more);
-    waiting.add(whenDurable);
-  }
+  public void append(List<LogRecord> more, Runnable whenDurable) {}
 
   @Override
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {

@@ -2,7 +2,6 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 final class Browser implements AutoCloseable {
 
   private static final Pattern ID = Pattern.compile("\"id\":([0-9]+)");
-  private static final Pattern VALUE = Pattern.compile("\"(?:value|data)\":\"([^\"]*)\"");
+  private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]*)\"");
   private static final Pattern TARGET =
       Pattern.compile("\"webSocketDebuggerUrl\": \"([^\"]*/page/[^\"]*)\"");
 
@@ -135,16 +134,6 @@ final class Browser implements AutoCloseable {
                 "expression",
                 "btoa(String.fromCharCode(...new TextEncoder().encode(" + expression + ")))"));
     return new String(Base64.getDecoder().decode(valueIn(answer)), StandardCharsets.UTF_8);
-  }
-
-  /** Saves a picture of the visible part of the page as a WebP file. */
-  void saveScreenshot(Path file) {
-    String answer = call("Page.captureScreenshot", Map.of("format", "webp", "quality", 80));
-    try {
-      Files.write(file, Base64.getDecoder().decode(valueIn(answer)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static String valueIn(String answer) {

@@ -295,10 +295,6 @@ final class ExploredNode implements EffectHandler {
 
   // State for the checks of the explorer
 
-  NodeId id() {
-    return id;
-  }
-
   boolean isLeading() {
     return core.role() == Role.LEADER;
   }

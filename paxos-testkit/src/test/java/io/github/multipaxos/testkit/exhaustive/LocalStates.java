@@ -89,10 +89,6 @@ final class LocalStates {
       return votes;
     }
 
-    Ballot promised() {
-      return promised;
-    }
-
     Map<Long, Decree> handed() {
       return handed;
     }

@@ -65,11 +65,6 @@ public final class Trace {
     write(new TraceLine("cluster").with("nodes", voters.stream().map(NodeId::toString).toList()));
   }
 
-  /** Returns the number of recorded events. */
-  public long events() {
-    return events;
-  }
-
   /** Returns whether the trace is full, so that the rest of the run is omitted. */
   public boolean isFull() {
     return events >= maxEvents;

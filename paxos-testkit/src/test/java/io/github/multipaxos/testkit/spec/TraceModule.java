@@ -56,11 +56,6 @@ public final class TraceModule {
         .orElseThrow(() -> new IllegalArgumentException("not an event: " + text));
   }
 
-  /** Returns the number of events, without the first one, which names the nodes. */
-  public int events() {
-    return events.size();
-  }
-
   private void add(TraceLine line) {
     if (line.event().equals("cluster")) {
       nodes.addAll(line.words("nodes"));

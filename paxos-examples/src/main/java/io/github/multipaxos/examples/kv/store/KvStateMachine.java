@@ -68,11 +68,6 @@ public final class KvStateMachine implements StateMachine<KvCommand, Reply> {
     return timeMillis;
   }
 
-  /** Returns whether any key has an expiry. Thread-safe. */
-  public boolean hasExpiringKeys() {
-    return earliestExpiryMillis != Entry.NEVER;
-  }
-
   /** Returns the replicated time at which the next key expires. Thread-safe. */
   public long earliestExpiryMillis() {
     return earliestExpiryMillis;

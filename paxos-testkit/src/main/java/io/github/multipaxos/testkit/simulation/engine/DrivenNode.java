@@ -41,7 +41,6 @@ public final class DrivenNode {
   private LongSupplier stepNanos = () -> 0;
   private BooleanSupplier isHalted = () -> false;
   private Runnable onHalt = () -> {};
-  private long wallShiftMillis;
   private Predicate<Throwable> isThrown = any -> true;
   private boolean holdsStateMachine;
   private boolean isPaused;
@@ -170,17 +169,6 @@ public final class DrivenNode {
     wake();
   }
 
-  /** Stops or resumes the writing of snapshots and backups, and the reading for peers. */
-  public void holdBackground(boolean isHeld) {
-    background.isHeld = isHeld;
-    background.plan();
-  }
-
-  /** Sets the wall clock of this process forward or back. */
-  public void shiftWallClock(Duration by) {
-    wallShiftMillis += by.toMillis();
-  }
-
   // Its work
 
   private void after(long nanos, Runnable task) {
@@ -297,7 +285,6 @@ public final class DrivenNode {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isPlanned = new AtomicBoolean();
     private LongSupplier nanos = () -> 0;
-    private boolean isHeld;
 
     TaskQueue(Executor runner) {
       this.runner = runner;
@@ -309,8 +296,8 @@ public final class DrivenNode {
       plan();
     }
 
-    void plan() {
-      if (!isHeld && !tasks.isEmpty() && isPlanned.compareAndSet(false, true)) {
+    private void plan() {
+      if (!tasks.isEmpty() && isPlanned.compareAndSet(false, true)) {
         after(
             nanos.getAsLong(),
             () -> {
@@ -321,7 +308,7 @@ public final class DrivenNode {
     }
 
     boolean runNext() {
-      Runnable next = isHeld ? null : tasks.poll();
+      Runnable next = tasks.poll();
       if (next != null) {
         plan();
         runner.execute(next);
@@ -340,7 +327,7 @@ public final class DrivenNode {
 
     @Override
     public long wallMillis() {
-      return driver.wallMillis() + wallShiftMillis;
+      return driver.wallMillis();
     }
 
     @Override

@@ -136,12 +136,6 @@ public final class RandomMessages {
         : new Message.Accept(ballot(), slot(), decree(), slot());
   }
 
-  /** Returns a message of any kind. */
-  public Message any() {
-    List<Message> each = oneOfEach();
-    return each.get(random.nextInt(each.size()));
-  }
-
   private long number() {
     return switch (random.nextInt(6)) {
       case 0 -> 0;

@@ -27,12 +27,6 @@ public final class TestHello {
   private String address = "";
   private VoterDirectories directories = VoterDirectories.NONE;
   private Versions supported = Versions.FIRST;
-  private long clusterId;
-
-  public TestHello clusterId(long id) {
-    clusterId = id;
-    return this;
-  }
 
   public TestHello versions(int oldest, int newest) {
     oldestVersion = oldest;
@@ -120,6 +114,6 @@ public final class TestHello {
         address,
         supported,
         directories,
-        clusterId);
+        0);
   }
 }
