@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
 import io.github.multipaxos.log.fixture.TestRecords;
@@ -43,13 +44,7 @@ class CrashTest {
 
     /** Runs until the given file operation, counted from now, or to the end. */
     RunUntilCrash until(int operation) {
-      int[] left = {operation};
-      directory.fault(
-          name -> {
-            if (--left[0] < 0) {
-              throw new PowerCut();
-            }
-          });
+      directory.fault(PowerCut.after(operation));
       CheckedLog node = new CheckedLog(directory);
       try {
         boot = node.open().boot();
@@ -85,38 +80,13 @@ class CrashTest {
     }
   }
 
-  private static final class PowerCut extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
-  private static List<Survival> survivals(int seed) {
-    List<Survival> survivals =
-        new ArrayList<>(List.of(SimulatedDirectory.NOTHING, SimulatedDirectory.EVERYTHING));
-    for (int i = 0; i < 4; i++) {
-      Random random = new Random(seed * 31L + i);
-      survivals.add(
-          new Survival() {
-            @Override
-            public boolean keepsSector(String name, int sector) {
-              return random.nextBoolean();
-            }
-
-            @Override
-            public int keepsChanges(int changes) {
-              return random.nextInt(changes + 1);
-            }
-          });
-    }
-    return survivals;
-  }
-
   @Test
   void losesNothingAcknowledgedWhereverThePowerFails() {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
       RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
-      for (Survival survival : survivals(operation)) {
+      for (Survival survival : CrashOutcomes.of(operation)) {
         SimulatedDirectory after = life.directory.afterCrash(survival);
 
         RunUntilCrash next = new RunUntilCrash(after).until(Integer.MAX_VALUE);
@@ -133,7 +103,7 @@ class CrashTest {
       RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (int again = 0; again < 20; again++) {
-        List<Survival> survivals = survivals(operation + again);
+        List<Survival> survivals = CrashOutcomes.of(operation + again);
         Survival first = survivals.get(again % survivals.size());
         RunUntilCrash second = new RunUntilCrash(life.directory.afterCrash(first)).until(again);
         RunUntilCrash third =
@@ -193,7 +163,7 @@ class CrashTest {
         owed.addAll(life.acknowledged);
         boot = life.boot;
       }
-      List<Survival> survivals = survivals(round);
+      List<Survival> survivals = CrashOutcomes.of(round);
       directory = life.directory.afterCrash(survivals.get(round % survivals.size()));
     }
     assertThat(boot).isGreaterThan(100);

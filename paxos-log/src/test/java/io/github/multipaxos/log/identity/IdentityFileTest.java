@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
 import io.github.multipaxos.log.fixture.TestRecords;
@@ -135,17 +136,8 @@ class IdentityFileTest {
   }
 
   private static Survival keeping(int sectors) {
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String name, int sector) {
-        return (sectors >> sector % (COPY_DISTANCE / 512) & 1) != 0;
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return changes;
-      }
-    };
+    return CrashOutcomes.keeping(
+        sector -> (sectors >> sector % (COPY_DISTANCE / 512) & 1) != 0, true);
   }
 
   /** Otherwise a node could not start on a full disk. */

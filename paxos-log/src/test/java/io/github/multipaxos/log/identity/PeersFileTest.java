@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.PowerCut;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
@@ -28,10 +29,6 @@ class PeersFileTest {
   private static final NodeId NODE_2 = NodeId.of(2);
   private static final NodeId NODE_3 = NodeId.of(3);
   private static final int COPY_DISTANCE = 1 << 14;
-
-  private static final class PowerCut extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
 
   private static KnownPeer met(NodeId node, long boot) {
     return new KnownPeer(node, 0xabcdL * node.value(), boot, 77 + boot, LogPosition.NONE);
@@ -204,18 +201,7 @@ class PeersFileTest {
     if (seed % 6 == 0) {
       return SimulatedDirectory.EVERYTHING;
     }
-    Random random = new Random(seed);
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String name, int sector) {
-        return random.nextBoolean();
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return random.nextInt(changes + 1);
-      }
-    };
+    return CrashOutcomes.someOf(new Random(seed), 2);
   }
 
   @Test
@@ -268,26 +254,13 @@ class PeersFileTest {
     assertThat(node.directory().operations().stream().filter("force peers"::equals))
         .hasSize((int) syncs);
     for (boolean isKept : new boolean[] {true, false}) {
-      CheckedLog next = opened(node.directory().afterCrash(keeping(isKept)));
+      CheckedLog next =
+          opened(node.directory().afterCrash(CrashOutcomes.keeping(sector -> isKept, true)));
       assertThat(next.log().peers().of(NODE_2))
           .contains(met(NODE_2, 4).withPosition(isKept ? position : LogPosition.NONE));
       assertThat(next.log().peers().of(NODE_3)).contains(met(NODE_3, 5));
       assertThat(next.log().peers().isAdmitted()).isTrue();
     }
-  }
-
-  private static Survival keeping(boolean isKept) {
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String name, int sector) {
-        return isKept;
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return changes;
-      }
-    };
   }
 
   @Test

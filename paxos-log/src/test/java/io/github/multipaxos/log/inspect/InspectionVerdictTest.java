@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.inspect;
 
+import static io.github.multipaxos.log.fixture.CrashOutcomes.keeping;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.FIRST;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.OWNER;
@@ -12,7 +13,6 @@ import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
-import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.log.segment.ForgedHeader;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.record.LogRecord;
@@ -21,7 +21,6 @@ import io.github.multipaxos.record.LogRecord.Reached;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,20 +133,6 @@ class InspectionVerdictTest {
       assertJudgedAlike(after);
     }
     assertThat(torn).isGreaterThan(1 << (sectors.size() - 2));
-  }
-
-  private static Survival keeping(IntPredicate sectors) {
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String name, int sector) {
-        return sectors.test(sector);
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return 0;
-      }
-    };
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.recovery;
 
+import static io.github.multipaxos.log.fixture.CrashOutcomes.keeping;
 import static io.github.multipaxos.log.fixture.TestRecords.promised;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +13,6 @@ import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.RecordingVisitor;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
-import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;
@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,20 +92,6 @@ class RecycledSegmentTest {
     int acknowledged = node.acknowledged().size();
     node.persist(last);
     assertThat(node.acknowledged()).hasSize(acknowledged);
-  }
-
-  private static Survival keeping(IntPredicate sectors) {
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String file, int sector) {
-        return sectors.test(sector);
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return 0;
-      }
-    };
   }
 
   private static List<LogRecord> recover(SimulatedDirectory directory) throws IOException {

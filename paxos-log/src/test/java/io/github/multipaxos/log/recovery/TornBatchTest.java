@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.recovery;
 
+import static io.github.multipaxos.log.fixture.CrashOutcomes.keeping;
 import static io.github.multipaxos.log.fixture.TestRecords.learnt;
 import static io.github.multipaxos.log.fixture.TestRecords.promised;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
@@ -9,7 +10,6 @@ import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
-import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /** Cuts the power between a write and its sync, with different sectors surviving. */
@@ -29,20 +28,6 @@ class TornBatchTest {
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
   private static final FileLogOptions LARGE =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 20);
-
-  private static Survival keeping(IntPredicate sectors) {
-    return new Survival() {
-      @Override
-      public boolean keepsSector(String name, int sector) {
-        return sectors.test(sector);
-      }
-
-      @Override
-      public int keepsChanges(int changes) {
-        return 0;
-      }
-    };
-  }
 
   /** Returns a log whose last batch was written but not synced when the power failed. */
   private static CheckedLog cutOff(FileLogOptions options, LogRecord... last) throws IOException {

@@ -10,6 +10,7 @@ import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.inspect.LogFinding;
@@ -143,18 +144,7 @@ class ReserveFileTest {
       boolean keepsData = outcome % 2 == 0;
       boolean keepsNames = outcome < 2;
       SimulatedDirectory image =
-          directory.afterCrash(
-              new SimulatedDirectory.Survival() {
-                @Override
-                public boolean keepsSector(String name, int sector) {
-                  return keepsData;
-                }
-
-                @Override
-                public int keepsChanges(int changes) {
-                  return keepsNames ? changes : 0;
-                }
-              });
+          directory.afterCrash(CrashOutcomes.keeping(sector -> keepsData, keepsNames));
       CheckedLog restarted = new CheckedLog(image);
       restarted.open();
       SnapshotStore found = restarted.log().snapshots();
