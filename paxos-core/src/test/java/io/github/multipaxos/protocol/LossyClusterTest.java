@@ -14,8 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("search")
 class LossyClusterTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int SEEDS =
-      Integer.getInteger("lossy.seeds", Boolean.getBoolean("tests.full") ? 60 : 15);
+      Integer.getInteger(
+          "lossy.seeds", Boolean.getBoolean("tests.full") ? 60 : Math.max(3, 15 / ONE_IN));
   private static final List<Long> VOTE_BYTES = List.of(0L, 1_000L, Long.MAX_VALUE);
   private static final long FIRST_SEED = Long.getLong("lossy.first", 1L);
 

@@ -86,7 +86,7 @@ class HostSimulationTest {
     Run(long seed, Path root) {
       this.seed = seed;
       this.random = new RandomSource(seed);
-      this.change = Change.values()[Math.floorMod(seed, Change.values().length)];
+      this.change = List.of(Change.values()).get(Math.floorMod(seed, Change.values().length));
       Integer[] witnesses = change == Change.ADD_WITNESS ? new Integer[] {4} : new Integer[0];
       this.hosts = new VirtualHosts(random.fork(), root, 3, witnesses);
       this.site = hosts.site;

@@ -20,9 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CrashIT {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int CLIENTS = 6;
   private static final int CRASHES_OF_LEADERS = 8;
-  private static final int CRASHES_OF_ALL = Boolean.getBoolean("tests.full") ? 10 : 2;
+  private static final int CRASHES_OF_ALL =
+      Boolean.getBoolean("tests.full") ? 10 : Math.max(1, 2 / ONE_IN);
 
   @TempDir private Path directory;
 

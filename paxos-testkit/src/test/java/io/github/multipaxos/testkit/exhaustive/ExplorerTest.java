@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Timeout;
 @Tag("search")
 class ExplorerTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int STATES =
-      Integer.getInteger("explore.states", Boolean.getBoolean("tests.full") ? 1_600_000 : 30_000);
+      Integer.getInteger(
+          "explore.states", Boolean.getBoolean("tests.full") ? 1_600_000 : 30_000 / ONE_IN);
 
   /** More than a small scope has. */
   private static final int ALL = 1_600_000;

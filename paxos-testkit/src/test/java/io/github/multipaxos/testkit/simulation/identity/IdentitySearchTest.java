@@ -18,9 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("search")
 class IdentitySearchTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 120 : 8);
+      Integer.getInteger(
+          "sim.seeds", Boolean.getBoolean("tests.full") ? 120 : Math.max(1, 8 / ONE_IN));
 
   @Test
   void findsNothingAlthoughNodesMeetStrangersAndLoseTheirDirectories() {
@@ -32,7 +34,8 @@ class IdentitySearchTest {
       coverage.add(outcome.report().coverage());
     }
 
-    if (System.getProperty("sim.seeds") == null) { // a single run lacks most kinds of action
+    // A single run lacks most kinds of action.
+    if (System.getProperty("sim.seeds") == null && SEEDS >= 8) {
       assertThat(coverage.counts())
           .containsKeys(
               "membership change complete", "refused as WRONG_CLUSTER", "usurper stopped");

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 @Tag("search")
 class SampledRecoveriesTest {
 
-  private static final int SEEDS = Boolean.getBoolean("tests.full") ? 40 : 3;
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+  private static final int SEEDS = Boolean.getBoolean("tests.full") ? 40 : Math.max(1, 3 / ONE_IN);
 
   @Test
   void recoverGivesAPrefixAroundStopSigns() {
@@ -24,8 +25,10 @@ class SampledRecoveriesTest {
               .coverage());
     }
 
-    assertThat(coverage.counts())
-        .containsKeys(
-            "recovery gives a prefix", "recovery keeps everything", "recovery after a stop sign");
+    assertThat(coverage.counts()).containsKey("recovery gives a prefix");
+    if (SEEDS >= 3) { // a single run need not have every case
+      assertThat(coverage.counts())
+          .containsKeys("recovery keeps everything", "recovery after a stop sign");
+    }
   }
 }

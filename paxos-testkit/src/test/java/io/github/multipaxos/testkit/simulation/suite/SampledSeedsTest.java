@@ -24,9 +24,11 @@ import org.junit.jupiter.api.Timeout;
 @Tag("search")
 class SampledSeedsTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final long FIRST = Long.getLong("sim.first", 20_805_000_000L);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 4);
+      Integer.getInteger(
+          "sim.seeds", Boolean.getBoolean("tests.full") ? 200 : Math.max(1, 4 / ONE_IN));
 
   @Test
   void findNothingInTheMixedProfile() {
@@ -46,7 +48,8 @@ class SampledSeedsTest {
   @Test
   @Tag("full")
   void findNothingWhenLeadersFailAroundStopSigns() {
-    RunTotals totals = run(Suite::stopSigns, Math.max(10, SEEDS / 4));
+    RunTotals totals =
+        run(Suite::stopSigns, Math.max(10, Integer.getInteger("sim.seeds", 200) / 4));
 
     assertThat(totals.coverage()).contains("successor isolated", "membership change complete");
   }

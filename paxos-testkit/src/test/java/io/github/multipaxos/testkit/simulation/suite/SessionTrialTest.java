@@ -17,9 +17,11 @@ import org.junit.jupiter.api.Test;
 @Tag("search")
 class SessionTrialTest {
 
+  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final long FIRST = Long.getLong("sessions.first", 1);
   private static final long SEEDS =
-      Long.getLong("sessions.seeds", Boolean.getBoolean("tests.full") ? 30 : 2);
+      Long.getLong(
+          "sessions.seeds", Boolean.getBoolean("tests.full") ? 30 : Math.max(1, 2 / ONE_IN));
 
   @Test
   void haveEachEffectOnceAndGiveEachRetryTheOriginalAnswer() {
