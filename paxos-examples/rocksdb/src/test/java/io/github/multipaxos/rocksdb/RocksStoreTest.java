@@ -248,8 +248,10 @@ class RocksStoreTest {
     to.restoreFrom(files);
 
     Path table = find(files, ".sst");
-    assertThat(Files.isSameFile(table, find(directory.resolve("a"), ".sst"))).isTrue();
-    assertThat(Files.isSameFile(table, find(directory.resolve("b"), ".sst"))).isTrue();
+    for (String open : List.of("a", "b")) { // not listed: RocksDB deletes files in the background
+      Path linked = directory.resolve(open).resolve("rocksdb").resolve(table.getFileName());
+      assertThat(Files.isSameFile(table, linked)).isTrue();
+    }
 
     for (RocksStore store : List.of(from, to)) {
       for (int slot = 2; slot < 10; slot++) {
