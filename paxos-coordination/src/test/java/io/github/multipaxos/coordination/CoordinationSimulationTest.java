@@ -17,7 +17,8 @@ class CoordinationSimulationTest {
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
       Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 30 : 8);
-  private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
+  private static final int ONE_IN =
+      System.getProperty("sim.seeds") == null ? Integer.getInteger("tests.oneIn", 1) : 1;
 
   private static final Coverage COVERAGE = new Coverage();
 
