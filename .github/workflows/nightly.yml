@@ -31,7 +31,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        profile: [busy, mixed, storm, leases, sessions, full, identity, empty-mounts]
+        profile: [busy, mixed, storm, leases, sessions, full, identity, empty-mounts, elections, crashes]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
@@ -42,7 +42,7 @@ jobs:
       - run: mvn --batch-mode --no-transfer-progress -Psimulate -Dminutes=60 -Dprofile=${{ matrix.profile }}
 
   mutants:
-    name: every mutant is caught
+    name: the required mutants are caught
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:

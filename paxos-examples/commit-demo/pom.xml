@@ -13,7 +13,7 @@
 
   <artifactId>paxos-commit-demo</artifactId>
   <name>Multi-Paxos demo of atomic commit</name>
-  <description>Transfers whose coordinator is killed. Only -Pcommit-demo and -Pfull build it.</description>
+  <description>Transfers whose coordinator is killed. Only -Pcommit-demo, -Pfull and -Dlint build it.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

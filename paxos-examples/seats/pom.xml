@@ -13,7 +13,7 @@
 
   <artifactId>paxos-seats</artifactId>
   <name>Multi-Paxos example for Spring Boot</name>
-  <description>Seat reservations on three instances. Only -Pseats and -Pfull build it.</description>
+  <description>Seat reservations on three instances. Only -Pseats, -Pfull and -Dlint build it.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

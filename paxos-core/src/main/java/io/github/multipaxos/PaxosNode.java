@@ -290,9 +290,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   /**
    * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
    * a leader and has caught up, so that it answers proposals and reads. In a new cluster, that
-   * takes until all first members have been started. The future has no timeout; while it is
-   * incomplete, {@link NodeStatus#health} says why. It fails with a {@link RejectedException} if
-   * the node stops first.
+   * takes until all first members have been started, and it has had its first upgrade. The future
+   * has no timeout; while it is incomplete, {@link NodeStatus#health} says why. It fails with a
+   * {@link RejectedException} if the node stops first.
    */
   public CompletableFuture<Void> whenReady() {
     return node.whenReady();

@@ -40,7 +40,7 @@ class RacesTest {
   @Test
   void noElectionTimeoutIsShort() {
     assertThat(testsWith(SHORT_TIMEOUT))
-        .as("a pause of the machine causes an election; use a Driver, a HeldClock or the default")
+        .as("a pause of the machine causes an election; use the default, or that of a fixture")
         .containsExactlyInAnyOrderElementsOf(MAY_HAVE_SHORT_TIMEOUTS);
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("full") // only -Pfull builds this module
+@Tag("full") // only -Pfull tests this module
 class CommitDemoIT {
 
   private final StringWriter out = new StringWriter();

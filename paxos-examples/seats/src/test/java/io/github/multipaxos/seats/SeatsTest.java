@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full") // only -Pfull builds this module
+@Tag("full") // only -Pfull tests this module
 class SeatsTest {
 
   private final Seats seats = new Seats();
