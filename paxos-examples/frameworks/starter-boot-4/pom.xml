@@ -82,8 +82,6 @@
           <includes>
             <include>**/ApplicationTest.java</include>
           </includes>
-          <!-- Also when the command line asks only for the tag "full". -->
-          <groups>any() | none()</groups>
         </configuration>
       </plugin>
     </plugins>
