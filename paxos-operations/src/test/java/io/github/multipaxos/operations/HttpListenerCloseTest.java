@@ -9,7 +9,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated // a process that another test starts holds a copy of the socket for a moment
 class HttpListenerCloseTest {
 
   /** The loop is still busy with its start when it is told to end. */

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated // each start holds a copy of the sockets of other tests for a moment
 class ChildTest {
 
   private static final String FORK = "multipaxos.loopback.fork";
