@@ -78,6 +78,17 @@ public interface Codec<T> {
     return command -> Optional.empty();
   }
 
+  /**
+   * Returns the codec that sessions and services use if this one is given for results or events.
+   * Those cannot be refused before they exist, so it should carry nulls where this one refuses
+   * them. It must read all that this one writes. The default returns this codec.
+   *
+   * @since 0.1.0
+   */
+  default Codec<T> withNulls() {
+    return this;
+  }
+
   /** Returns a codec that calls the two given functions. */
   static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {
     return new Codec<>() {

@@ -26,6 +26,28 @@ public final class NodeWarning {
   /** The node has skipped a command that no snapshot covers yet, so it still needs the setting. */
   public static final String SKIP_NOT_STORED = "SKIP_NOT_STORED";
 
+  /**
+   * The digest or the results of this node are not compared with those of a majority, so a
+   * difference in them would go unnoticed.
+   *
+   * @since 0.1.0
+   */
+  public static final String NOT_COMPARED = "NOT_COMPARED";
+
+  /**
+   * The last snapshot has failed or is put off, so the log grows.
+   *
+   * @since 0.1.0
+   */
+  public static final String SNAPSHOT_FAILED = "SNAPSHOT_FAILED";
+
+  /**
+   * The state machine has not returned from a command.
+   *
+   * @since 0.1.0
+   */
+  public static final String COMMAND_HANGS = "COMMAND_HANGS";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

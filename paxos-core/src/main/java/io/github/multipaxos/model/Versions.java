@@ -20,9 +20,10 @@ public record Versions(int level, int commands) {
    * The newest feature level that this release supports. Level 2 added the application's command
    * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
    * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, level 5 {@linkplain
-   * #hasFileSnapshots snapshots with files}, and level 6 {@linkplain #hasNames announced names}.
+   * #hasFileSnapshots snapshots with files}, level 6 {@linkplain #hasNames announced names}, and
+   * level 7 {@linkplain #hasStateChecks checks of the state}.
    */
-  public static final int NEWEST_LEVEL = 6;
+  public static final int NEWEST_LEVEL = 7;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -38,6 +39,7 @@ public record Versions(int level, int commands) {
   private static final int FLAT_LEVEL = 4;
   private static final int FILES_LEVEL = 5;
   private static final int NAMES_LEVEL = 6;
+  private static final int STATE_LEVEL = 7;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -100,6 +102,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasNames() {
     return level >= NAMES_LEVEL;
+  }
+
+  /**
+   * Returns whether the members of a cluster that uses these versions compare their states part by
+   * part, announce the names in their states too, and can read a snapshot that has nulls.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasStateChecks() {
+    return level >= STATE_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */
