@@ -16,15 +16,16 @@ import java.io.InputStream;
  * thread, and may cost the node its leadership.
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
- * StateHash#EVERY_SLOTS} slots, the replicas compare a hash over the commands applied, the results
- * of {@code apply} and {@link #digest}. A replica that differs from the majority stops and reports
- * the slot. Without a {@code digest}, differing states are detected only when {@code apply} returns
- * different results. The following results are hashed: null, a string, a boxed primitive, an enum,
- * an array, or a record, list, set, map or optional of these. Results of other types are ignored.
- * Only the first 16 elements of a list or an array are hashed, but byte arrays are hashed in full.
- * For a set or map with more than 16 elements, only the size is hashed. Implement {@code digest} if
- * replicas with different states could still return the same results, for instance because {@code
- * apply} always returns null.
+ * StateHash#EVERY_SLOTS} slots, and about once a second while slots are fewer, the replicas compare
+ * hashes of the commands applied, the results of {@code apply} and {@link #digest}. Results are
+ * left out between releases that declare different records or enums as their result. A replica that
+ * differs from the majority stops and reports the slot. Without a {@code digest}, differing states
+ * are detected only when {@code apply} returns different results. The following results are hashed:
+ * null, a string, a boxed primitive, an enum, an array, or a record, list, set, map or optional of
+ * these. Results of other types are ignored. Only the first 16 elements of a list or an array are
+ * hashed, but byte arrays are hashed in full. For a set or map with more than 16 elements, only the
+ * size is hashed. Implement {@code digest} if replicas with different states could still return the
+ * same results, for instance because {@code apply} always returns null.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
@@ -58,8 +59,10 @@ public interface StateMachine<C, R> {
    * different otherwise. Optional. With a digest, divergence is detected even if all replicas
    * return the same results.
    *
-   * <p>Called after every {@value StateHash#EVERY_SLOTS} applied slots, so it must be cheap: update
-   * the hash incrementally in {@code apply}, for instance as the sum of the hashes of all entries.
+   * <p>Called after every {@value StateHash#EVERY_SLOTS} applied slots, and in between about once a
+   * second, so it must be cheap: update the hash incrementally in {@code apply}, for instance as
+   * the sum of the hashes of all entries. Do not use {@code hashCode()} on anything that may
+   * contain an enum, an array or an object without {@code equals}: it differs between processes.
    *
    * <p>Adding a digest in a later release needs no new {@link #digestVersion}; changing an existing
    * digest does.
@@ -79,6 +82,17 @@ public interface StateMachine<C, R> {
    */
   default int digestVersion() {
     return 0;
+  }
+
+  /**
+   * Returns the version of {@link #digest} alone. The default is {@link #digestVersion}. A release
+   * that changes only results may go on returning the earlier number here, so that digests are
+   * still compared while it is deployed.
+   *
+   * @since 0.1.0
+   */
+  default int digestOnlyVersion() {
+    return digestVersion();
   }
 
   /**

@@ -9,7 +9,8 @@ package io.github.multipaxos.model;
  * @param slot the slot; 0 in {@link #NONE}
  * @param basis identifies how the hash was computed: the inputs that it covers, the version of the
  *     state machine's digest, and the version of this library's result hashing. Hashes with
- *     different bases cannot be compared
+ *     different bases cannot be compared as a whole. From level 7 on, both numbers have parts,
+ *     which replicas compare separately
  * @param hash the hash
  */
 public record StateHash(long slot, long basis, long hash) {

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.Founding;
+import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.VotingRight;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.requests.ClientRequests;
@@ -26,6 +27,7 @@ import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.ReplicationProgress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the Paxos protocol of one node without I/O: takes events, and returns effects to carry out.
@@ -238,6 +240,11 @@ public final class ProtocolCore {
   /** Returns whether the cluster is new, and serves no caller before its upgrade (rule M12). */
   public boolean isFounding() {
     return founding.isUnderWay();
+  }
+
+  /** Returns the parts of this node's state that are not compared with a majority (rule L10). */
+  public Set<HashPart> uncompared() {
+    return roles.states().uncompared();
   }
 
   /** Returns the leader as callers may know it: none during the founding (rule M12). */

@@ -195,6 +195,11 @@ public final class OwningSessions<C, R>
   }
 
   @Override
+  public int digestOnlyVersion() {
+    return machine.digestOnlyVersion();
+  }
+
+  @Override
   public int newestCommandVersion() {
     return machine.newestCommandVersion();
   }

@@ -248,6 +248,11 @@ public final class SessionMachine<C, R>
   }
 
   @Override
+  public int digestOnlyVersion() {
+    return machine.digestOnlyVersion();
+  }
+
+  @Override
   public int newestCommandVersion() {
     return machine.newestCommandVersion();
   }

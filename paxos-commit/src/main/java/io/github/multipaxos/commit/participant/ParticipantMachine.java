@@ -212,6 +212,11 @@ public final class ParticipantMachine<C, R>
   }
 
   @Override
+  public int digestOnlyVersion() {
+    return machine.digestOnlyVersion();
+  }
+
+  @Override
   public int newestCommandVersion() {
     return machine.newestCommandVersion();
   }

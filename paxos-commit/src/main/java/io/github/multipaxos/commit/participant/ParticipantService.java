@@ -134,6 +134,11 @@ public final class ParticipantService {
     }
 
     @Override
+    public int digestOnlyVersion() {
+      return machine.digestOnlyVersion();
+    }
+
+    @Override
     public int newestCommandVersion() {
       return machine.newestCommandVersion();
     }

@@ -57,6 +57,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private static final long READ_BACK_BYTES = 1L << 20;
   private static final long RESTORE_RETRY_NANOS = 1_000_000_000L;
 
+  /**
+   * How often a node that has just started hashes its state as soon as it has applied all that it
+   * knows. One that has replayed the log differently then stops before it is ready (rule L10).
+   */
+  private static final int EARLY_HASHES = 8;
+
   private final ReplicatedState<C, R> state;
   private final HistoryCheck history;
   private final SlotObservers observers;
@@ -77,6 +83,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
+  private volatile boolean isHashDue;
+  private int earlyHashes;
   private String shortage = "";
   private @Nullable Long failedRestoreNanos;
 
@@ -183,6 +191,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     scheduler.applyReady();
   }
 
+  /** Has the state hashed, because it rests at a slot that may not be compared otherwise. */
+  public void hashSoon() {
+    isHashDue = true;
+    scheduler.applyReady();
+  }
+
   /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
   public void close() {
     isClosed = true;
@@ -243,6 +257,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return readable.throughSlot() >= state.sparedUntil()
           ? !isClosed && restorePaced(this::restoreSpared)
           : preview();
+    }
+    if (isHashDue && !isClosed) {
+      isHashDue = false;
+      hash(true);
     }
     ApplyQueue.Item next = queue.peek();
     if (next == null) {
@@ -418,11 +436,17 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       history.onApplied(slot);
       observers.afterSlot();
     }
-    state.hashed().ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
+    boolean isEarly = earlyHashes < EARLY_HASHES && slot >= chosenThrough;
+    earlyHashes += isEarly ? 1 : 0;
+    hash(isEarly);
     schedule.onApplied(slot, decree.bytes());
     if (state.skips().lastSlot() == slot) {
       snapshotStart.onSkip();
     }
+  }
+
+  private void hash(boolean isWanted) throws StateMachineFailure {
+    state.hashed(isWanted).ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
   }
 
   /** Passes a slot that the store on disk has already. Its events are missing from the feeds. */

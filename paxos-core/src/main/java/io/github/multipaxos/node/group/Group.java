@@ -222,9 +222,20 @@ public final class Group<C, R> {
             wakeUps,
             names,
             applier::appliedThrough);
+    StateChecks checks = new StateChecks(applier, host.ticks().of(config.electionTimeout()));
+    stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
     status =
         new GroupStatus(
-            host, config.tick(), statusView, epochs, limiter, snapshots, state, applier, stepper);
+            host,
+            config.tick(),
+            statusView,
+            epochs,
+            limiter,
+            snapshots,
+            state,
+            applier,
+            stepper,
+            checks);
   }
 
   private boolean isFounding() {

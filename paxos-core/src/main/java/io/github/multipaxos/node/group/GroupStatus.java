@@ -35,7 +35,8 @@ record GroupStatus(
     Snapshots snapshots,
     ReplicatedState<?, ?> state,
     Applier<?, ?> applier,
-    Stepper stepper) {
+    Stepper stepper,
+    StateChecks checks) {
 
   private static final String SILENT =
       "its connection is open, but it does not answer the leader; check its own status for a"
@@ -66,12 +67,8 @@ record GroupStatus(
         it ->
             warnings.add(
                 NodeWarning.of(NodeWarning.DOWNLOAD_FAILED, "this node cannot catch up: " + it)));
-    if (state.hasUnstoredSkip()) {
-      warnings.add(
-          NodeWarning.of(
-              NodeWarning.SKIP_NOT_STORED,
-              "no snapshot records the skipped command yet; keep the setting skip-commands"));
-    }
+    warnings.addAll(state.warnings());
+    checks.warning().ifPresent(warnings::add);
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
     for (NodeId voter : statusView.silentVoters()) {
       PeerStatus peer = peers.get(voter);

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Another release of the application may return different results for the same commands, and
  * another release of this library may hash them differently. If a node is upgraded between two
  * resets, its result hash is therefore invalid until the next reset. After the next reset, the hash
- * is comparable with those of all nodes that run the same version.
+ * is comparable with those of all nodes that run the same version. From level 7 on, a hash of the
+ * results since the last multiple of {@link StateHash#EVERY_SLOTS} stands in for it until then.
  */
 public final class AppliedResults {
 
   /** The number of slots after which the result hash is reset. */
   static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
 
-  private final long version;
+  private long version;
   private final RollingHash hash = new RollingHash();
   private boolean isComplete = true;
+  private boolean isRecent;
 
   /**
    * Creates the result hash of a state machine that has applied nothing yet.
@@ -28,7 +30,22 @@ public final class AppliedResults {
    * @param application the state machine's {@code digestVersion()}
    */
   AppliedResults(int hashing, int application) {
-    this.version = (long) hashing << 32 | Integer.toUnsignedLong(application);
+    use(hashing, application);
+  }
+
+  /** Begins anew if these are other versions. All replicas do so in the same slot. */
+  void use(int hashing, int application) {
+    long next = (long) hashing << 32 | Integer.toUnsignedLong(application);
+    if (next != version) {
+      version = next;
+      hash.reset(0);
+      isComplete = true;
+    }
+  }
+
+  /** Returns whether results are hashed as from level 7 on. */
+  boolean isSparse() {
+    return version >> 32 == ResultHash.SPARSE_VERSION;
   }
 
   /**
@@ -42,7 +59,7 @@ public final class AppliedResults {
   public record Mark(long version, boolean isComplete, long hash) {}
 
   void add(@Nullable Object result) {
-    hash.add(ResultHash.of(result));
+    hash.add(isSparse() ? ResultHash.sparse(result) : ResultHash.of(result));
   }
 
   /**
@@ -55,6 +72,9 @@ public final class AppliedResults {
     if (slot % SPAN_SLOTS == 1) {
       hash.reset(0);
       isComplete = true;
+    } else if (!isComplete && slot % StateHash.EVERY_SLOTS == 1 && isSparse()) {
+      hash.reset(0);
+      isRecent = true;
     }
   }
 
@@ -71,9 +91,13 @@ public final class AppliedResults {
     return isComplete;
   }
 
-  /** Returns the hash, or 0 if it does not cover every result since its last periodic reset. */
+  /** Returns whether a hash that is not complete covers the latest results. */
+  boolean isRecent() {
+    return isRecent;
+  }
+
   long value() {
-    return isComplete ? hash.value() : 0;
+    return hash.value();
   }
 
   Mark mark() {
@@ -86,6 +110,7 @@ public final class AppliedResults {
    */
   void reset(Mark mark) {
     isComplete = mark.isComplete() && mark.version() == version;
+    isRecent = false;
     hash.reset(mark.hash());
   }
 }

@@ -34,6 +34,11 @@ public record Checkpoint(
     MemberNames names,
     Snapshot application) {
 
+  Checkpoint with(Snapshot other) {
+    return new Checkpoint(
+        configuration, slot, timeMillis, hash, prefixes, results, applied, skips, names, other);
+  }
+
   public void writeTo(DataOutputStream out) throws IOException {
     boolean hasFacts = skips.lastSlot() > 0 || !names.isEmpty();
     SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasFacts), out);

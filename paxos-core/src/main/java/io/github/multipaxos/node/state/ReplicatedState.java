@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.files.OpenedSnapshot;
@@ -25,6 +26,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,9 @@ public final class ReplicatedState<C, R> {
   private final Versions supported;
   private final Codec<C> codec;
   private final RollingHash hash = new RollingHash();
+  private final StateHashes hashes;
   private final AppliedResults results;
+  private final MachineSnapshots snapshots;
   private final @Nullable AttachedStore store;
   private final BadCommands<C> bad;
   private final ClusterConfiguration first;
@@ -60,6 +64,7 @@ public final class ReplicatedState<C, R> {
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
+  private boolean isNewSecond;
 
   /**
    * Creates the initial state. Calls into application code are tracked by {@code userCode}.
@@ -86,26 +91,16 @@ public final class ReplicatedState<C, R> {
     this.supported = settings.supported();
     this.machine = new WatchedMachine<>(settings.machine(), userCode);
     this.codec = settings.codec();
-    this.results = new AppliedResults(ResultHash.VERSION, digestVersion(settings));
+    this.hashes = new StateHashes(settings.machine(), codec.names());
+    this.results = hashes.results();
+    this.snapshots = new MachineSnapshots(settings, machine, store != null);
+    hashes.use(first.versions());
     this.first = first;
     this.configuration = first;
     this.bad = new BadCommands<>(codec, isWitness, settings.attachments());
     if (store != null) {
       store.keepOnlyFrom(bad.lastSlot());
     }
-  }
-
-  /**
-   * A result may contain a record of a command, whose hash changes when it gains a component. So
-   * replicas whose codecs have other names are not compared, unless sessions have already added the
-   * names of the results themselves.
-   */
-  private int digestVersion(NodeSettings<C, R> settings) {
-    int version = machine.digestVersion();
-    Set<String> own = settings.codec().names();
-    return own.isEmpty() || version != settings.machine().innermost().digestVersion()
-        ? version
-        : version + own.stream().mapToInt(String::hashCode).sum();
   }
 
   /** Receives the outcome of each command. */
@@ -221,6 +216,7 @@ public final class ReplicatedState<C, R> {
   /** Applies the decree of the next slot. */
   public void apply(long next, Decree decree, Outcomes<R> outcomes) throws StateMachineFailure {
     results.begin(next);
+    long second = timeMillis / 1000;
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       Moment at = at(next);
@@ -235,7 +231,9 @@ public final class ReplicatedState<C, R> {
       requireSupport(sign.next());
       configuration = sign.next();
       names = names.within(configuration);
+      hashes.use(configuration.versions());
     }
+    isNewSecond = timeMillis / 1000 != second;
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
     if (store != null) {
@@ -393,11 +391,19 @@ public final class ReplicatedState<C, R> {
    * states (rule L10).
    */
   public Optional<StateHash> hashed() throws StateMachineFailure {
-    if (isWitness || slot % StateHash.EVERY_SLOTS != 0 || isBehindStore()) {
+    return hashed(false);
+  }
+
+  /** Returns the hash as {@link #hashed()} does, and from level 7 on also if it is wanted. */
+  public Optional<StateHash> hashed(boolean isWanted) throws StateMachineFailure {
+    boolean isDue =
+        slot % StateHash.EVERY_SLOTS == 0
+            || ((isWanted || isNewSecond) && configuration.versions().hasStateChecks());
+    if (isWitness || !isDue || isBehindStore()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(hash(machine.digest()));
+      return Optional.of(hashes.of(slot, hash.value(), skips.hash(), machine.digest()));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
       throw new StateMachineFailure(
@@ -407,13 +413,6 @@ public final class ReplicatedState<C, R> {
               + e,
           e);
     }
-  }
-
-  private StateHash hash(long digest) {
-    boolean hasDigest = digest != StateMachine.NO_DIGEST;
-    long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isComplete() ? 1 : 0);
-    long state = RollingHash.mix(hash.value() ^ results.value());
-    return new StateHash(slot, basis, RollingHash.mix(state ^ digest) ^ skips.hash());
   }
 
   /**
@@ -434,23 +433,33 @@ public final class ReplicatedState<C, R> {
 
   /** Captures the current state. Exceptions from the state machine propagate to the caller. */
   public Checkpoint capture() {
-    Snapshot application = machine.snapshot();
-    if (application == Snapshot.NONE && store == null) { // the log would be compacted for nothing
-      throw new IllegalStateException(
-          "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
-              + " diskState(…) of the builder");
-    }
-    return new Checkpoint(
-        configuration,
-        slot,
-        timeMillis,
-        hash.value(),
-        prefixes.copy(),
-        results.mark(),
-        applied.copy(),
-        skips,
-        names,
-        application);
+    return snapshots.capture(
+        new Checkpoint(
+            configuration,
+            slot,
+            timeMillis,
+            hash.value(),
+            prefixes.copy(),
+            results.mark(),
+            applied.copy(),
+            skips,
+            names,
+            Snapshot.NONE));
+  }
+
+  /** Returns the state machine's part in snapshots. */
+  public MachineSnapshots snapshots() {
+    return snapshots;
+  }
+
+  /** Returns what an operator should know about the commands. Called by any thread. */
+  public List<NodeWarning> warnings() {
+    return hasUnstoredSkip()
+        ? List.of(
+            NodeWarning.of(
+                NodeWarning.SKIP_NOT_STORED,
+                "no snapshot records the skipped command yet; keep the setting skip-commands"))
+        : List.of();
   }
 
   /**
@@ -606,14 +615,14 @@ public final class ReplicatedState<C, R> {
       }
       StartedMachines.touch(machine);
       if (store == null) {
-        machine.restore(data);
+        snapshots.restore(from, data);
       } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
         if (files == null) {
           return false;
         }
         store.restoreFrom(files);
         long before = counted.bytes();
-        machine.restore(data);
+        snapshots.restore(from, data);
         if (snapshot.manifest().isEmpty()) {
           requireHeapRead(counted.bytes() > before, rest);
         }
@@ -623,6 +632,7 @@ public final class ReplicatedState<C, R> {
       timeMillis = from.timeMillis();
       hash.reset(from.hash());
       prefixes = from.prefixes();
+      hashes.use(configuration.versions());
       results.reset(from.results());
       skips = from.skips();
       names = from.names();

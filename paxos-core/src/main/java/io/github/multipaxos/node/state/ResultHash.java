@@ -33,6 +33,9 @@ final class ResultHash {
    */
   static final int VERSION = 0;
 
+  /** The version from level 7 on, which leaves out the empty components of a record. */
+  static final int SPARSE_VERSION = 1;
+
   /**
    * The maximum number of elements of a collection that are hashed. For a longer list, only the
    * size and the first elements are hashed; for a larger set or map, only the size.
@@ -44,7 +47,11 @@ final class ResultHash {
   /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
 
-  private static final ClassValue<Hasher> HASHERS =
+  private static final ResultHash FULL = new ResultHash(false);
+  private static final ResultHash SPARSE = new ResultHash(true);
+
+  private final boolean isSparse;
+  private final ClassValue<Hasher> hashers =
       new ClassValue<>() {
         @Override
         protected Hasher computeValue(Class<?> type) {
@@ -52,7 +59,9 @@ final class ResultHash {
         }
       };
 
-  private ResultHash() {}
+  private ResultHash(boolean isSparse) {
+    this.isSparse = isSparse;
+  }
 
   /** Hashes the values of one class; {@code levels} limits the depth of nested values. */
   private interface Hasher {
@@ -61,6 +70,15 @@ final class ResultHash {
 
   /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
   static long of(@Nullable Object result) {
+    return FULL.hash(result);
+  }
+
+  /** Returns a hash that stays the same if a record gains a component that is empty. */
+  static long sparse(@Nullable Object result) {
+    return SPARSE.hash(result);
+  }
+
+  private long hash(@Nullable Object result) {
     try {
       return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
@@ -68,13 +86,13 @@ final class ResultHash {
     }
   }
 
-  private static long hash(@Nullable Object value, int levels) throws ReflectiveOperationException {
+  private long hash(@Nullable Object value, int levels) throws ReflectiveOperationException {
     return value == null || levels == 0
         ? ABSENT
-        : HASHERS.get(value.getClass()).hash(value, levels);
+        : hashers.get(value.getClass()).hash(value, levels);
   }
 
-  private static Hasher hasherOf(Class<?> type) {
+  private Hasher hasherOf(Class<?> type) {
     if (type == String.class
         || type == Boolean.class
         || type == Character.class
@@ -85,7 +103,7 @@ final class ResultHash {
     } else if (type == byte[].class) {
       return (value, levels) -> checksum((byte[]) value);
     } else if (type.isArray()) {
-      return ResultHash::hashArray;
+      return this::hashArray;
     } else if (type.isRecord()) {
       return recordHasher(type);
     } else if (type == Optional.class) {
@@ -106,7 +124,7 @@ final class ResultHash {
     return crc.getValue();
   }
 
-  private static long hashArray(Object array, int levels) throws ReflectiveOperationException {
+  private long hashArray(Object array, int levels) throws ReflectiveOperationException {
     int length = Array.getLength(array);
     long hash = length;
     for (int i = 0; i < Math.min(length, MAX_ELEMENTS); i++) {
@@ -115,8 +133,7 @@ final class ResultHash {
     return hash;
   }
 
-  private static long hashInOrder(Collection<?> values, int levels)
-      throws ReflectiveOperationException {
+  private long hashInOrder(Collection<?> values, int levels) throws ReflectiveOperationException {
     long hash = values.size();
     Iterator<?> each = values.iterator();
     for (int i = 0; i < MAX_ELEMENTS && each.hasNext(); i++) {
@@ -126,8 +143,7 @@ final class ResultHash {
   }
 
   /** Hashes a set independently of its order: equal sets may be iterated in different orders. */
-  private static long hashInAnyOrder(Set<?> values, int levels)
-      throws ReflectiveOperationException {
+  private long hashInAnyOrder(Set<?> values, int levels) throws ReflectiveOperationException {
     long hash = values.size();
     if (hash <= MAX_ELEMENTS) {
       for (Object value : values) {
@@ -137,7 +153,7 @@ final class ResultHash {
     return hash;
   }
 
-  private static long hashMap(Map<?, ?> map, int levels) throws ReflectiveOperationException {
+  private long hashMap(Map<?, ?> map, int levels) throws ReflectiveOperationException {
     long hash = map.size();
     if (hash <= MAX_ELEMENTS) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -148,7 +164,7 @@ final class ResultHash {
     return hash;
   }
 
-  private static Hasher recordHasher(Class<?> type) {
+  private Hasher recordHasher(Class<?> type) {
     Method[] accessors =
         Arrays.stream(type.getRecordComponents())
             .map(RecordComponent::getAccessor)
@@ -159,11 +175,19 @@ final class ResultHash {
       }
     }
     return (value, levels) -> {
-      long hash = accessors.length;
+      long hash = isSparse ? 1 : accessors.length;
       for (Method accessor : accessors) {
-        hash = 31 * hash + hash(accessor.invoke(value), levels - 1);
+        long component = hash(accessor.invoke(value), levels - 1);
+        if (!isSparse || !isEmpty(component)) {
+          hash = 31 * hash + component;
+        }
       }
       return hash;
     };
+  }
+
+  /** Recognizes null, zero, false, and an empty text, collection or optional by the hash. */
+  private static boolean isEmpty(long hash) {
+    return hash == 0 || hash == ABSENT || hash == 31 + ABSENT || hash == Boolean.hashCode(false);
   }
 }

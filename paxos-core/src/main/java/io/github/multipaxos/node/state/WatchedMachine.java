@@ -58,11 +58,6 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
   }
 
   @Override
-  public int digestVersion() {
-    return machine.digestVersion();
-  }
-
-  @Override
   public int newestCommandVersion() {
     return machine.newestCommandVersion();
   }

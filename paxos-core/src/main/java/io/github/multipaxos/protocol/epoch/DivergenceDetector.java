@@ -1,5 +1,7 @@
 package io.github.multipaxos.protocol.epoch;
 
+import static io.github.multipaxos.protocol.epoch.HashPart.differing;
+
 import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
@@ -8,11 +10,13 @@ import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Compares the hashes of the replicas' states, slot by slot (rule L10). The leader collects the
@@ -21,7 +25,7 @@ import java.util.function.Predicate;
  * no state and are not counted. If the hashes differ and none of them has a majority, the leader
  * reports the divergence. The leader then shuts down, unless a reachable voter can still break the
  * tie. Only the hashes of the latest slots are kept; a lagging node's state is checked once the
- * node has caught up.
+ * node has caught up. Each {@linkplain HashPart part} of a hash has a majority of its own.
  */
 public final class DivergenceDetector {
 
@@ -35,6 +39,14 @@ public final class DivergenceDetector {
   private final TreeMap<Long, SortedMap<NodeId, StateHash>> reported = new TreeMap<>();
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
+
+  /** Reports up to this slot can add no part to {@link #agreed}. */
+  private long settledSlot;
+
+  private Set<HashPart> uncompared = Set.of();
+
+  /** The parts in which the hashes of {@link #undecided} conflict. */
+  private Set<HashPart> disputed = Set.of();
 
   /** The latest conflicting hashes that no majority has resolved yet. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
@@ -72,21 +84,34 @@ public final class DivergenceDetector {
    * this node unless a majority of the hashes is consistent with its own.
    */
   public void onReported(NodeId from, StateHash hash) {
-    if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
+    if (hash.slot() <= settledSlot || hash.slot() < agreed.slot() || !membership.mayLead(from)) {
       return;
     }
     SortedMap<NodeId, StateHash> hashes =
         reported.computeIfAbsent(hash.slot(), slot -> new TreeMap<>());
-    hashes.put(from, hash);
+    if (hash.equals(hashes.put(from, hash))) {
+      return;
+    }
     trim(reported);
     if (isMajority(hashes, hash::equals)) {
       onAgreed(hash);
       return;
     }
+    StateHash common = commonParts(hash.slot(), hashes);
+    Set<HashPart> open = EnumSet.noneOf(HashPart.class);
+    hashes.values().forEach(a -> hashes.values().forEach(b -> open.addAll(differing(a, b))));
+    open.removeIf(part -> hasMajority(part, common));
+    if (open.isEmpty()) {
+      if (hasMajority(HashPart.COMMANDS, common)
+          && disputed.stream().allMatch(part -> part.isIn(common))) {
+        announce(common);
+      }
+      return;
+    }
     StateHash mine = hashes.get(self);
     if (mine != null
         && hashes.keySet().equals(membership.leaders())
-        && !isMajority(hashes, other -> !other.contradicts(mine))) {
+        && !isMajority(hashes, other -> differing(other, mine).isEmpty())) {
       throw new SafetyViolation(
           "at slot "
               + hash.slot()
@@ -97,19 +122,25 @@ public final class DivergenceDetector {
               + " snapshot files in the data directories of the other nodes by copies of its own,"
               + " and start all nodes again");
     }
-    compareAll(hashes);
+    undecided = hashes;
+    disputed = open;
   }
 
-  /**
-   * Records an unresolved conflict in {@link #undecided} if any two of the replicas' state hashes
-   * contradict each other. Called when no hash has a majority.
-   */
-  private void compareAll(SortedMap<NodeId, StateHash> hashes) {
-    boolean isSame =
-        hashes.values().stream().noneMatch(a -> hashes.values().stream().anyMatch(a::contradicts));
-    if (!isSame) {
-      undecided = hashes;
+  /** Returns the parts that a majority has in common, if the hashes have parts. */
+  private StateHash commonParts(long slot, SortedMap<NodeId, StateHash> hashes) {
+    StateHash common = new StateHash(slot, 0, 0);
+    for (HashPart part : EnumSet.complementOf(EnumSet.of(HashPart.WHOLE))) {
+      for (StateHash one : hashes.values()) {
+        if (isMajority(hashes, other -> part.isEqual(one, other))) {
+          common = part.addTo(common, one.basis(), one.hash());
+        }
+      }
     }
+    return common;
+  }
+
+  private static boolean hasMajority(HashPart part, StateHash common) {
+    return part != HashPart.WHOLE && part.isIn(common);
   }
 
   /**
@@ -162,36 +193,66 @@ public final class DivergenceDetector {
    * slot contradicts the majority's hash.
    */
   public void onAgreed(StateHash hash) {
-    if (hash.slot() > agreed.slot()) {
+    settledSlot = Math.max(settledSlot, hash.slot());
+    announce(hash);
+  }
+
+  private void announce(StateHash hash) {
+    boolean hasMoreParts =
+        hash.slot() == agreed.slot() && (hash.basis() & agreed.basis()) == agreed.basis();
+    if (hash.slot() > agreed.slot() || (hasMoreParts && !hash.equals(agreed))) {
       agreed = hash;
       undecided = SortedMaps.empty();
-      SortedMaps.removeThrough(reported, hash.slot());
+      disputed = Set.of();
+      SortedMaps.removeThrough(reported, hash.slot() - 1);
       compare();
     }
   }
 
   private void compare() {
     StateHash mine = own.get(agreed.slot());
-    if (mine != null && mine.contradicts(agreed)) {
+    if (mine == null) {
+      return;
+    }
+    Set<HashPart> parts = EnumSet.allOf(HashPart.class);
+    parts.removeIf(part -> part.isComparable(mine, agreed) || !isExpected(part, mine, agreed));
+    uncompared = parts;
+    Set<HashPart> differing = differing(mine, agreed);
+    if (!differing.isEmpty()) {
       throw new SafetyViolation(
           "the state of node "
               + self
               + " at slot "
               + agreed.slot()
-              + " differs from that of the majority, hash="
+              + " differs from that of the majority in "
+              + differing.stream().map(HashPart::text).collect(Collectors.joining(" and "))
+              + ", hash="
               + Long.toHexString(mine.hash())
               + " majority="
               + Long.toHexString(agreed.hash())
-              + ". Either its state machine is not deterministic, or its memory or disk is faulty:"
-              + " fix that, delete the snapshots in its data directory and the files of a store on"
-              + " disk, and restart it; it then"
-              + " learns the state again from its peers. Or it runs a release of the application"
-              + " that changed results or digest(): raise StateMachine.digestVersion() in that"
-              + " release. Or a member was started with an older copy of its data directory: then"
+              + ". If it has just got a new release of the application, go back to the previous"
+              + " one: a release may change what an existing command does only from a new command"
+              + " version on, and results or digest() only with a higher"
+              + " StateMachine.digestVersion(). Or its state machine is not deterministic, or its"
+              + " memory or disk is faulty: fix that. If it stops again, delete the snapshots in"
+              + " its data directory and the files of a store on disk; it then learns the state"
+              + " again from its peers. Or a member was started with an older copy of its data directory: then"
               + " keep the directory of this node, which may hold acknowledged commands that the"
               + " others have lost. Or only some members have skipped a command: compare their status,"
               + " and see the runbook");
     }
+  }
+
+  /** Nobody misses a digest that no release has. Results are absent only for a while. */
+  private static boolean isExpected(HashPart part, StateHash mine, StateHash agreed) {
+    return part.isIn(mine)
+        || part.isIn(agreed)
+        || (part == HashPart.RESULTS && HashPart.COMMANDS.isIn(mine));
+  }
+
+  /** Returns the parts of this node's state that the last comparison has had to leave out. */
+  public Set<HashPart> uncompared() {
+    return uncompared;
   }
 
   private static void trim(TreeMap<Long, ?> map) {

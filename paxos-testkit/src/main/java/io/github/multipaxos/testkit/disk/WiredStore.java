@@ -264,6 +264,11 @@ final class WiredStore<C, R> implements StateMachine<C, R>, DiskState {
   }
 
   @Override
+  public int digestOnlyVersion() {
+    return instance.machine().digestOnlyVersion();
+  }
+
+  @Override
   public int newestCommandVersion() {
     return instance.machine().newestCommandVersion();
   }

@@ -1,0 +1,63 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.node.apply.Applier;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.epoch.HashPart;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Has a state that rests compared with those of the other replicas, and reports what is not
+ * compared (rule L10). Called by the protocol thread.
+ */
+final class StateChecks {
+
+  private final Applier<?, ?> applier;
+  private final int patienceTicks;
+  private long slot = -1;
+  private long restingTick;
+  private boolean isHashed;
+  private long comparedTick;
+  private volatile Set<HashPart> uncompared = Set.of();
+
+  StateChecks(Applier<?, ?> applier, int patienceTicks) {
+    this.applier = applier;
+    this.patienceTicks = patienceTicks;
+  }
+
+  void onTick(ProtocolCore core, long tick) {
+    if (slot != applier.appliedThrough()) {
+      slot = applier.appliedThrough();
+      restingTick = tick;
+      isHashed = false;
+    } else if (!isHashed && tick - restingTick >= patienceTicks) {
+      isHashed = true;
+      if (core.configuration().versions().hasStateChecks()) {
+        applier.hashSoon();
+      }
+    }
+    Set<HashPart> parts = core.uncompared();
+    if (parts.isEmpty()) {
+      comparedTick = tick;
+    }
+    // A majority for one part may come a little later than that for another.
+    uncompared = tick - comparedTick >= patienceTicks ? parts : Set.of();
+  }
+
+  /** Called by any thread. */
+  Optional<NodeWarning> warning() {
+    Set<HashPart> parts = uncompared;
+    if (parts.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        NodeWarning.of(
+            NodeWarning.NOT_COMPARED,
+            "this node cannot compare "
+                + parts.stream().map(HashPart::text).collect(Collectors.joining(" and "))
+                + " with a majority, because the releases differ in digestVersion() or in their"
+                + " types. That ends some commands after all members run the same release"));
+  }
+}
