@@ -43,10 +43,10 @@ public final class DivergenceDetector {
   /** Reports up to this slot can add no part to {@link #agreed}. */
   private long settledSlot;
 
-  private Set<HashPart> uncompared = Set.of();
+  private Set<HashPart> uncompared = EnumSet.noneOf(HashPart.class);
 
   /** The parts in which the hashes of {@link #undecided} conflict. */
-  private Set<HashPart> disputed = Set.of();
+  private Set<HashPart> disputed = EnumSet.noneOf(HashPart.class);
 
   /** The latest conflicting hashes that no majority has resolved yet. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
@@ -129,7 +129,7 @@ public final class DivergenceDetector {
   /** Returns the parts that a majority has in common, if the hashes have parts. */
   private StateHash commonParts(long slot, SortedMap<NodeId, StateHash> hashes) {
     StateHash common = new StateHash(slot, 0, 0);
-    for (HashPart part : EnumSet.complementOf(EnumSet.of(HashPart.WHOLE))) {
+    for (HashPart part : EnumSet.range(HashPart.COMMANDS, HashPart.RESULTS)) {
       for (StateHash one : hashes.values()) {
         if (isMajority(hashes, other -> part.isEqual(one, other))) {
           common = part.addTo(common, one.basis(), one.hash());
@@ -203,7 +203,7 @@ public final class DivergenceDetector {
     if (hash.slot() > agreed.slot() || (hasMoreParts && !hash.equals(agreed))) {
       agreed = hash;
       undecided = SortedMaps.empty();
-      disputed = Set.of();
+      disputed.clear();
       SortedMaps.removeThrough(reported, hash.slot() - 1);
       compare();
     }

@@ -153,7 +153,7 @@ class DivergenceTest {
   }
 
   @Test
-  void showsOnlyBetweenReplicasWhoseCodecsHaveTheSameNames() throws Exception {
+  void showsBelowLevel7OnlyBetweenReplicasWhoseCodecsHaveTheSameNames() throws Exception {
     StateHash upgraded = firstHash(new Total(1), "order", "note");
 
     assertThat(upgraded.contradicts(firstHash(new Total(0), "order"))).isFalse();

@@ -164,6 +164,65 @@ class DivergenceDetectorTest {
     assertThat(NODE_1.value()).isEqualTo(1);
   }
 
+  /** Returns a hash with parts. Results of different types have different bases. */
+  private static StateHash parts(long slot, long digest, long resultType, long results) {
+    StateHash hash = HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, -1);
+    hash = HashPart.DIGEST.addTo(hash, 0, digest << 24);
+    return HashPart.RESULTS.addTo(hash, resultType << 1, results);
+  }
+
+  @Test
+  void findsAMajorityForEachPart() {
+    states.onHashed(parts(64, 1, 1, 5));
+    states.onReported(NODE_3, parts(64, 1, 2, 6));
+    assertThat(states.uncompared()).containsExactly(HashPart.RESULTS);
+    DivergenceDetector follower = new DivergenceDetector(config(2, 3), outbox);
+    follower.onHashed(parts(64, 1, 1, 5));
+    follower.onAgreed(states.agreed());
+
+    states.onReported(NODE_2, parts(64, 1, 1, 5));
+    follower.onAgreed(states.agreed());
+
+    assertThat(states.uncompared()).isEmpty();
+    assertThat(follower.uncompared()).isEmpty();
+  }
+
+  @Test
+  void stopsALeaderWhoseDigestDiffersAlthoughNoResultsCanBeCompared() {
+    states.onHashed(parts(64, 1, 1, 5));
+    states.onReported(NODE_2, parts(64, 2, 2, 5));
+
+    assertThatThrownBy(() -> states.onReported(NODE_3, parts(64, 2, 3, 5)))
+        .hasMessageContaining("differs from that of the majority in the digest,");
+  }
+
+  /** Node 3 would otherwise always be told of a later slot, without the part that it has wrong. */
+  @Test
+  void announcesNoSlotWhileOneOfItsPartsIsInDispute() {
+    states.onHashed(parts(64, 1, 1, 5));
+    states.onHashed(parts(128, 1, 1, 5));
+    states.onReported(NODE_3, parts(128, 2, 2, 5));
+
+    states.onReported(NODE_2, parts(64, 1, 3, 5));
+
+    assertThat(HashPart.differing(states.agreed(), parts(64, 2, 2, 5)))
+        .containsExactly(HashPart.DIGEST);
+  }
+
+  @Test
+  void keepsADisputeThatAMajorityForOtherPartsDoesNotSettle() {
+    states.onTick(1, node -> true);
+    states.onHashed(parts(64, 1, 1, 5));
+    states.onReported(NODE_2, parts(64, 1, 1, 6));
+    states.onHashed(parts(128, 1, 1, 5));
+
+    states.onReported(NODE_3, parts(128, 1, 2, 5));
+    states.onTick(1 + ELECTION_TICKS, node -> true);
+
+    assertThat(outbox.drain().notices())
+        .hasExactlyElementsOfTypes(MachineNotice.StatesDiffer.class);
+  }
+
   /** One node already runs a release that has a digest, or another one. */
   @Test
   void comparesNoHashesOnDifferentBases() {

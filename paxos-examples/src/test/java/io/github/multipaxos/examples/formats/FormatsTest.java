@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.github.multipaxos.log.segment.LogFormats;
+import io.github.multipaxos.node.state.HashFormats;
 import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.register.RegisterFormats;
 import java.io.IOException;
@@ -27,6 +28,7 @@ class FormatsTest {
       Stream.of(
               LogFormats.all(),
               NodeFormats.all(),
+              HashFormats.all(),
               WireFormats.all(),
               CodecFormats.all(),
               SessionFormats.all(),
