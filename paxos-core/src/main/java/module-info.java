@@ -36,6 +36,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
+      io.github.multipaxos.codec,
       io.github.multipaxos.log;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;

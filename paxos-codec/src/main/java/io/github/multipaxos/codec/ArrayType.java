@@ -9,7 +9,7 @@ import java.util.Arrays;
  * @param component the class of the elements, which may be primitive
  * @param element the type of the elements
  */
-record ArrayType(Class<?> component, StoredType element) implements StoredType {
+record ArrayType(Class<?> component, Element element) implements StoredType {
 
   private static final int FIRST_LENGTH = 16;
 

@@ -42,6 +42,12 @@ import java.util.function.Function;
  * <p>{@link #of(Class)} rejects every other type, unless it has a {@link Converter}. {@link
  * CborSnapshots} stores a state in the same way.
  *
+ * <p><b>Nulls.</b> Results, events and states may have nulls anywhere. A command may have one only
+ * in a component, or as an element, whose declaration or type has an annotation named {@code
+ * Nullable}, such as that of JSpecify, Jakarta or Spring. The annotation must be retained at run
+ * time, and be on the class path then. Those of JetBrains, Android and Lombok are not retained: add
+ * JSpecify's, or use {@code Optional}.
+ *
  * <p><b>Changing the classes.</b> Commands in the log must stay readable. The bytes contain the
  * simple names of records, components and enum constants, so these changes are safe:
  *
@@ -49,7 +55,7 @@ import java.util.function.Function;
  *   <li>to move classes to another package or another enclosing class, and to reorder anything
  *   <li>to add a command or an enum constant
  *   <li>to add a component with a {@link DefaultValue}, or one that is an optional, a collection or
- *       a map, which is empty in older commands
+ *       a map, which is empty in older commands, or another that is nullable, which is null in them
  *   <li>to remove a component and add its name to {@link RemovedComponents}
  *   <li>to rename anything and keep its old name as {@link StoredName}
  *   <li>to replace the type {@code int} by {@code long}, {@code float} by {@code double}, or any
@@ -94,10 +100,12 @@ public final class CborCodec<T> implements Codec<T> {
 
   private final Class<T> type;
   private final StoredType stored;
+  private final boolean hasNulls;
 
-  private CborCodec(Class<T> type, Converter<?>... converters) {
+  private CborCodec(Class<T> type, StoredType stored, boolean hasNulls) {
     this.type = type;
-    this.stored = TypeResolver.command(type, converters);
+    this.stored = stored;
+    this.hasNulls = hasNulls;
   }
 
   /**
@@ -107,7 +115,7 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if one of the classes is not supported
    */
   public static <T> Codec<T> of(Class<T> type) {
-    return new CborCodec<>(type);
+    return of(type, new Converter<?>[0]);
   }
 
   /**
@@ -116,19 +124,23 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if one of the classes is not supported
    */
   public static <T> Codec<T> of(Class<T> type, Converter<?>... converters) {
-    return new CborCodec<>(type, converters);
+    return new CborCodec<>(type, TypeResolver.command(type, converters), /* hasNulls= */ false);
   }
 
   /**
    * Encodes a command.
    *
-   * @throws IllegalArgumentException if the command contains null, half of a surrogate pair, a
-   *     sorted collection with a comparator, or too many levels
+   * @throws IllegalArgumentException if the command contains an undeclared null, half of a
+   *     surrogate pair, a sorted collection with a comparator, or too many levels
    */
   @Override
   public byte[] encode(T command) {
-    CborWriter out = new CborWriter(new ValuePath("encode", type));
-    stored.write(stored.capture(command, out.path()), out);
+    CborWriter out = new CborWriter(new ValuePath("encode", type).withNulls(hasNulls));
+    if (hasNulls && command == null) {
+      out.writeNull();
+    } else {
+      stored.write(stored.capture(command, out.path()), out);
+    }
     return out.toByteArray();
   }
 
@@ -138,12 +150,20 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if the bytes are damaged or do not fit the classes
    */
   @Override
+  @SuppressWarnings("NullAway") // only withNulls() returns null, for the null that it was given
   public T decode(ByteBuffer bytes) {
-    CborReader in = new CborReader(bytes.slice(), new ValuePath("decode", type));
-    Object command = stored.read(in);
+    CborReader in =
+        new CborReader(bytes.slice(), new ValuePath("decode", type).withNulls(hasNulls));
+    Object command = hasNulls && in.skipNull() ? null : stored.read(in);
     in.finish();
     bytes.position(bytes.limit());
     return type.cast(command);
+  }
+
+  /** Returns a codec with the same names that carries every null, also in place of the value. */
+  @Override
+  public Codec<T> withNulls() {
+    return hasNulls ? this : new CborCodec<>(type, stored, /* hasNulls= */ true);
   }
 
   /** Returns the stored names and the types of all records, components and constants. */

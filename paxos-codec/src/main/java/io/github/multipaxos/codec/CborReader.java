@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CborReader {
 
   private static final char REPLACEMENT = '\uFFFD';
+  private static final byte[] NULL = {(byte) MajorType.NULL};
   private static final int STREAM_BYTES = 8 << 10;
 
   /** The length of the largest array that every JVM can create. */
@@ -143,6 +144,11 @@ final class CborReader {
     return true;
   }
 
+  /** Skips the next value if it is null. Returns whether it is. */
+  boolean skipNull() {
+    return skipIf(NULL);
+  }
+
   /** Skips the next value, of any type. */
   void skip() {
     int first = has(1) ? in.get(in.position()) & 0xFF : 0;
@@ -154,7 +160,7 @@ final class CborReader {
       default -> {
         if (first == MajorType.DOUBLE) {
           readDouble();
-        } else {
+        } else if (!skipNull()) {
           readBoolean();
         }
       }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.node.state.SnapshotContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -61,11 +62,19 @@ public final class CborSnapshots<T> {
    * written. Immutable values are shared, so keep large contents in a {@code String} or in {@link
    * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
    *
-   * @throws IllegalArgumentException if the state contains null, or a sorted collection with a
-   *     comparator
+   * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
+   *     or null while the cluster of the calling node is below level 7
    */
   public Snapshot capture(T state) {
-    Object captured = stored.capture(state, new ValuePath("write a snapshot of", type));
+    ValuePath path = new ValuePath("write a snapshot of", type).withNulls(true);
+    Object captured = stored.capture(state, path);
+    SnapshotContext context = SnapshotContext.current();
+    if (context != null && path.firstNull() != null && !context.hasNulls()) {
+      throw path.error(
+          path.firstNull()
+              + " has a null, which needs level 7; once all members run this release of the"
+              + " library, wait for upgradeDelay or run 'paxos members upgrade'");
+    }
     return out -> {
       CborWriter writer = new CborWriter(new ValuePath("write a snapshot of", type), out);
       try {
@@ -84,7 +93,7 @@ public final class CborSnapshots<T> {
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
    */
   public T restore(InputStream in) throws IOException {
-    CborReader reader = new CborReader(in, new ValuePath("restore", type));
+    CborReader reader = new CborReader(in, new ValuePath("restore", type).withNulls(true));
     try {
       return type.cast(stored.read(reader));
     } catch (UncheckedIOException e) {

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the part of CBOR (RFC 8949) that the codec uses: integers, 64-bit floats, booleans, texts,
- * byte strings, arrays and maps. Lengths are always definite, and integers take the shortest form,
- * so each value has exactly one encoding.
+ * Writes the part of CBOR (RFC 8949) that the codec uses: integers, 64-bit floats, booleans, null,
+ * texts, byte strings, arrays and maps. Lengths are always definite, and integers take the shortest
+ * form, so each value has exactly one encoding.
  */
 final class CborWriter {
 
@@ -81,6 +81,11 @@ final class CborWriter {
   void writeBoolean(boolean value) {
     reserve(1);
     bytes[size++] = (byte) (value ? MajorType.TRUE : MajorType.FALSE);
+  }
+
+  void writeNull() {
+    reserve(1);
+    bytes[size++] = (byte) MajorType.NULL;
   }
 
   void writeText(String text) {

@@ -1,10 +1,11 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Timers;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -35,13 +36,13 @@ final class CollectionTypes {
 
   private final TypeResolver resolver;
   private final Class<?> raw;
-  private final Type[] arguments;
+  private final AnnotatedType[] arguments;
   private final String place;
 
-  CollectionTypes(TypeResolver resolver, ParameterizedType type, String place) {
+  CollectionTypes(TypeResolver resolver, AnnotatedParameterizedType type, String place) {
     this.resolver = resolver;
-    this.raw = (Class<?>) type.getRawType();
-    this.arguments = type.getActualTypeArguments();
+    this.raw = TypeResolver.raw(type.getType());
+    this.arguments = type.getAnnotatedActualTypeArguments();
     this.place = place;
   }
 
@@ -49,12 +50,14 @@ final class CollectionTypes {
   @SuppressWarnings("JdkObsolete") // the application has chosen LinkedList
   @Nullable StoredType resolve() {
     if (raw == List.class && resolver.isReadOnly()) {
-      return list(List::copyOf);
+      return list(it -> hasNull(it) ? Collections.unmodifiableList(it) : List.copyOf(it));
     } else if (raw == List.class || raw == ArrayList.class) {
       return list(ArrayList::new);
     } else if (raw == LinkedList.class) {
       return list(LinkedList::new);
-    } else if (raw == Queue.class || raw == Deque.class || raw == ArrayDeque.class) {
+    } else if (raw == Queue.class || raw == Deque.class) {
+      return list(it -> hasNull(it) ? new LinkedList<>(it) : new ArrayDeque<>(it));
+    } else if (raw == ArrayDeque.class) {
       return list(ArrayDeque::new);
     } else if (raw == Set.class || raw == HashSet.class) {
       return set(KeyOrder.ENCODED, LinkedHashSet::new);
@@ -73,36 +76,44 @@ final class CollectionTypes {
     } else if (raw == EnumMap.class) {
       return map(KeyOrder.ENCODED, this::enumMap);
     } else if (raw == Timers.class) {
-      StoredType millis = resolver.resolve(long.class, place);
+      Element millis = new Element(resolver.resolve(long.class, place), Element.Nulls.NEVER);
       KeyOrder order = KeyOrder.INSERTED;
       return new TimersType(
-          new MapType(key(order), millis, order, TreeMap::new, /* isReadOnly= */ false));
+          new MapType(
+              new Element(key(order).type(), Element.Nulls.NEVER),
+              millis,
+              order,
+              TreeMap::new,
+              /* isReadOnly= */ false));
     }
     return null;
   }
 
-  private StoredType list(Function<List<Object>, Object> create) {
-    return new ListType(resolver.resolve(arguments[0], place), create);
+  /** The empty list of a missing component is immutable, and would throw when asked for null. */
+  private static boolean hasNull(List<@Nullable Object> elements) {
+    return !elements.isEmpty() && elements.contains(null);
   }
 
-  private StoredType set(KeyOrder order, Supplier<Set<Object>> create) {
+  private StoredType list(Function<List<@Nullable Object>, Object> create) {
+    return new ListType(resolver.element(arguments[0], place), create);
+  }
+
+  private StoredType set(KeyOrder order, Supplier<Set<@Nullable Object>> create) {
     return new SetType(key(order), order, create, raw == Set.class && resolver.isReadOnly());
   }
 
-  private StoredType map(KeyOrder order, Supplier<Map<Object, Object>> create) {
+  private StoredType map(KeyOrder order, Supplier<Map<@Nullable Object, @Nullable Object>> create) {
     return new MapType(
         key(order),
-        resolver.resolve(arguments[1], place),
+        resolver.element(arguments[1], place),
         order,
         create,
         raw == Map.class && resolver.isReadOnly());
   }
 
-  private StoredType key(KeyOrder order) {
-    Type type = arguments[0];
-    StoredType stored = resolver.resolve(type, place);
-    Class<?> keys =
-        (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+  private Element key(KeyOrder order) {
+    Element stored = resolver.element(arguments[0], place);
+    Class<?> keys = TypeResolver.raw(arguments[0].getType());
     if (keys.isArray()) {
       throw TypeResolver.rejected(
           place,
@@ -117,12 +128,12 @@ final class CollectionTypes {
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that it is an enum
-  private Set<Object> enumSet() {
-    return EnumSet.noneOf((Class) arguments[0]);
+  private Set<@Nullable Object> enumSet() {
+    return EnumSet.noneOf((Class) arguments[0].getType());
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that it is an enum
-  private Map<Object, Object> enumMap() {
-    return new EnumMap((Class) arguments[0]);
+  private Map<@Nullable Object, @Nullable Object> enumMap() {
+    return new EnumMap((Class) arguments[0].getType());
   }
 }

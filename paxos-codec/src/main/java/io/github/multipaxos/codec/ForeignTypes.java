@@ -28,6 +28,7 @@ final class ForeignTypes {
     final Map<String, String> parts = new TreeMap<>();
 
     final Set<String> required = new TreeSet<>();
+    final Set<String> nullable = new TreeSet<>();
   }
 
   ForeignTypes(Class<?> ownType, Set<String> names) {
@@ -43,6 +44,7 @@ final class ForeignTypes {
           type(words[1]).parts.put(words[3], words[2]);
           type(words[1]).required.add(words[3]);
         }
+        case "nullable/4" -> type(words[1]).nullable.add(words[3]);
         case "list/3", "map/4" -> {
           Type collection = type(words[1]);
           collection.kind = words[0];
@@ -84,6 +86,13 @@ final class ForeignTypes {
     }
   }
 
+  private @Nullable String part(Type type, String name, String label, String place, CborReader in) {
+    if (!in.skipNull()) {
+      return unreadable(label, place, in);
+    }
+    return type.nullable.contains(name) || label.equals(TypeNames.ANY) ? null : "null in " + place;
+  }
+
   private static @Nullable String scalar(String label, CborReader in) {
     StoredType scalar = ScalarTypes.labelled(label);
     if (scalar == null) {
@@ -112,7 +121,8 @@ final class ForeignTypes {
       String name = in.readText();
       String place = typeName + "." + name;
       String label = type.parts.get(name);
-      String problem = label == null ? "the component " + place : unreadable(label, place, in);
+      String problem =
+          label == null ? "the component " + place : part(type, name, label, place, in);
       if (problem != null) {
         return problem;
       }
@@ -129,10 +139,13 @@ final class ForeignTypes {
     return type.parts.containsKey(name) ? null : "the constant " + typeName + "." + name;
   }
 
-  /** The keys and values of a map take turns. A list has one type for both. */
+  /** The keys and values of a map take turns. */
   private @Nullable String elements(Type type, long count, String place, CborReader in) {
     for (long i = 0; i < count; i++) {
-      String problem = unreadable(i % 2 == 0 ? type.element : type.value, place, in);
+      String problem =
+          i % 2 == 0 || type.kind.equals("list")
+              ? part(type, "element", type.element, place, in)
+              : part(type, "value", type.value, place, in);
       if (problem != null) {
         return problem;
       }

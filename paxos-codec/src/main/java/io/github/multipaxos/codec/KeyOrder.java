@@ -42,6 +42,8 @@ enum KeyOrder {
       isNew = insertion.getAsBoolean();
     } catch (ClassCastException e) {
       throw path.error("the keys cannot be compared with each other: " + e.getMessage(), e);
+    } catch (NullPointerException e) {
+      throw path.error("the collection cannot have a stored key: it is null, or has a null", e);
     }
     if (!isNew && this != ENCODED) {
       throw path.error(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A list or a queue, stored as an array.
@@ -13,7 +14,8 @@ import java.util.function.Function;
  * @param element the type of the elements
  * @param create returns a value of the declared type with these elements
  */
-record ListType(StoredType element, Function<List<Object>, Object> create) implements StoredType {
+record ListType(Element element, Function<List<@Nullable Object>, Object> create)
+    implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
@@ -24,10 +26,10 @@ record ListType(StoredType element, Function<List<Object>, Object> create) imple
   }
 
   /** Captures the elements in the order of the collection. */
-  static Object[] captureAll(StoredType element, Collection<?> values, ValuePath path) {
-    Object[] elements = values.toArray(new Object[0]);
+  static @Nullable Object[] captureAll(Element element, Collection<?> values, ValuePath path) {
+    @Nullable Object[] elements = values.toArray(new Object[0]);
     for (int i = 0; i < elements.length; i++) {
-      elements[i] = element.capture(checked(elements[i], path), path);
+      elements[i] = element.capture(elements[i], path);
     }
     return elements;
   }
@@ -38,20 +40,12 @@ record ListType(StoredType element, Function<List<Object>, Object> create) imple
   }
 
   /** Writes captured elements as an array, in their order. */
-  static void writeAll(StoredType element, Object[] elements, CborWriter out) {
+  static void writeAll(Element element, @Nullable Object[] elements, CborWriter out) {
     out.startArray(elements.length);
     for (Object each : elements) {
       element.write(each, out);
     }
     out.end();
-  }
-
-  /** Rejects a null element, because no collection that is read could contain it. */
-  static Object checked(Object element, ValuePath path) {
-    if (element == null) {
-      throw path.error("the collection contains null; leave out the element");
-    }
-    return element;
   }
 
   /**
@@ -61,12 +55,16 @@ record ListType(StoredType element, Function<List<Object>, Object> create) imple
   @Override
   public Object read(CborReader in) {
     int count = in.startArray();
-    List<Object> list = new ArrayList<>();
+    List<@Nullable Object> list = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       list.add(element.read(in));
     }
     in.end();
-    return create.apply(list);
+    try {
+      return create.apply(list);
+    } catch (NullPointerException e) {
+      throw in.path().error("an ArrayDeque cannot have the stored null; declare a Deque", e);
+    }
   }
 
   @Override

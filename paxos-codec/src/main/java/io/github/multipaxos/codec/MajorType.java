@@ -31,6 +31,9 @@ final class MajorType {
   /** The whole first byte of {@code true}. */
   static final int TRUE = 0xF5;
 
+  /** The whole first byte of {@code null}. */
+  static final int NULL = 0xF6;
+
   /** The whole first byte of a 64-bit float. */
   static final int DOUBLE = 0xFB;
 
@@ -47,6 +50,7 @@ final class MajorType {
       default ->
           switch (first) {
             case FALSE, TRUE -> "a boolean";
+            case NULL -> "null";
             case DOUBLE -> "a floating-point number";
             default -> "the unknown type 0x" + Integer.toHexString(first);
           };

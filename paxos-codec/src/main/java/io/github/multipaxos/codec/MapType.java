@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map. A map that is read has the same order on every node.
@@ -16,10 +17,10 @@ import java.util.function.Supplier;
  * @param isReadOnly whether a map that is read cannot be changed
  */
 record MapType(
-    StoredType key,
-    StoredType value,
+    Element key,
+    Element value,
     KeyOrder order,
-    Supplier<Map<Object, Object>> create,
+    Supplier<Map<@Nullable Object, @Nullable Object>> create,
     boolean isReadOnly)
     implements StoredType {
 
@@ -28,10 +29,10 @@ record MapType(
   public Object capture(Object map, ValuePath path) {
     order.requireRestorable(map, path);
     Map.Entry<?, ?>[] entries = ((Map<?, ?>) map).entrySet().toArray(new Map.Entry<?, ?>[0]);
-    Object[] pairs = new Object[2 * entries.length];
+    @Nullable Object[] pairs = new Object[2 * entries.length];
     for (int i = 0; i < entries.length; i++) {
-      pairs[2 * i] = key.capture(ListType.checked(entries[i].getKey(), path), path);
-      pairs[2 * i + 1] = value.capture(ListType.checked(entries[i].getValue(), path), path);
+      pairs[2 * i] = key.capture(entries[i].getKey(), path);
+      pairs[2 * i + 1] = value.capture(entries[i].getValue(), path);
     }
     return pairs;
   }
@@ -56,7 +57,8 @@ record MapType(
     for (int i = 0; i < pairs.length; i += 2) {
       CborWriter encoded = new CborWriter(out.path());
       key.write(pairs[i], encoded);
-      if (sorted.put(encoded.toByteArray(), pairs[i + 1]) != null) {
+      sorted.put(encoded.toByteArray(), pairs[i + 1]);
+      if (sorted.size() <= i / 2) {
         throw out.path().error("the map contains two keys with the same content");
       }
     }
@@ -70,11 +72,17 @@ record MapType(
   @Override
   public Object read(CborReader in) {
     int count = in.startMap();
-    Map<Object, Object> map = create.get();
+    Map<@Nullable Object, @Nullable Object> map = create.get();
     for (int i = 0; i < count; i++) {
       Object readKey = key.read(in);
       Object readValue = value.read(in);
-      order.add(() -> map.put(readKey, readValue) == null, in.path());
+      int before = map.size();
+      order.add(
+          () -> {
+            map.put(readKey, readValue);
+            return map.size() > before;
+          },
+          in.path());
     }
     in.end();
     return isReadOnly ? Collections.unmodifiableMap(map) : map;

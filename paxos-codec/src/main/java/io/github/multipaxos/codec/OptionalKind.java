@@ -1,7 +1,7 @@
 package io.github.multipaxos.codec;
 
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -31,16 +31,16 @@ enum OptionalKind {
     return null;
   }
 
-  /** Returns the type of the value of a component that is declared with this kind. */
-  Type valueType(Type declared) {
+  /** Returns the stored form of the value of a component that is declared with this kind. */
+  StoredType valueType(AnnotatedType declared, TypeResolver resolver, String place) {
     return switch (this) {
       case OBJECT ->
-          declared instanceof ParameterizedType generic
-              ? generic.getActualTypeArguments()[0]
-              : Object.class;
-      case INT -> int.class;
-      case LONG -> long.class;
-      case DOUBLE -> double.class;
+          declared instanceof AnnotatedParameterizedType generic
+              ? resolver.resolve(generic.getAnnotatedActualTypeArguments()[0], place)
+              : resolver.resolve(Object.class, place);
+      case INT -> resolver.resolve(int.class, place);
+      case LONG -> resolver.resolve(long.class, place);
+      case DOUBLE -> resolver.resolve(double.class, place);
     };
   }
 

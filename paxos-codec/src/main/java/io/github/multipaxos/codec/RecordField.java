@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param name the stored name
  * @param encodedName the stored name in CBOR
  * @param accessor returns the value
- * @param type the type; of an {@code Optional}, the type of its value
+ * @param element the type; of an {@code Optional}, the type of its value
  * @param optional the kind of optional that the component is, or null
  * @param whenMissing the value that is not stored, and that commands without this field have; null
- *     if such commands are refused
+ *     if that is null, or if such commands are refused
  */
 record RecordField(
     String place,
@@ -25,9 +25,21 @@ record RecordField(
     String name,
     byte[] encodedName,
     Method accessor,
-    StoredType type,
+    Element element,
     @Nullable OptionalKind optional,
     @Nullable Object whenMissing) {
+
+  /** Stands for a null that is stored. */
+  static final Object NULL = new Object();
+
+  StoredType type() {
+    return element.type();
+  }
+
+  /** Returns whether the stored record may lack this component. */
+  boolean isOptional() {
+    return whenMissing != null || element.isDeclared();
+  }
 
   /** Captures the value to be stored. Returns null if it is the one that is not stored. */
   @Nullable Object captureIn(Object record, ValuePath path) {
@@ -40,7 +52,7 @@ record RecordField(
       throw new IllegalStateException("the access was granted when the codec was created", e);
     }
     if (value == null) {
-      throw path.error(place + " is null; declare it as Optional if it may have no value");
+      return captureNull(path);
     }
     // An empty collection is captured too, because it may have a comparator.
     boolean isCollection =
@@ -49,14 +61,28 @@ record RecordField(
       return null;
     }
     String outer = path.moveTo(place);
-    Object captured = type.capture(optional == null ? value : optional.unwrap(value), path);
+    Object captured = type().capture(optional == null ? value : optional.unwrap(value), path);
     path.moveTo(outer);
     return isCollection && ((Object[]) captured).length == 0 ? null : captured;
   }
 
+  /** A null is left out only if that cannot be taken for an empty or default value. */
+  private @Nullable Object captureNull(ValuePath path) {
+    if (!element.takesNull(path)) {
+      throw path.error(
+          place
+              + " is null; declare it as Optional if it may have no value, or as "
+              + ValuePath.NULLABLE);
+    }
+    String outer = path.moveTo(place);
+    path.onNull();
+    path.moveTo(outer);
+    return whenMissing == null && element.isDeclared() ? null : NULL;
+  }
+
   /** Returns {@link #whenMissing}, but never the same mutable collection twice. */
   @Nullable Object missing() {
-    Object empty = optional == null ? type.empty() : null;
+    Object empty = optional == null ? type().empty() : null;
     return empty == null ? whenMissing : empty;
   }
 
@@ -64,15 +90,15 @@ record RecordField(
   void write(Object value, CborWriter out) {
     String outer = out.path().moveTo(place);
     out.writeEncoded(encodedName);
-    type.write(value, out);
+    element.write(NULL.equals(value) ? null : value, out);
     out.path().moveTo(outer);
   }
 
-  /** Reads the value, which follows the name. */
+  /** Reads the value, which follows the name. Returns {@link #NULL} for null. */
   Object read(CborReader in) {
     String outer = in.path().moveTo(place);
-    Object value = type.read(in);
+    Object value = element.read(in);
     in.path().moveTo(outer);
-    return optional == null ? value : optional.wrap(value);
+    return value == null ? NULL : optional == null ? value : optional.wrap(value);
   }
 }

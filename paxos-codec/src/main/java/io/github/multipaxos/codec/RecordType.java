@@ -116,13 +116,15 @@ final class RecordType implements StoredType {
   private void addMissing(Object[] values, ValuePath path) {
     for (RecordField field : fields) {
       if (values[field.index()] == null) {
-        if (field.whenMissing() == null) {
+        if (!field.isOptional()) {
           throw path.error(
               "the stored value has no "
                   + field.place()
                   + "; if the component is new, add @DefaultValue or declare it as Optional");
         }
         values[field.index()] = field.missing();
+      } else if (RecordField.NULL.equals(values[field.index()])) {
+        values[field.index()] = null;
       }
     }
   }
@@ -158,8 +160,11 @@ final class RecordType implements StoredType {
         typeName(),
         label -> {
           for (RecordField field : fields) {
-            String kind = field.whenMissing() == null ? "required" : "optional";
+            String kind = field.isOptional() ? "optional" : "required";
             names.add(kind, label, field.type().describe(names), field.name());
+            if (field.element().isDeclared() && field.whenMissing() != null) {
+              names.add("nullable", label, TypeNames.ANY, field.name());
+            }
           }
           positionByName.forEach(
               (name, position) -> {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set, stored as an array. A set that is read has the same order on every node.
@@ -14,7 +15,8 @@ import java.util.function.Supplier;
  * @param create returns an empty set of the declared type
  * @param isReadOnly whether a set that is read cannot be changed
  */
-record SetType(StoredType element, KeyOrder order, Supplier<Set<Object>> create, boolean isReadOnly)
+record SetType(
+    Element element, KeyOrder order, Supplier<Set<@Nullable Object>> create, boolean isReadOnly)
     implements StoredType {
 
   @Override
@@ -46,7 +48,7 @@ record SetType(StoredType element, KeyOrder order, Supplier<Set<Object>> create,
   @Override
   public Object read(CborReader in) {
     int count = in.startArray();
-    Set<Object> set = create.get();
+    Set<@Nullable Object> set = create.get();
     for (int i = 0; i < count; i++) {
       Object each = element.read(in);
       order.add(() -> set.add(each), in.path());

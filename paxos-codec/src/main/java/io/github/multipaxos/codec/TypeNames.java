@@ -19,7 +19,11 @@ import java.util.function.Consumer;
  * enum TYPE      constant TYPE - NAME
  * list TYPE ELEMENT
  * map TYPE KEY VALUE
+ * nullable TYPE - NAME
  * </pre>
+ *
+ * <p>The last says that a component, or the {@code element} (also a key) or {@code value} of a
+ * collection, may be a stored null. Most nullable components are just optional.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
@@ -62,18 +66,31 @@ final class TypeNames {
     return label;
   }
 
-  String list(StoredType element) {
-    String elements = element.describe(this);
-    String label = "[" + elements + "]";
+  String list(Element element) {
+    String elements = element.type().describe(this);
+    String label = "[" + elements + mark(element) + "]";
     add("list", label, elements);
+    addNullable(label, element, "element");
     return label;
   }
 
-  String map(StoredType key, StoredType value) {
-    String keys = key.describe(this);
-    String values = value.describe(this);
-    String label = "{" + keys + "=" + values + "}";
+  String map(Element key, Element value) {
+    String keys = key.type().describe(this);
+    String values = value.type().describe(this);
+    String label = "{" + keys + mark(key) + "=" + values + mark(value) + "}";
     add("map", label, keys, values);
+    addNullable(label, key, "element");
+    addNullable(label, value, "value");
     return label;
+  }
+
+  private static String mark(Element element) {
+    return element.isDeclared() ? "?" : "";
+  }
+
+  private void addNullable(String label, Element element, String part) {
+    if (element.isDeclared()) {
+      add("nullable", label, ANY, part);
+    }
   }
 }

@@ -2,7 +2,10 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.watch.Feed;
+import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -94,7 +97,7 @@ final class TypeResolver {
     Set<Class<?>> seen = new HashSet<>();
     for (Converter<?> next = first;
         next != null;
-        next = converters.get(element(next.storedType()))) {
+        next = converters.get(innermost(next.storedType()))) {
       if (!seen.add(next.type())) {
         throw rejected(
             next.type().getName(), "its converter leads back to it; convert to another type");
@@ -103,9 +106,9 @@ final class TypeResolver {
   }
 
   /** Returns the class of the elements of an array without a converter, or else the class. */
-  private Class<?> element(Class<?> type) {
+  private Class<?> innermost(Class<?> type) {
     return type.isArray() && !converters.containsKey(type)
-        ? element(type.getComponentType())
+        ? innermost(type.getComponentType())
         : type;
   }
 
@@ -121,30 +124,38 @@ final class TypeResolver {
    *
    * @param place where the type is used, for errors
    */
-  StoredType resolve(Type type, String place) {
-    if (type instanceof Class<?> simple) {
-      return resolveClass(simple, place);
-    }
-    if (!(type instanceof ParameterizedType generic)) {
+  StoredType resolve(AnnotatedType annotated, String place) {
+    Type type = annotated.getType();
+    if (!(type instanceof Class || type instanceof ParameterizedType)) {
       throw rejected(place, "the type " + type.getTypeName() + " is not a definite class");
     }
-    Class<?> raw = (Class<?>) generic.getRawType();
+    Class<?> raw = raw(type);
+    if (converters.containsKey(raw)) {
+      return resolve(raw, place);
+    } else if (annotated instanceof AnnotatedArrayType array && raw != byte[].class) {
+      return new ArrayType(
+          raw.getComponentType(), element(array.getAnnotatedGenericComponentType(), place));
+    }
     StoredType collection =
-        converters.containsKey(raw) ? null : new CollectionTypes(this, generic, place).resolve();
-    return collection == null ? resolveClass(raw, place) : collection;
+        annotated instanceof AnnotatedParameterizedType generic
+            ? new CollectionTypes(this, generic, place).resolve()
+            : null;
+    return collection == null ? resolve(raw, place) : collection;
   }
 
-  private StoredType resolveClass(Class<?> type, String place) {
+  /** Returns the stored form of a class without annotations. */
+  StoredType resolve(Class<?> type, String place) {
     Converter<?> converter = converters.get(type);
     if (converter != null) {
-      return converter.around(resolveClass(converter.storedType(), place));
+      return converter.around(resolve(converter.storedType(), place));
     }
     StoredType scalar = ScalarTypes.of(type);
     if (scalar != null) {
       return scalar;
     }
     if (type.isArray()) {
-      return new ArrayType(type.getComponentType(), resolveClass(type.getComponentType(), place));
+      Class<?> part = type.getComponentType();
+      return new ArrayType(part, new Element(resolve(part, place), Element.Nulls.of(part)));
     }
     if (OptionalKind.of(type) != null) {
       throw rejected(place, "an Optional must be a component by itself, not part of another type");
@@ -159,6 +170,16 @@ final class TypeResolver {
     StoredType created = create(type, place);
     resolved.put(type, created);
     return created;
+  }
+
+  /** Returns the stored form of the elements, keys or values of a collection. */
+  Element element(AnnotatedType type, String place) {
+    return new Element(resolve(type, place), Element.Nulls.of(raw(type.getType()), type));
+  }
+
+  /** Returns the class of a type that is a class, with or without arguments. */
+  static Class<?> raw(Type type) {
+    return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
   }
 
   private StoredType create(Class<?> type, String place) {
@@ -251,8 +272,9 @@ final class TypeResolver {
       throw closed(component.getDeclaringRecord());
     }
     OptionalKind optional = OptionalKind.of(component.getType());
-    Type declared = component.getGenericType();
-    StoredType type = resolve(optional == null ? declared : optional.valueType(declared), place);
+    AnnotatedType declared = component.getAnnotatedType();
+    StoredType type =
+        optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
     Object whenMissing = optional == null ? type.empty() : optional.empty();
     DefaultValue value = component.getAnnotation(DefaultValue.class);
     return new RecordField(
@@ -261,9 +283,24 @@ final class TypeResolver {
         name,
         encoded(name),
         component.getAccessor(),
-        type,
+        new Element(type, nulls(component)),
         optional,
         value == null ? whenMissing : parse(value.value(), type, whenMissing, place));
+  }
+
+  /** The compiler passes an annotation on to those parts of the record that its targets allow. */
+  private static Element.Nulls nulls(RecordComponent component) {
+    Class<?> owner = component.getDeclaringRecord();
+    try {
+      return Element.Nulls.of(
+          component.getType(),
+          component,
+          component.getAnnotatedType(),
+          component.getAccessor(),
+          owner.getDeclaredField(component.getName()));
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException(owner + " has no field for a component", e);
+    }
   }
 
   private static Object parse(

@@ -8,10 +8,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValuePath {
 
+  /** The way to allow a null in a command. */
+  static final String NULLABLE =
+      "@Nullable, with an annotation that is visible at run time, such as JSpecify's (those of"
+          + " JetBrains, Android and Lombok are not)";
+
   private final String action;
   private final Class<?> type;
   private String field = "";
   private int depth;
+  private boolean hasNulls;
+  private @Nullable String firstNull;
 
   /**
    * Creates the path of one value.
@@ -22,6 +29,28 @@ final class ValuePath {
   ValuePath(String action, Class<?> type) {
     this.action = action;
     this.type = type;
+  }
+
+  /** Allows nulls also where none are declared, and returns this path. */
+  ValuePath withNulls(boolean isAllowed) {
+    hasNulls = isAllowed;
+    return this;
+  }
+
+  boolean hasNulls() {
+    return hasNulls;
+  }
+
+  /** Notes that the current field is null, or contains a null. */
+  void onNull() {
+    if (firstNull == null) {
+      firstNull = field.isEmpty() ? type.getSimpleName() : field;
+    }
+  }
+
+  /** Returns the first field that had a null, if any. */
+  @Nullable String firstNull() {
+    return firstNull;
   }
 
   /** Changes the current field, and returns the previous one for the call that restores it. */

@@ -29,7 +29,7 @@ final class VariantType implements StoredType {
    *
    * @param type the interface
    * @param classByName all records and enums that implement it, by their stored names
-   * @param resolver returns the stored forms of these
+   * @param resolver returns the stored forms of these classes
    */
   VariantType(Class<?> type, Map<String, Class<?>> classByName, TypeResolver resolver) {
     this.type = type;

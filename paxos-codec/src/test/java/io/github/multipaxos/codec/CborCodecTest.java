@@ -139,7 +139,8 @@ class CborCodecTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "cannot encode Note: Note.text is null; declare it as Optional if it may have no"
-                + " value");
+                + " value, or as "
+                + ValuePath.NULLABLE);
     assertThatThrownBy(() -> CborCodec.of(Note.class).encode(new Note("\uD83D")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("field Note.text: the text contains half of a surrogate pair");

@@ -176,7 +176,7 @@ class DamagedBytesTest {
         "9f", // an array of unknown length
         "5f", // a byte string of unknown length
         "c0", // a tag
-        "f6", // null
+        "f7", // undefined
         "ff", // a break
         "9b7fffffffffffffff", // an array with 2^63 - 1 elements
         "bbffffffffffffffff", // a map with 2^64 - 1 entries

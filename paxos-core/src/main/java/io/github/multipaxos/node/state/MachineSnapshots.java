@@ -19,13 +19,29 @@ public final class MachineSnapshots {
 
   /** Adds the state of the application to that of the library. */
   Checkpoint capture(Checkpoint library) {
-    Snapshot application = machine.snapshot();
+    SnapshotContext context =
+        new SnapshotContext(library.configuration().versions().hasStateChecks());
+    Snapshot application;
+    context.enter();
+    try {
+      application = machine.snapshot();
+    } finally {
+      SnapshotContext.leave();
+    }
     if (application == Snapshot.NONE && !hasStore) { // the log would be compacted for nothing
       throw new IllegalStateException(
           "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
               + " diskState(…) of the builder");
     }
-    return library.with(application);
+    return library.with(
+        out -> {
+          context.enter();
+          try {
+            application.writeTo(out);
+          } finally {
+            SnapshotContext.leave();
+          }
+        });
   }
 
   /** Restores the state of the application, which follows that of the library. */
