@@ -435,3 +435,57 @@ tests:
             exp_annotations:
               summary: "Cluster a has changed its leader more than four times in 15 minutes"
               runbook: docs/operate/runbook.md#paxosleaderchangesoften
+
+  - name: two groups of a host have the warning COMMAND_HANGS, and another node has a different one
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="COMMAND_HANGS"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="COMMAND_HANGS"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="COMMAND_HANGS"}', values: '0x9'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="OPTIONS"}', values: '1x9'}
+    alert_rule_test:
+      - {alertname: PaxosCommandHangs, eval_time: 0m, exp_alerts: []}
+      - alertname: PaxosCommandHangs
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a does not return from a command"
+              runbook: docs/operate/runbook.md#paxoscommandhangs
+      - {alertname: PaxosCommandHangs, eval_time: 5m, exp_alerts: []}
+
+  - name: two groups of a host have the warning SNAPSHOT_FAILED, and another node has a different one
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="SNAPSHOT_FAILED"}', values: '1x17 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="SNAPSHOT_FAILED"}', values: '1x17 0x5'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="SNAPSHOT_FAILED"}', values: '0x23'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="OPTIONS"}', values: '1x23'}
+    alert_rule_test:
+      - {alertname: PaxosSnapshotFails, eval_time: 14m, exp_alerts: []}
+      - alertname: PaxosSnapshotFails
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a cannot take a snapshot, so its log grows"
+              runbook: docs/operate/runbook.md#paxossnapshotfails
+      - {alertname: PaxosSnapshotFails, eval_time: 19m, exp_alerts: []}
+
+  - name: two groups of a host have the warning NOT_COMPARED, and another node has a different one
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="NOT_COMPARED"}', values: '1x362 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="NOT_COMPARED"}', values: '1x362 0x5'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="NOT_COMPARED"}', values: '0x368'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="OPTIONS"}', values: '1x368'}
+    alert_rule_test:
+      - {alertname: PaxosNotCompared, eval_time: 359m, exp_alerts: []}
+      - alertname: PaxosNotCompared
+        eval_time: 361m
+        exp_alerts:
+          - exp_labels: {severity: info, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has not been compared with a majority for 6 hours"
+              runbook: docs/operate/runbook.md#paxosnotcompared
+      - {alertname: PaxosNotCompared, eval_time: 364m, exp_alerts: []}

@@ -152,6 +152,40 @@ groups:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has found damaged records in its log"
           runbook: docs/operate/runbook.md#paxoslogdamaged
 
+      - alert: PaxosCommandHangs
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="COMMAND_HANGS"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} does not return from a command"
+          runbook: docs/operate/runbook.md#paxoscommandhangs
+
+      - alert: PaxosSnapshotFails
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="SNAPSHOT_FAILED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} cannot take a snapshot, so its log grows"
+          runbook: docs/operate/runbook.md#paxossnapshotfails
+
+      # Normal during a deployment, and for a while after it if the cluster is quiet.
+      - alert: PaxosNotCompared
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="NOT_COMPARED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 6h
+        labels:
+          severity: info
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has not been compared with a majority for 6 hours"
+          runbook: docs/operate/runbook.md#paxosnotcompared
+
       - alert: PaxosCertificateExpires
         expr: paxos_certificate_valid_seconds < 14 * 86400
         for: 1h

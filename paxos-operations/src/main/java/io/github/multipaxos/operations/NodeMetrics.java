@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.NodeId;
@@ -35,6 +36,17 @@ public final class NodeMetrics implements AutoCloseable {
   static final String CERTIFICATE = "paxos.certificate.valid";
   static final String CERTIFICATE_MEANING =
       "how long the certificate of the node is still valid; no value without TLS";
+
+  private static final List<String> WARNINGS =
+      List.of(
+          NodeWarning.COMMAND_HANGS,
+          NodeWarning.DOWNLOAD_FAILED,
+          NodeWarning.NOT_COMPARED,
+          NodeWarning.OPTIONS,
+          NodeWarning.SHORTAGE,
+          NodeWarning.SILENT_PEER,
+          NodeWarning.SKIP_NOT_STORED,
+          NodeWarning.SNAPSHOT_FAILED);
 
   private final PaxosNode<?, ?> node;
   private final MeterRegistry registry;
@@ -95,6 +107,7 @@ public final class NodeMetrics implements AutoCloseable {
       PaxosNode<?, ?> node, MeterRegistry registry, Tags tags, ToIntFunction<NodeId> peerTag) {
     NodeMetrics metrics = new NodeMetrics(node, registry, tags, peerTag);
     metrics.addHealth();
+    WARNINGS.forEach(metrics::addWarning);
     metrics.addSlots();
     metrics.addOperations();
     metrics.addPeers();
@@ -135,6 +148,18 @@ public final class NodeMetrics implements AutoCloseable {
         "paxos.leader.changes",
         "how often the leader changed; not counted if it continues after a membership change",
         history::leaderChanges);
+  }
+
+  private void addWarning(String code) {
+    meters.add(
+        Gauge.builder("paxos.warning", node, it -> oneIf(hasWarning(it, code)))
+            .description("1 while the node has the warning with this code")
+            .tags(tags.and("code", code))
+            .register(registry));
+  }
+
+  private static boolean hasWarning(PaxosNode<?, ?> node, String code) {
+    return node.details().warnings().stream().anyMatch(it -> it.code().equals(code));
   }
 
   private void addSlots() {

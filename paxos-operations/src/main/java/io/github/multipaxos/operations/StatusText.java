@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
@@ -35,6 +36,8 @@ final class StatusText {
         status.identity().cluster().name(),
         verdict(health));
     health.reasons().forEach(reason -> add(text, "%s\n", reason));
+    List<String> codes = details.warnings().stream().map(NodeWarning::code).distinct().toList();
+    text.append(codes.isEmpty() ? "" : "warnings: " + String.join(", ", codes) + "\n");
     add(text, "\n" + ROW, "NODE", "ROLE", "CONNECTION", "BEHIND", "ADDRESS");
     status.members().members().forEach((node, member) -> addMember(text, node, member, details));
     List<String> problems = new ArrayList<>(MembersText.problems(details));

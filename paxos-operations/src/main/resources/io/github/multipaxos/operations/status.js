@@ -58,7 +58,8 @@ function showHealth(state, verdict, reasons, advice) {
 }
 
 function health(status) {
-  const reasons = status.reasons.map((it) => it.charAt(0).toUpperCase() + it.slice(1) + '.');
+  const codes = new Map(status.warnings.map((it) => [it.message, ` (${it.code})`]));
+  const reasons = status.reasons.map((it) => it.charAt(0).toUpperCase() + it.slice(1) + (codes.get(it) ?? '') + '.');
   if (!status.live) {
     showHealth('bad', 'This node does not work', reasons, '');
   } else if (!status.ready) {

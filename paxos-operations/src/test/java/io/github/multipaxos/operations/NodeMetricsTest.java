@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.message.Message;
@@ -19,6 +20,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Causes what each metric shows, and sees it move. */
@@ -182,9 +185,34 @@ class NodeMetricsTest {
       assertThat(node.propose(1L)).failsWithin(MAX_WAIT);
 
       assertThat(value("paxos.storage.short")).isEqualTo(1);
+      assertThat(value("paxos.warning", "code", NodeWarning.SHORTAGE)).isEqualTo(1);
+      assertThat(value("paxos.warning", "code", NodeWarning.COMMAND_HANGS)).isZero();
       assertThat(value("paxos.voters.spare")).isEqualTo(-1);
       assertThat(value("paxos.ready")).isZero();
       awaitValue(1, "paxos.proposals", "outcome", "rejected", "reason", "storage");
+    }
+  }
+
+  @Test
+  void hasEveryWarningAndLeavesANodeReadyWithThoseOfADeployment() throws Exception {
+    try (Total.Cluster cluster = Total.cluster(1)) {
+      NodeMetrics.bind(cluster.node(1), registry);
+      cluster.node(1).whenReady().join();
+      List<NodeWarning> warnings =
+          Stream.of(
+                  NodeWarning.NOT_COMPARED, NodeWarning.SNAPSHOT_FAILED, NodeWarning.COMMAND_HANGS)
+              .map(code -> NodeWarning.of(code, "words"))
+              .toList();
+
+      String text = StatusText.of(cluster.node(1).details().withWarnings(warnings), List.of());
+
+      assertThat(text)
+          .contains(" is ready\n", "warnings: NOT_COMPARED, SNAPSHOT_FAILED, COMMAND_HANGS\n");
+      for (Field code : NodeWarning.class.getFields()) {
+        assertThat(registry.find("paxos.warning").tag("code", code.getName()).gauge())
+            .as(code.getName())
+            .isNotNull();
+      }
     }
   }
 

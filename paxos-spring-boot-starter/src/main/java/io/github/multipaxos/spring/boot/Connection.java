@@ -1,6 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What this application has of the cluster, whether the starter or the application has made it.
@@ -96,6 +98,16 @@ record Connection(
       details.put("groups", roles);
     }
     details.put("reasons", health.reasons());
+    List<String> warnings =
+        host.<Stream<PaxosNode<?, ?>>>map(it -> it.groups().values().stream())
+            .orElseGet(node::stream)
+            .flatMap(it -> it.details().warnings().stream())
+            .map(NodeWarning::code)
+            .distinct()
+            .toList();
+    if (!warnings.isEmpty()) {
+      details.put("warnings", warnings);
+    }
     return details;
   }
 }
