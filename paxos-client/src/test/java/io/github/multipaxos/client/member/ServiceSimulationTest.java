@@ -143,6 +143,46 @@ class ServiceSimulationTest {
     assertThat(failureOf(Forgetful::new)).contains("nextDeadlineMillis");
   }
 
+  private static String failureOf(Simulation<Alarms, Long, Long> simulation) {
+    return simulation.attempt().finding().orElseThrow().describe("", "");
+  }
+
+  @Test
+  void checksResultsAndEventsWithTheirCodecs() {
+    Codec<Long> refusing = Codec.of(value -> null, bytes -> 0L);
+    Codec<Long> lossy = Codec.of(value -> new byte[0], bytes -> 0L);
+    var sound = simulation(Alarms::new).results(Codec.longs()).events(Codec.longs()).seed(7);
+
+    assertThat(sound.attempt().finding()).isEmpty();
+    assertThat(failureOf(sound.results(refusing)))
+        .contains("U2: the codec cannot encode the result of command", sound.line().toString());
+    assertThat(failureOf(sound.results(lossy))).contains("does not preserve the result");
+    assertThat(failureOf(sound.events(refusing))).contains("cannot encode an event of slot");
+    assertThat(failureOf(sound.events(lossy))).contains("does not preserve an event");
+    assertThat(failureOf(sound.reads(random -> 1L, (alarms, read) -> null)))
+        .contains("cannot encode the result of the read 1");
+  }
+
+  @Test
+  void findsASnapshotThatFailsOnlyOnce() {
+    AtomicLong written = new AtomicLong();
+    class Failing extends Alarms {
+      @Override
+      public Snapshot snapshot() {
+        Snapshot whole = super.snapshot();
+        return out -> {
+          if (written.incrementAndGet() == 1) {
+            throw new IllegalArgumentException("State.owner is null");
+          }
+          whole.writeTo(out);
+        };
+      }
+    }
+
+    assertThat(failureOf(simulation(Failing::new).duration(Duration.ofSeconds(20))))
+        .contains("cannot write a snapshot after", "State.owner is null");
+  }
+
   @Test
   void findsEventsThatDifferBetweenReplicas() {
     AtomicLong shared = new AtomicLong();

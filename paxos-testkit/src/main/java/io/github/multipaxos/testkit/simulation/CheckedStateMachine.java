@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
@@ -75,16 +76,78 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
   @Override
   public Snapshot snapshot() {
     int taken = places;
-    Snapshot inner = machine.snapshot();
+    Snapshot inner;
+    try {
+      inner = machine.snapshot();
+    } catch (RuntimeException | Error e) {
+      failSnapshot(taken, e);
+      throw e;
+    }
     return out -> {
       DataOutputStream data = new DataOutputStream(out);
       data.writeInt(taken);
       byte[] padding = new byte[snapshotPadding];
       Arrays.fill(padding, (byte) node.value()); // snapshots of one slot may differ between nodes
       data.write(padding);
-      inner.writeTo(data);
+      Target target = new Target(data);
+      try {
+        inner.writeTo(new DataOutputStream(target));
+      } catch (IOException | RuntimeException | Error e) {
+        if (!target.hasFailed) {
+          failSnapshot(taken, e);
+        }
+        throw e;
+      }
       world.onSnapshot(data.size());
     };
+  }
+
+  /** A node only warns, and the state may be writable again when the run ends (invariant U1). */
+  private void failSnapshot(int taken, Throwable e) {
+    world.fail(
+        new SimulationFailure(
+            "U1",
+            "the state machine cannot write a snapshot after " + taken + " commands: " + e,
+            e));
+  }
+
+  /** Tells the injected faults of the disk from those of the state machine. */
+  private static final class Target extends OutputStream {
+    private final OutputStream out;
+    private boolean hasFailed;
+
+    Target(OutputStream out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      watch(to -> to.write(value));
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      watch(to -> to.write(bytes, offset, length));
+    }
+
+    @Override
+    public void flush() throws IOException {
+      watch(OutputStream::flush);
+    }
+
+    @Override
+    public void close() throws IOException {
+      watch(OutputStream::close);
+    }
+
+    private void watch(Snapshot call) throws IOException {
+      try {
+        call.writeTo(out);
+      } catch (IOException | RuntimeException | Error e) {
+        hasFailed = true;
+        throw e;
+      }
+    }
   }
 
   @Override

@@ -74,6 +74,11 @@ final class FeedCheck<C, R> {
     while (!deliveries.isEmpty()) {
       deliveries.remove().run();
     }
+    for (Recorded<C, R> each : recorded) {
+      for (Object event : each.events().bySlot().getOrDefault(slot, List.of())) {
+        world.plan().application().checkEvent().check(event, () -> "an event of slot " + slot);
+      }
+    }
   }
 
   /** Watches a process that has started, from slots behind and ahead of it. */

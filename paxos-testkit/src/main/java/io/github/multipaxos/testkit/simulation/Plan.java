@@ -42,6 +42,8 @@ record Plan<C, R>(
    * @param reads what clients read
    * @param wakeUps its sources of deadlines
    * @param watched its feeds, once for each prefix that is watched
+   * @param checkResult checks that the codec preserves a result
+   * @param checkEvent does the same for an event
    */
   record Application<C, R>(
       Supplier<? extends StateMachine<C, R>> machine,
@@ -50,7 +52,9 @@ record Plan<C, R>(
       Function<? super StateMachine<C, R>, Object> digest,
       ReadPlan<C, R> reads,
       List<WakeUp<C, R>> wakeUps,
-      List<Watched<C, R>> watched) {}
+      List<Watched<C, R>> watched,
+      RoundTrip checkResult,
+      RoundTrip checkEvent) {}
 
   /** A source of deadlines, and the command that the leader proposes when one is due. */
   record WakeUp<C, R>(ToLongFunction<StateMachine<C, R>> deadlineMillis, C command) {}

@@ -40,6 +40,7 @@ final class Reference<C, R> {
   private final StateMachine<C, R> machine;
   private final Codec<NumberedCommand<C>> codec;
   private final Function<? super StateMachine<C, R>, Object> digest;
+  private final RoundTrip checkResult;
   private final List<AppliedCommand<C, R>> applied = new ArrayList<>();
   private final Map<Long, C> proposed = new HashMap<>();
   private final List<Object> digests = new ArrayList<>();
@@ -70,10 +71,12 @@ final class Reference<C, R> {
   Reference(
       StateMachine<C, R> machine,
       Codec<NumberedCommand<C>> codec,
-      Function<? super StateMachine<C, R>, Object> digest) {
+      Function<? super StateMachine<C, R>, Object> digest,
+      RoundTrip checkResult) {
     this.machine = machine;
     this.codec = codec;
     this.digest = digest;
+    this.checkResult = checkResult;
     digests.add(digest.apply(machine));
   }
 
@@ -126,10 +129,11 @@ final class Reference<C, R> {
     return Bytes.wrap(encoded);
   }
 
-  /** Applies a command. Checks invariant U1. */
+  /** Applies a command. Checks invariants U1 and U2. */
   private AppliedCommand<C, R> apply(long number, C command, Moment at, Bytes encoded) {
+    R result;
     try {
-      return new AppliedCommand<>(number, command, at, machine.apply(command, at), encoded);
+      result = machine.apply(command, at);
     } catch (RuntimeException | AssertionError e) {
       throw new SimulationFailure(
           "U1",
@@ -143,6 +147,8 @@ final class Reference<C, R> {
               + e,
           e);
     }
+    checkResult.check(result, () -> "the result of command #" + number + " " + command);
+    return new AppliedCommand<>(number, command, at, result, encoded);
   }
 
   /**

@@ -20,7 +20,7 @@ final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, Sessi
 
   ServedMachine(OwningStateMachine<C, R> own) {
     this.own = own;
-    // A simulation has no codec of results, and needs none.
+    // The results of the reference are checked with the codec, so sessions need none.
     Codec<R> results =
         Codec.of(
             result -> new byte[0],

@@ -38,7 +38,13 @@ final class ServicePlan {
                 new State(own.digest().apply(own(any)), own(any).nextDeadlineMillis()),
             reads(own.reads()),
             wakeUps(own.wakeUps()),
-            watched(own.watched(), sample)),
+            watched(own.watched(), sample),
+            (response, what) -> {
+              if (((SessionResponse<?>) response).reply() instanceof SessionReply.Applied<?> it) {
+                own.checkResult().check(it.result(), what);
+              }
+            },
+            own.checkEvent()),
         plan.line(),
         plan.faults(),
         clients,

@@ -36,15 +36,16 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A simulation finds these defects of a state machine: replicas that give different results or
- * end in different states, exceptions, and snapshots that do not restore the state. Every run ends
- * by restoring snapshots into new and used state machines. These must have the same digests as the
- * original, give the same results, and, if their own snapshot has other content, have the same
- * fields apart from {@code transient} ones.
+ * end in different states, exceptions, and snapshots that fail or do not restore the state. Every
+ * run ends by restoring snapshots into new and used state machines. These must have the same
+ * digests as the original, give the same results, and, if their own snapshot has other content,
+ * have the same fields apart from {@code transient} ones.
  *
  * <p>An {@link OwningStateMachine}, such as a {@code ServiceMachine}, runs as in an {@code
  * Endpoint}: its commands arrive in sessions, which are closed or expire, {@code onTime} is called
  * before each command and at its deadlines, and its feed is watched. It needs neither {@link
- * #wakeUp} nor {@link #feed}.
+ * #wakeUp} nor {@link #feed}. Pass the codecs of its service to {@link #results} and {@link
+ * #events}.
  *
  * <p>The state must be in memory. For a {@link io.github.multipaxos.DiskState}, use {@link
  * io.github.multipaxos.testkit.disk.DiskStateCheck}.
@@ -72,7 +73,9 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   private record Parts<C, R>(
       List<Plan.WakeUp<C, R>> wakeUps,
       List<Plan.Watched<C, R>> watched,
-      @Nullable Function<Servers<StateMachine<C, R>, C, R>, Workload> workload) {}
+      @Nullable Function<Servers<StateMachine<C, R>, C, R>, Workload> workload,
+      @Nullable Codec<R> results,
+      @Nullable Codec<?> events) {}
 
   private Simulation(
       Supplier<M> machine,
@@ -110,12 +113,37 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
         null,
         new Plan.ReadPlan<>(random -> null, (any, nothing) -> null),
         new RunObserver<>() {},
-        new Parts<>(List.of(), List.of(), null));
+        new Parts<>(List.of(), List.of(), null, null, null));
   }
 
   /** Sets the codec and the commands that clients propose. Required. */
   public Simulation<M, C, R> commands(Codec<C> codec, Function<RandomSource, C> command) {
     return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
+  }
+
+  /**
+   * Sets the codec of results, such as {@code service.replies()}. The run fails unless the result
+   * of each command and {@linkplain #reads read} is encoded and comes back equal. Like sessions,
+   * the simulation uses {@link Codec#withNulls}.
+   *
+   * @since 0.1.0
+   */
+  public Simulation<M, C, R> results(Codec<R> results) {
+    Objects.requireNonNull(results, "results(…) needs a codec, which is null");
+    return with(
+        new Parts<>(parts.wakeUps(), parts.watched(), parts.workload(), results, parts.events()));
+  }
+
+  /**
+   * Sets the codec of events, such as {@code service.events()}, and checks each event of the
+   * {@linkplain #feed feeds} as {@link #results} checks a result.
+   *
+   * @since 0.1.0
+   */
+  public Simulation<M, C, R> events(Codec<?> events) {
+    Objects.requireNonNull(events, "events(…) needs a codec, which is null");
+    return with(
+        new Parts<>(parts.wakeUps(), parts.watched(), parts.workload(), parts.results(), events));
   }
 
   /**
@@ -152,7 +180,8 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     Objects.requireNonNull(command, "wakeUp(…) needs a command, which is null");
     List<Plan.WakeUp<C, R>> wakeUps = new ArrayList<>(parts.wakeUps());
     wakeUps.add(new Plan.WakeUp<>(any -> deadlineMillis.applyAsLong((M) any), command));
-    return with(new Parts<>(wakeUps, parts.watched(), parts.workload()));
+    return with(
+        new Parts<>(wakeUps, parts.watched(), parts.workload(), parts.results(), parts.events()));
   }
 
   /**
@@ -169,7 +198,8 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     List<Plan.Watched<C, R>> watched = new ArrayList<>(parts.watched());
     Stream.concat(Stream.of(""), Stream.of(prefixes))
         .forEach(prefix -> watched.add(new Plan.Watched<>(any -> feed.apply((M) any), prefix)));
-    return with(new Parts<>(parts.wakeUps(), watched, parts.workload()));
+    return with(
+        new Parts<>(parts.wakeUps(), watched, parts.workload(), parts.results(), parts.events()));
   }
 
   /** Sets what creates clients with logic of their own, once for each run. */
@@ -177,7 +207,11 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   Simulation<M, C, R> workload(Function<Servers<M, C, R>, Workload> workload) {
     return with(
         new Parts<>(
-            parts.wakeUps(), parts.watched(), any -> workload.apply((Servers<M, C, R>) any)));
+            parts.wakeUps(),
+            parts.watched(),
+            any -> workload.apply((Servers<M, C, R>) any),
+            parts.results(),
+            parts.events()));
   }
 
   private Simulation<M, C, R> with(Parts<C, R> changed) {
@@ -305,9 +339,28 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     }
     Function<? super StateMachine<C, R>, Object> digestOf =
         any -> Objects.requireNonNull(digest.apply((M) any), "a digest must not be null");
+    RoundTrip checkResult = RoundTrip.of(parts.results());
+    Plan.ReadPlan<C, R> checkedReads =
+        new Plan.ReadPlan<>(
+            reads.command(),
+            (StateMachine<C, R> any, C read) -> {
+              R result = reads.peek().apply(any, read);
+              if (read != null) {
+                checkResult.check(result, () -> "the result of the read " + read);
+              }
+              return result;
+            });
     return new Plan<>(
         new Plan.Application<>(
-            machines, codec, command, digestOf, reads, parts.wakeUps(), parts.watched()),
+            machines,
+            codec,
+            command,
+            digestOf,
+            checkedReads,
+            parts.wakeUps(),
+            parts.watched(),
+            checkResult,
+            RoundTrip.of(parts.events())),
         line,
         faults,
         observer,

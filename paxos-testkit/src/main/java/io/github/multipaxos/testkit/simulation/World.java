@@ -74,7 +74,8 @@ final class World<C, R> {
           referenceMachine.innermost().getClass().getName()
               + " is a DiskState, but a simulation has no files; check it with DiskStateCheck");
     }
-    this.reference = new Reference<>(referenceMachine, codec(), application.digest());
+    this.reference =
+        new Reference<>(referenceMachine, codec(), application.digest(), application.checkResult());
     this.feeds = new FeedCheck<>(this, referenceMachine);
     this.global = new GlobalLog(epochs, operations, this::place);
     this.votingRights = new VotingRights(settings.size(), epochs);
