@@ -38,5 +38,13 @@ public final class ErrorCodes {
    */
   public static final String UNREADABLE_COMMAND = "UNREADABLE_COMMAND";
 
+  /**
+   * A member's codec cannot encode a result or an event, or cannot decode a stored result. A
+   * command was applied, and has the reason {@code RESULT_LOST}. A query or a watch is refused.
+   *
+   * @since 0.1.0
+   */
+  public static final String CODEC_FAILED = "CODEC_FAILED";
+
   private ErrorCodes() {}
 }

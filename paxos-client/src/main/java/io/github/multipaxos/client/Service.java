@@ -33,8 +33,8 @@ public final class Service<C, R, E> {
       ToIntFunction<? super C> versions) {
     this.name = name;
     this.requests = Objects.requireNonNull(requests, "requests");
-    this.replies = Objects.requireNonNull(replies, "replies");
-    this.events = Objects.requireNonNull(events, "events");
+    this.replies = replies;
+    this.events = events;
     this.validator = Objects.requireNonNull(validator, "validator");
     this.versions = Objects.requireNonNull(versions, "versions");
   }
@@ -55,7 +55,13 @@ public final class Service<C, R, E> {
               + name
               + "'");
     }
-    return new Service<>(name, requests, replies, events, request -> {}, request -> 1);
+    return new Service<>(
+        name,
+        requests,
+        Objects.requireNonNull(replies, "replies").withNulls(),
+        Objects.requireNonNull(events, "events").withNulls(),
+        request -> {},
+        request -> 1);
   }
 
   /**
@@ -89,12 +95,12 @@ public final class Service<C, R, E> {
     return requests;
   }
 
-  /** Returns the codec of results. */
+  /** Returns the codec of results: {@link Codec#withNulls} of the given one. */
   public Codec<R> replies() {
     return replies;
   }
 
-  /** Returns the codec of events. */
+  /** Returns the codec of events: {@link Codec#withNulls} of the given one. */
   public Codec<E> events() {
     return events;
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.register;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
@@ -109,7 +110,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
    */
   public CompletableFuture<V> decide(String key, V value, Duration timeout) {
     KeyEncoding.check(key);
-    Claim claim = new Claim(key, Bytes.wrap(codec.encode(value)));
+    Claim claim = new Claim(key, Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, value)));
     if (claim.value().size() > VALUE_BYTES_LIMIT) {
       return CompletableFuture.failedFuture(tooLarge(claim));
     }

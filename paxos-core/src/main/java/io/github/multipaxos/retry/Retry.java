@@ -78,7 +78,7 @@ public final class Retry<T> {
     try {
       var unused =
           call.apply(Duration.ofNanos(policy.attemptNanos(leftNanos))).whenComplete(this::ended);
-    } catch (RuntimeException e) {
+    } catch (Exception | Error e) { // of a codec; a session must still release the sequence number
       outcome.completeExceptionally(e);
     }
   }

@@ -31,9 +31,15 @@ final class ResultCache {
    * Caches the result of a session's command, and evicts the oldest results of any session if the
    * cache is full. If the result exceeds {@link SessionLimits#maxResultBytes}, the session records
    * only that the command was applied.
+   *
+   * @param result null if it cannot be encoded. It still takes a number, which is in the digest, so
+   *     that a replica whose codec succeeds does not differ
    */
-  void put(SessionState session, long sequence, byte[] result) {
-    if (result.length > limits.maxResultBytes()) {
+  void put(SessionState session, long sequence, byte @Nullable [] result) {
+    if (result == null) {
+      lastNumber++;
+      restore(session, sequence, 0, null);
+    } else if (result.length > limits.maxResultBytes()) {
       restore(session, sequence, 0, null);
     } else {
       restore(session, sequence, ++lastNumber, result);

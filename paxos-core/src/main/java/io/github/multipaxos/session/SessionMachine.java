@@ -4,7 +4,9 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.session.SessionCommand.Close;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionCommand.KeepAlive;
@@ -16,6 +18,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ public final class SessionMachine<C, R>
   private final int resultNames;
   private final SessionLimits limits;
   private final transient BiFunction<Exec<C>, Moment, R> withoutSession;
+  private final transient RareWarning codecWarning = new RareWarning(SessionMachine.class);
   private SessionTable table;
 
   /**
@@ -51,12 +55,14 @@ public final class SessionMachine<C, R>
    *
    * @param machine the application's state machine
    * @param resultCodec serializes results, which are stored for retries. A decoded result must
-   *     equal the original
+   *     equal the original. The sessions use its {@link Codec#withNulls}. If it fails, the command
+   *     stays applied, its client gets an error, and a retry gets {@link
+   *     SessionReply.ResultDropped}
    * @param limits the limits for sessions; the same on every node
    */
   public SessionMachine(StateMachine<C, R> machine, Codec<R> resultCodec, SessionLimits limits) {
     this.machine = machine;
-    this.resultCodec = resultCodec;
+    this.resultCodec = resultCodec.withNulls();
     this.resultNames = resultCodec.names().stream().mapToInt(String::hashCode).sum();
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
@@ -134,8 +140,15 @@ public final class SessionMachine<C, R>
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
     R result = application.apply(exec, at);
-    table.putResult(session, sequence, resultCodec.encode(result));
-    return new SessionReply.Applied<>(result);
+    SessionReply<R> reply = new SessionReply.Applied<>(result);
+    byte[] encoded = null;
+    try {
+      encoded = Objects.requireNonNull(resultCodec.encode(result), "encode() returned null");
+    } catch (Throwable e) { // the command has taken effect, and would fail alike on every replica
+      lose(reply, "its result cannot be encoded", e);
+    }
+    table.putResult(session, sequence, encoded);
+    return reply;
   }
 
   private SessionReply<R> repeated(byte @Nullable [] bytes) {
@@ -143,12 +156,19 @@ public final class SessionMachine<C, R>
       return bytes == null
           ? new SessionReply.ResultDropped<>()
           : new SessionReply.Applied<>(resultCodec.decode(Bytes.wrap(bytes).buffer()));
-    } catch (RuntimeException | Error e) {
-      if (resultNames != 0 && e instanceof IllegalArgumentException) {
-        return new SessionReply.ResultDropped<>(); // from the snapshot of another release
-      }
-      throw UpkeepFailure.in("decode() of a stored result", e);
+    } catch (OutOfMemoryError e) {
+      throw e; // the other replicas can answer, and this one would differ from them
+    } catch (Throwable e) {
+      SessionReply<R> dropped = new SessionReply.ResultDropped<>();
+      lose(dropped, "its stored result cannot be decoded", e);
+      return dropped;
     }
+  }
+
+  private void lose(SessionReply<R> reply, String what, Throwable cause) {
+    String problem = what + "; correct the result or the codec of results";
+    LostResults.mark(reply, problem + " (" + cause + ")");
+    codecWarning.log("a command was applied, but " + problem, cause);
   }
 
   private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, long nowMillis) {

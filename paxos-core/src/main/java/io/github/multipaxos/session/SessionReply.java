@@ -17,8 +17,8 @@ public sealed interface SessionReply<R> {
 
   /**
    * The command was applied by an earlier attempt, but its result is no longer stored: it was
-   * larger than {@link SessionLimits#maxResultBytes}, or was dropped to make room for later
-   * results. The command was not applied again.
+   * larger than {@link SessionLimits#maxResultBytes}, was dropped to make room for later results,
+   * or its codec has failed. The command was not applied again.
    */
   record ResultDropped<R>() implements SessionReply<R> {}
 

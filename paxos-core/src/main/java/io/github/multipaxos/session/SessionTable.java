@@ -118,7 +118,7 @@ final class SessionTable {
     cache.removeAcknowledged(session);
   }
 
-  void putResult(SessionState session, long sequence, byte[] result) {
+  void putResult(SessionState session, long sequence, byte @Nullable [] result) {
     cache.put(session, sequence, result);
   }
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.watch;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.logging.RareWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,10 +26,14 @@ public final class Feed<E> {
   /** About what an event takes of the heap besides its key and its own size. */
   private static final int EVENT_BYTES = 128;
 
+  /** The size of an event whose own is not known. */
+  private static final int GUESSED_BYTES = 1024;
+
   // Transient, because a feed is a field of a state machine but no part of the replicated state.
   private final transient ToIntFunction<? super E> size;
   private final transient Ring<E> ring;
   private final transient List<Ring.Keyed<E>> published = new ArrayList<>();
+  private final transient RareWarning sizeWarning = new RareWarning(Feed.class);
   private transient long publishedBytes;
   private transient @Nullable Thread applying;
   private transient volatile boolean isDriven;
@@ -42,7 +47,8 @@ public final class Feed<E> {
    * Returns a feed that keeps the latest events, and always those of the latest slot.
    *
    * @param maxBytes how much to keep; an event counts with its size, its key and 128 bytes
-   * @param size estimates the size of an event in bytes
+   * @param size estimates the size of an event in bytes. It is not called for null. If it throws,
+   *     the event counts as 1 KiB
    * @throws IllegalArgumentException if {@code maxBytes} is below 1
    */
   public static <E> Feed<E> retaining(long maxBytes, ToIntFunction<? super E> size) {
@@ -56,12 +62,11 @@ public final class Feed<E> {
    * Publishes an event, which subscribers receive when the whole slot has been applied. Does
    * nothing if the feed has no node, as in a unit test of the state machine.
    *
+   * @param event may be null, if the codec of remote subscribers carries that
    * @throws IllegalStateException if called outside {@code apply}
    */
   public void publish(String key, E event) {
-    Ring.Keyed<E> keyed =
-        new Ring.Keyed<>(
-            Objects.requireNonNull(key, "key"), Objects.requireNonNull(event, "event"));
+    Ring.Keyed<E> keyed = new Ring.Keyed<>(Objects.requireNonNull(key, "key"), event);
     if (!isDriven) {
       return;
     }
@@ -71,7 +76,16 @@ public final class Feed<E> {
               + " command that publishes it");
     }
     published.add(keyed);
-    publishedBytes += (long) EVENT_BYTES + key.length() + Math.max(0, size.applyAsInt(event));
+    publishedBytes += (long) EVENT_BYTES + key.length() + sizeOf(event);
+  }
+
+  private int sizeOf(@Nullable E event) {
+    try {
+      return event == null ? 0 : Math.max(0, size.applyAsInt(event));
+    } catch (Throwable e) { // often it encodes the event; an estimate is not worth every replica
+      sizeWarning.log("the size of an event is guessed; correct the function of Feed.retaining", e);
+      return GUESSED_BYTES;
+    }
   }
 
   /**

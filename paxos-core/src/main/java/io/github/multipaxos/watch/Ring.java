@@ -98,7 +98,7 @@ final class Ring<E> {
       WeakReference<List<E>> earlier = shared.get(selection);
       List<E> list = earlier == null ? null : earlier.get();
       if (list == null) {
-        list = List.copyOf(found); // which an update does not copy again
+        list = EventList.copyOf(found); // which an update does not copy again
         shared.put(selection, new WeakReference<>(list));
       }
       return list;

@@ -16,12 +16,12 @@ public sealed interface Update<E> {
    * The events of one slot whose keys have the watched prefix.
    *
    * @param slot the slot
-   * @param events at least one event, in the order of publication
+   * @param events at least one event, in the order of publication; null where null was published
    */
   record Events<E>(long slot, List<E> events) implements Update<E> {
     /** Copies the events. */
     public Events {
-      events = List.copyOf(events);
+      events = EventList.copyOf(events);
     }
   }
 

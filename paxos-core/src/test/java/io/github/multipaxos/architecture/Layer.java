@@ -24,7 +24,7 @@ enum Layer {
   /** The API for applications: the root package, except for the entry class. */
   API("", "model", "spi", "text", "files"),
   /** Feeds, which a state machine fills and the node drives. */
-  WATCH("watch", ""),
+  WATCH("watch", "", "logging"),
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
   /** The only layer that runs threads of the library. */
@@ -52,7 +52,7 @@ enum Layer {
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
    */
-  SESSION("session", "model", "", "text"),
+  SESSION("session", "model", "", "text", "logging", "retry"),
   /**
    * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
    */

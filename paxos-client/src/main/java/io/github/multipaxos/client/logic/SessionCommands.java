@@ -7,6 +7,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -146,7 +147,10 @@ final class SessionCommands<C, R> {
         context.serial(),
         response -> {
           onCompleted(sequence);
-          if (response.reply() instanceof SessionReply.Applied<R> applied) {
+          OutcomeUnknownException lost = LostResults.failureOf(response.reply());
+          if (lost != null) {
+            call.result.completeExceptionally(lost);
+          } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
             call.result.complete(new Answer<>(applied.result(), response.slot()));
           } else {
             call.result.completeExceptionally(failureOf(response.reply(), retry.mayBeApplied()));
@@ -188,7 +192,7 @@ final class SessionCommands<C, R> {
     if (reply instanceof SessionReply.ResultDropped) {
       return new OutcomeUnknownException(
           UnknownOutcomeReason.RESULT_LOST,
-          "the command was applied, but its result was too large to store or has been dropped");
+          "the command was applied, but its result was too large to store or has been dropped, or its codec has failed");
     }
     return mayBeApplied
         ? new OutcomeUnknownException(

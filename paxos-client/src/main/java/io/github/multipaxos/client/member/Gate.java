@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
@@ -11,6 +12,7 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
 import java.time.Duration;
@@ -37,6 +39,7 @@ final class Gate<C, R, E> {
   private final Endpoint<C, R, E> endpoint;
   private final Authorizer<? super C> authorizer;
   private final Rate warnings = new Rate(1, System.nanoTime());
+  private final RareWarning unsent = new RareWarning(ClientServer.class);
 
   Gate(Endpoint<C, R, E> endpoint, Authorizer<? super C> authorizer) {
     this.endpoint = endpoint;
@@ -159,6 +162,17 @@ final class Gate<C, R, E> {
             + "' may not "
             + action
             + "; use other credentials, or change the authorizer of the servers");
+  }
+
+  /** Logs that a result or an event is too large for a client. */
+  void onTooLarge(String problem) {
+    unsent.log(problem, null);
+  }
+
+  /** Logs that the codec has failed on a result or an event, and returns the client's error. */
+  RefusedException notEncoded(String problem, Throwable cause) {
+    unsent.log(problem, cause);
+    return RefusedException.invalid(problem + " (" + cause + ")").withCode(ErrorCodes.CODEC_FAILED);
   }
 
   /** Returns true once a second at most, so that clients cannot flood the log. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.client.member;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
@@ -10,6 +11,7 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
@@ -218,11 +220,16 @@ final class Requests<C, R> {
   private void onResponse(long id, SessionResponse<R> response) {
     Wire.Reply.Builder out = reply(id, response.slot());
     SessionReply<R> reply = response.reply();
-    if (reply instanceof SessionReply.Applied<R> applied) {
+    OutcomeUnknownException lost = LostResults.failureOf(reply);
+    if (lost != null) {
+      send(failed(id, lost));
+    } else if (reply instanceof SessionReply.Applied<R> applied) {
       try {
         out.setResult(encode(applied.result()));
-      } catch (RejectedException | RefusedException e) {
+      } catch (RejectedException e) {
         out.setResultDropped(Protocol.EMPTY);
+      } catch (RefusedException e) {
+        out = failed(id, LostResults.failure(String.valueOf(e.getMessage())));
       }
       hold(out);
     } else if (reply instanceof SessionReply.Opened<R> opened) {
@@ -248,17 +255,18 @@ final class Requests<C, R> {
     try {
       encoded = UnsafeByteOperations.unsafeWrap(gate.endpoint().service().replies().encode(result));
     } catch (Throwable e) {
-      throw RefusedException.invalid(
-          "the server cannot encode the result; correct the codec of results (" + e + ")");
+      throw gate.notEncoded(
+          "the server cannot encode the result; correct it or the codec of results", e);
     }
     if (encoded.size() > Protocol.MAX_RESULT_BYTES) {
-      throw new RejectedException(
-          RejectionReason.TOO_LARGE,
+      String problem =
           "the result has "
               + encoded.size()
               + " bytes, and the limit is "
               + Protocol.MAX_RESULT_BYTES
-              + "; ask for less at once");
+              + "; ask for less at once";
+      gate.onTooLarge(problem);
+      throw new RejectedException(RejectionReason.TOO_LARGE, problem);
     }
     return encoded;
   }

@@ -251,6 +251,11 @@ final class Watches<E> {
       if (update == null) {
         return false;
       }
+      if (slotBytes > Protocol.MAX_SLOT_BYTES) {
+        gate.onTooLarge(
+            "a watch ends with a gap, because events are too large; publish less at once slot="
+                + update.slot());
+      }
       Wire.Update.Builder out = Wire.Update.newBuilder().setId(id).setSlot(update.slot());
       if (update instanceof Update.Gap || slotBytes > Protocol.MAX_SLOT_BYTES) {
         cancel(id);
@@ -275,8 +280,10 @@ final class Watches<E> {
         bytes = gate.endpoint().service().events().encode(event);
         part.addEvents(UnsafeByteOperations.unsafeWrap(bytes));
       } catch (Throwable e) {
-        throw RefusedException.invalid(
-            "the server cannot encode an event; correct the codec of events (" + e + ")");
+        throw gate.notEncoded(
+            "the server cannot encode an event; query the state and watch after its slot, and"
+                + " correct the event or the codec of events",
+            e);
       }
       boolean fits = bytes.length <= Protocol.MAX_RESULT_BYTES;
       slotBytes += Protocol.EVENT_BYTES + (fits ? bytes.length : Protocol.MAX_SLOT_BYTES);

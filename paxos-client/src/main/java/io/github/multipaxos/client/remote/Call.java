@@ -3,6 +3,7 @@ package io.github.multipaxos.client.remote;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -114,7 +115,8 @@ final class Call<T> {
   }
 
   private static <C> ByteString encode(Service<C, ?, ?> service, C request) {
-    return UnsafeByteOperations.unsafeWrap(service.requests().encode(request));
+    return UnsafeByteOperations.unsafeWrap(
+        InvalidCommandException.encodeOrThrow(service.requests(), request));
   }
 
   private static <R> R result(Service<?, R, ?> service, Wire.Reply reply) {

@@ -11,7 +11,6 @@ import io.github.multipaxos.watch.Update;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +109,7 @@ final class RemoteWatch<E> implements Flow.Subscription {
         return;
       }
       try {
-        parts.add(Objects.requireNonNull(codec.decode(event.asReadOnlyByteBuffer().slice())));
+        parts.add(codec.decode(event.asReadOnlyByteBuffer().slice()));
       } catch (Throwable e) {
         fail(
             RefusedException.invalid(

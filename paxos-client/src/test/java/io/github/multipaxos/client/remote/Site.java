@@ -9,6 +9,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,11 +33,13 @@ final class Site extends ClusterFixture<Endpoint<String, String, String>> {
   Service<String, String, String> service = Tally.SERVICE;
   long feedBytes = 64 << 20;
   final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+  IntFunction<ServiceMachine<String, String, String>> machines =
+      id -> new Tally(id, feedBytes, unblocked);
 
   @Override
   protected Endpoint<String, String, String> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return Endpoint.start(service, new Tally(id, feedBytes, unblocked), place);
+    return Endpoint.start(service, machines.apply(id), place);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.multipaxos.commit.participant;
 
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -61,7 +62,10 @@ final class Exchange<C> {
         } catch (TimeoutException | RuntimeException e) {
           cause = e;
         }
-        hasLostReply |= !(cause instanceof RejectedException || cause instanceof RefusedException);
+        hasLostReply |=
+            !(cause instanceof RejectedException
+                || cause instanceof RefusedException
+                || cause instanceof InvalidCommandException);
         if (!mayPass(cause) || deadline - System.nanoTime() <= PAUSE_NANOS) {
           throw failure(
               XAException.XAER_RMFAIL,

@@ -41,6 +41,11 @@ final class Replies {
         return Fields.decode("reply", FORMAT, bytes, in -> read(in, results));
       }
 
+      @Override
+      public Codec<ParticipantReply<R>> withNulls() {
+        return codec(results.withNulls());
+      }
+
       /** Sessions derive their digest version from these. */
       @Override
       public Set<String> names() {

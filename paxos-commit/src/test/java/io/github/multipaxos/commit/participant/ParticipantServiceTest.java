@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
@@ -109,6 +111,11 @@ class ParticipantServiceTest {
     public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
       return bytes -> Optional.of(decode(bytes)).filter(it -> !names.contains(it));
     }
+
+    @Override
+    public Codec<String> withNulls() {
+      return name.equals("nullable") ? Codec.of(text -> new byte[0], bytes -> null) : this;
+    }
   }
 
   private static BranchId open(ClusterResource<Change> resource, String name, Change change)
@@ -117,6 +124,32 @@ class ParticipantServiceTest {
     resource.start(branch, XAResource.TMNOFLAGS);
     resource.add(branch, change);
     return branch;
+  }
+
+  @Test
+  void repliesCarryNullsIfTheResultsDo() {
+    var replies = ParticipantReply.codec(new Named("nullable")).withNulls();
+
+    byte[] bytes = replies.encode(new Replies.Plain<>(null));
+
+    assertThat(replies.decode(ByteBuffer.wrap(bytes)).result()).isNull();
+  }
+
+  @Test
+  void aCommandThatTheCodecRefusesRollsItsBranchBack() throws Exception {
+    Codec<Change> strict = Codec.of(it -> Codec.strings().encode(it.account()), bytes -> null);
+    var builder =
+        PaxosNode.builder(
+            new ParticipantMachine<>(new Accounts(), strict), ParticipantCommand.codec(strict));
+    try (var node = ClusterFixture.alone(builder).start()) {
+      ClusterResource<Change> resource = ClusterResource.of(node, Duration.ofMinutes(1));
+      BranchId branch = open(resource, "credit", new Change(null, 5));
+
+      assertThatThrownBy(() -> resource.commit(branch, true))
+          .hasCauseInstanceOf(InvalidCommandException.class)
+          .isInstanceOfSatisfying(
+              XAException.class, it -> assertThat(it.errorCode).isEqualTo(XAException.XA_RBOTHER));
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
@@ -139,7 +140,8 @@ public final class ClientOperations<C, R> {
     }
     Duration timeout = bounded(wanted);
     byte[] payload =
-        codec.encode(Objects.requireNonNull(command, "propose(…) needs a command, which is null"));
+        InvalidCommandException.encodeOrThrow(
+            codec, Objects.requireNonNull(command, "propose(…) needs a command, which is null"));
     if (payload.length > config.maxCommandBytes()) {
       return rejected(proposalEnds, tooLarge(payload.length));
     }

@@ -7,6 +7,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
@@ -152,14 +153,18 @@ public final class Session<C, R> {
   }
 
   private R answer(SessionReply<R> reply, long sequence, boolean mayBeApplied) {
-    if (reply instanceof SessionReply.Applied<R> answered) {
+    OutcomeUnknownException lost = LostResults.failureOf(reply);
+    if (lost != null) {
+      throw lost;
+    } else if (reply instanceof SessionReply.Applied<R> answered) {
       return answered.result();
     }
     String which = "sequence " + sequence + " of session " + id;
     if (reply instanceof SessionReply.ResultDropped<R>) {
       throw new OutcomeUnknownException(
           UnknownOutcomeReason.RESULT_LOST,
-          which + " was applied, but its result was too large to store or has been dropped");
+          which
+              + " was applied, but its result was too large to store or has been dropped, or its codec has failed");
     }
     boolean isExpired = ((SessionReply.Rejected<R>) reply).reason() == RejectionCause.EXPIRED;
     if (isExpired && !mayBeApplied) {

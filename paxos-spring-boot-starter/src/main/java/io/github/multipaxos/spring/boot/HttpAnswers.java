@@ -2,6 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
@@ -25,7 +27,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
  * Answers the failures that a controller lets through. The application's own handlers come first.
- * The messages of the library name hosts and sessions, so only those of a validator are passed on.
+ * The messages of the library name hosts and sessions, so only those of a validator, and of a codec
+ * about a command, are passed on.
  */
 @ControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
@@ -43,11 +46,20 @@ final class HttpAnswers {
     this.log = log;
   }
 
-  @ExceptionHandler({PaxosException.class, RefusedException.class, NotHeldException.class})
+  @ExceptionHandler({
+    PaxosException.class,
+    RefusedException.class,
+    NotHeldException.class,
+    InvalidCommandException.class
+  })
   ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
     Throwable failure = thrown;
     while (failure != null && isEnvelope(failure)) {
       failure = failure.getCause();
+    }
+    InvalidCommandException invalid = invalidCommandOf(failure);
+    if (invalid != null) {
+      failure = RefusedException.causedBy(invalid);
     }
     if (failure instanceof RejectedException rejected
         && rejected.reason() != RejectionReason.INSIDE_STATE_MACHINE) {
@@ -58,6 +70,10 @@ final class HttpAnswers {
               ? "A command of the request was applied, but its result is lost. Do not repeat it unchecked."
               : "The request may or may not have taken effect. Check before you repeat it.";
       return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
+    } else if (failure instanceof RefusedException refused
+        && refused.code().equals(ErrorCodes.CODEC_FAILED)) {
+      return problem(HttpStatus.INTERNAL_SERVER_ERROR, "The answer cannot be encoded.", refused)
+          .build();
     } else if (failure instanceof RefusedException refused) {
       return refused.isDenied()
           ? problem(HttpStatus.FORBIDDEN, "The cluster does not allow this request.", refused)
@@ -68,6 +84,17 @@ final class HttpAnswers {
           .build();
     }
     throw thrown; // a bug, or wrapped by the application, whose exception decides
+  }
+
+  /** Looks into a rejection too, because a transaction with such a command is voted against. */
+  private static @Nullable InvalidCommandException invalidCommandOf(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    while (cause != null
+        && failure instanceof RejectedException
+        && !(cause instanceof InvalidCommandException)) {
+      cause = cause.getCause();
+    }
+    return cause instanceof InvalidCommandException invalid ? invalid : null;
   }
 
   /** By name, because the libraries of transactions are optional. */

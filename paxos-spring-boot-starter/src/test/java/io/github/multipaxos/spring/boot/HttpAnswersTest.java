@@ -1,13 +1,20 @@
 package io.github.multipaxos.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.InvalidCommandException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.springframework.web.method.annotation.ExceptionHandlerMethodResolver;
 
 class HttpAnswersTest {
 
@@ -30,6 +37,37 @@ class HttpAnswersTest {
         .satisfiesExactly(
             first -> assertThat(first).contains("member 2 lacks Gift"),
             second -> assertThat(second).contains("member 2 lacks Hold.note"));
+  }
+
+  @Test
+  void namesWhatTheCodecRefusesInACommandAlsoOfATransaction() throws Exception {
+    Codec<String> codec =
+        Codec.of(
+            command -> {
+              throw new IllegalArgumentException("Hold.seat is null");
+            },
+            bytes -> "");
+    Exception invalid = catchException(() -> InvalidCommandException.encodeOrThrow(codec, "hold"));
+    var against = new RejectedException(RejectionReason.MEMBERS_UNCHANGED, "rolled back");
+    Method handler = new ExceptionHandlerMethodResolver(HttpAnswers.class).resolveMethod(invalid);
+
+    assertThat(handler).isNotNull();
+    for (Exception thrown :
+        List.of(
+            invalid, new CompletionException(invalid), against.withCause(new Exception(invalid)))) {
+      var answer = answers.answer(thrown);
+
+      assertThat(answer.getStatusCode().value()).isEqualTo(400);
+      assertThat(String.valueOf(answer.getBody())).contains("Hold.seat is null");
+    }
+  }
+
+  @Test
+  void doesNotBlameTheCallerForAnAnswerThatCannotBeEncoded() throws Exception {
+    var answer =
+        answers.answer(RefusedException.invalid("a bug").withCode(ErrorCodes.CODEC_FAILED));
+
+    assertThat(answer.getStatusCode().value()).isEqualTo(500);
   }
 
   @Test

@@ -1,0 +1,77 @@
+package io.github.multipaxos.retry;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.UnknownOutcomeReason;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the replies of sessions on whose result the codec has failed, for as long as they are
+ * in use. Thread-safe.
+ *
+ * <p>The failure is kept beside the reply and not in it, because replicas compare their replies,
+ * and a codec may fail on only some: they may run another release, or have a smaller stack.
+ */
+public final class LostResults {
+
+  private static final ReferenceQueue<Object> UNUSED = new ReferenceQueue<>();
+  private static final Map<Identity, String> PROBLEMS = new ConcurrentHashMap<>();
+
+  private LostResults() {}
+
+  /** Notes what the codec could not do with the result of a reply. */
+  public static void mark(Object reply, String problem) {
+    forgetUnused();
+    PROBLEMS.put(new Identity(reply, UNUSED), problem);
+  }
+
+  /** Returns the failure that the receiver of a reply gets in its place; null if there is none. */
+  public static @Nullable OutcomeUnknownException failureOf(Object reply) {
+    if (PROBLEMS.isEmpty()) {
+      return null;
+    }
+    forgetUnused();
+    String problem = PROBLEMS.get(new Identity(reply, null));
+    return problem == null ? null : failure(problem);
+  }
+
+  /** Returns the failure of a command that was applied, with the problem of its result. */
+  public static OutcomeUnknownException failure(String problem) {
+    return new OutcomeUnknownException(
+            UnknownOutcomeReason.RESULT_LOST, "the command was applied, but " + problem)
+        .withCode(ErrorCodes.CODEC_FAILED);
+  }
+
+  private static void forgetUnused() {
+    for (Reference<?> gone = UNUSED.poll(); gone != null; gone = UNUSED.poll()) {
+      PROBLEMS.remove((Identity) gone);
+    }
+  }
+
+  /** Replies are records, so those of different commands may be equal. */
+  private static final class Identity extends WeakReference<Object> {
+    private final int hash;
+
+    Identity(Object reply, @Nullable ReferenceQueue<Object> queue) {
+      super(reply, queue);
+      this.hash = System.identityHashCode(reply);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      Object reply = get();
+      return this == other
+          || (reply != null && other instanceof Identity that && that.refersTo(reply));
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
+  }
+}
