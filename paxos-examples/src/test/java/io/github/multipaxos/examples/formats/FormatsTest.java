@@ -37,7 +37,8 @@ class FormatsTest {
               CoordinationFormats.all(),
               ParticipantFormats.all(),
               RegisterFormats.all(),
-              KvFormats.all())
+              KvFormats.all(),
+              BackupListFormat.all())
           .flatMap(List::stream)
           .toList();
 

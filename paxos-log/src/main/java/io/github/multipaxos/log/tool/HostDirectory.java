@@ -57,10 +57,6 @@ record HostDirectory(Path root) {
                 .toList();
   }
 
-  Path noteOf(String group) {
-    return root.resolve(LogFormat.HOST).resolve(group + NOTE);
-  }
-
   boolean hasMain() throws IOException {
     return DataDirectoryFiles.containsLog(new ReadOnlyDirectory(root));
   }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +38,20 @@ final class HostOptions {
   @Option(names = "--all", description = "Works on all groups of a host.")
   private boolean isAll;
 
+  @Option(
+      names = "--without",
+      paramLabel = "GROUP",
+      split = ",",
+      description = "With --all, accepts the loss of these groups, and does not write them.")
+  private List<String> without = new ArrayList<>();
+
+  /** Returns the groups to leave out, in a set that ignores letter case. */
+  Set<String> without() {
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    without.forEach(it -> names.add(it.strip()));
+    return names;
+  }
+
   boolean isAll() {
     return isAll;
   }
@@ -51,6 +66,8 @@ final class HostOptions {
     String problem = null;
     if (isAll && group != null) {
       problem = "give either --group or --all";
+    } else if (!isAll && !without.isEmpty()) {
+      problem = "--without needs --all";
     } else if (!HostDirectory.isName(group())) {
       problem = "--group: '" + group + "' is not the name of a group, such as orders-7";
     } else if (host != null && (host < 1 || host >= NewHost.HOSTS)) {
@@ -150,23 +167,27 @@ final class HostOptions {
         found.computeIfAbsent(group(), it -> new ArrayList<>()).add(directoryOfGroup(directory));
       }
     }
+    found.keySet().removeIf(without()::contains);
+    if (found.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "--without leaves no group to recover");
+    }
     for (Path root : isAll ? given : List.<Path>of()) {
       requireAll(new HostDirectory(root), found.keySet());
     }
     return found;
   }
 
-  /** The new host would found a group anew that is left out. */
-  private static void requireAll(HostDirectory directory, Set<String> found) throws IOException {
+  private void requireAll(HostDirectory directory, Set<String> found) throws IOException {
     for (String name : directory.noted()) {
-      if (!found.contains(name)) {
+      if (!found.contains(name) && !without().contains(name)) {
         throw new IOException(
             "the host has run the group "
                 + name
                 + ", but "
                 + directory.of(name)
-                + " has no log. If it lies on another disk, copy it there. If it is lost, delete "
-                + directory.noteOf(name)
+                + " has no log. If it lies on another disk, copy it there. If it is lost, add"
+                + " --without "
+                + name
                 + ", and restore that group from a backup before the new host starts");
       }
     }

@@ -19,8 +19,8 @@ import picocli.CommandLine.ParameterException;
 /**
  * Writes a {@link NewCluster} for one group of a host, or for all. It touches no other group.
  *
- * <p>A host would found a missing group anew. So until all groups are written, a marker keeps it
- * from starting, and a repeated command continues with the first group that is missing.
+ * <p>Until all groups are written, a marker keeps the host from starting, and a repeated command
+ * continues with the first group that is missing.
  *
  * @param cluster the host's new cluster name
  * @param target the host's data directory
@@ -141,7 +141,8 @@ record NewHost(CommandSpec spec, int host, String cluster, Path target, boolean 
         String.format(
             "start host %1$s of cluster %2$s with this directory and itself as the only member (--id"
                 + " %1$s --cluster %2$s --members %1$s=HOST:PORT --existing). Then start new hosts"
-                + " with higher ids, --join-as and the setting generation=%3$s, and add them",
+                + " with higher ids, --join-as and the setting generation=%3$s, and add them. A"
+                + " group that was not written begins empty only with groups.NAME.new-in=%2$s",
             host, cluster, generation);
     String name = first.cluster().name();
     String group = name.equals(cluster) ? HostDirectory.MAIN : name.substring(cluster.length() + 1);

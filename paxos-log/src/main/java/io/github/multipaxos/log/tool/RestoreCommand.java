@@ -1,9 +1,9 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.Backup;
-import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,8 +37,6 @@ import picocli.CommandLine.Spec;
       ""
     })
 final class RestoreCommand implements Callable<Integer> {
-
-  private static final String SUFFIX = ".backup";
 
   @Spec private CommandSpec spec;
   @Mixin private final JsonOption json;
@@ -78,10 +74,15 @@ final class RestoreCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Map<String, Map<String, Object>> data = new LinkedHashMap<>();
     List<NewHost.Part> parts = new ArrayList<>();
-    for (Map.Entry<String, Path> each : files().entrySet()) {
+    BackupDirectory all = hosts.isAll() ? new BackupDirectory(file) : null;
+    Map<String, Path> files = all == null ? only() : all.files(hosts.without(), this::progress);
+    for (Map.Entry<String, Path> each : files.entrySet()) {
       Path path = each.getValue();
       Progress verified = Progress.ofBytes("verified", path.toFile().length(), this::progress);
       Backup backup = Backup.verify(path, verified.count(OutputStream.nullOutputStream()));
+      if (all != null) {
+        all.requireListed(each.getKey(), backup);
+      }
       json.printText(out, describe(path, backup));
       Map<String, Object> found = data(path, backup);
       data.put(each.getKey(), found);
@@ -107,32 +108,13 @@ final class RestoreCommand implements Callable<Integer> {
     spec.commandLine().getErr().println(line);
   }
 
-  /** Returns the backup of each group. */
-  private SortedMap<String, Path> files() throws IOException {
-    SortedMap<String, Path> files = new TreeMap<>();
-    if (!hosts.isAll()) {
-      if (Files.isDirectory(file)) {
-        throw new IOException(
-            file + " is a directory; name a backup, or add --all if it holds those of a host");
-      }
-      files.put(hosts.group(), file);
-      return files;
-    }
-    for (String found : new ReadOnlyDirectory(file).list()) {
-      if (found.endsWith(SUFFIX) && !found.startsWith(".")) {
-        String group = found.substring(0, found.length() - SUFFIX.length());
-        if (!HostDirectory.isName(group)) {
-          throw new IOException(
-              file.resolve(found) + " is not named after a group; rename it, or move it away");
-        }
-        files.put(group, file.resolve(found));
-      }
-    }
-    if (files.isEmpty()) {
+  /** Returns the backup of the one group that is meant. */
+  private Map<String, Path> only() throws IOException {
+    if (Files.isDirectory(file)) {
       throw new IOException(
-          file + " has no file GROUP" + SUFFIX + "; name the directory of 'paxos backup --all'");
+          file + " is a directory; name a backup, or add --all if it holds those of a host");
     }
-    return files;
+    return Map.of(hosts.group(), file);
   }
 
   private NewHost.Part part(String group, Path path, Backup backup, Map<String, Object> data)
@@ -148,6 +130,12 @@ final class RestoreCommand implements Callable<Integer> {
           if (created.cluster().equals(backup.cluster())) {
             throw new ParameterException(
                 spec.commandLine(), "--cluster must differ from the old name, " + name);
+          }
+          // A repeated --all keeps the groups that it finds.
+          Path origin = created.target().resolve(NewCluster.ORIGIN);
+          if (Files.exists(origin) && !TextFile.read(origin).contains(backup.taken() + " by")) {
+            throw new IOException(
+                created.target() + " was written from another backup; name an empty directory");
           }
         },
         created -> created.write(history, describe(path, backup), this::progress));

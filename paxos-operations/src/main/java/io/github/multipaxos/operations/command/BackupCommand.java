@@ -1,6 +1,7 @@
 package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.log.tool.BackupList;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.logging.Progress;
@@ -58,8 +59,8 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--all",
       description =
-          "Save every group. FILE becomes a directory with NAME.backup for each, but only if all"
-              + " were saved.")
+          "Save every group. FILE becomes a directory with NAME.backup for each and a list"
+              + " of them, but only if all were saved.")
   private boolean isAll;
 
   @Parameters(paramLabel = "FILE", description = "The file to write. It does not exist yet.")
@@ -106,10 +107,11 @@ final class BackupCommand implements Callable<Integer> {
   private SortedMap<String, Saved> saveAll(Path parent)
       throws Failure, IOException, InterruptedException {
     Groups groups = group.all(node);
-    Path unfinished = Files.createTempDirectory(parent, file.getFileName() + ".unfinished-");
+    Path unfinished = Files.createTempDirectory(parent, file.getFileName() + BackupList.UNFINISHED);
     SortedMap<String, Saved> saved = new TreeMap<>();
+    List<String> names = new ArrayList<>(groups.names());
+    list(names, saved, unfinished); // first, so that a killed backup shows under any name
     try {
-      List<String> missing = new ArrayList<>();
       for (String name : groups.names()) {
         try {
           saved.put(name, save(groups.prefix(name), fileOf(name, unfinished)));
@@ -119,30 +121,38 @@ final class BackupCommand implements Callable<Integer> {
           }
           err().println("group " + name + " was not saved: " + e.getMessage());
           err().flush();
-          missing.add(name);
         }
       }
-      requireWhole(groups, missing);
+      Groups.of(node).names().stream()
+          .filter(startedSince -> !groups.names().contains(startedSince))
+          .forEach(names::add);
+      requireWhole(names.stream().filter(it -> !saved.containsKey(it)).toList());
     } catch (Failure e) {
       if (saved.isEmpty()) {
+        Files.delete(unfinished.resolve(BackupList.FILE));
         Files.delete(unfinished);
         throw e;
       }
+      list(names, saved, unfinished);
       throw new Failure(
           e.exitCode(),
           "%s. Only %s of %s groups were saved, in %s"
-              .formatted(e.getMessage(), saved.size(), groups.names().size(), unfinished));
+              .formatted(e.getMessage(), saved.size(), names.size(), unfinished));
     }
+    list(names, saved, unfinished);
     Files.move(unfinished, file);
     sync(parent);
     return saved;
   }
 
-  private void requireWhole(Groups groups, List<String> missing)
-      throws Failure, IOException, InterruptedException {
-    Groups.of(node).names().stream()
-        .filter(startedSince -> !groups.names().contains(startedSince))
-        .forEach(missing::add);
+  private static void list(List<String> groups, Map<String, Saved> saved, Path directory)
+      throws IOException {
+    Map<String, Backup> backups = new TreeMap<>();
+    saved.forEach((group, it) -> backups.put(group, it.backup()));
+    BackupList.of(groups, backups).writeTo(directory);
+  }
+
+  private static void requireWhole(List<String> missing) throws Failure {
     if (!missing.isEmpty()) {
       throw new Failure(
           Endpoint.REJECTED,
@@ -162,7 +172,7 @@ final class BackupCommand implements Callable<Integer> {
   }
 
   private static Path fileOf(String group, Path directory) {
-    return directory.resolve(group + ".backup");
+    return directory.resolve(group + BackupList.SUFFIX);
   }
 
   private void print(SortedMap<String, Saved> all) {

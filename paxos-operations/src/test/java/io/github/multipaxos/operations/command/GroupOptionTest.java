@@ -7,6 +7,7 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,9 @@ class GroupOptionTest {
         OperationsServer page = host.serve(OPTIONS)) {
       assertThat(terminal.ask(page, "backup", "--all", files.resolve("whole"))).isZero();
       assertThat(files.resolve("whole").toFile().list())
-          .containsExactlyInAnyOrder("main.backup", "orders.backup", "seats.backup");
+          .containsExactlyInAnyOrder(
+              "backup-list.txt", "main.backup", "orders.backup", "seats.backup");
+      assertThat(terminal.run("restore", "--all", files.resolve("whole"))).isZero();
 
       host.fail("orders");
       host.unstarted.add("late");
@@ -56,6 +59,11 @@ class GroupOptionTest {
       assertThat(terminal.ask(page, "backup", "--all", files.resolve("part"))).isEqualTo(75);
       assertThat(terminal.err()).contains("lacks the groups [late, orders]", "Only 2 of 4 groups");
       assertThat(files.resolve("part")).doesNotExist();
+      Path left = files.toFile().listFiles(it -> it.getName().startsWith("part"))[0].toPath();
+      Path renamed = Files.move(left, files.resolve("renamed"));
+      assertThat(terminal.run("restore", "--all", renamed)).isEqualTo(66);
+      assertThat(terminal.err()).contains("that backup has failed", "--without late,orders");
+      assertThat(terminal.run("restore", "--all", renamed, "--without=late,orders")).isZero();
     }
   }
 
