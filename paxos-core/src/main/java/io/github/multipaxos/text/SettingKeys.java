@@ -1,9 +1,12 @@
 package io.github.multipaxos.text;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,7 +21,7 @@ final class SettingKeys {
       List.of(
           """
           id cluster members join join-as existing bootstrap skip-commands
-          generation spread-leaders
+          generation spread-leaders new-in
 
           tick heartbeat election-timeout retransmit operation-timeout close-timeout window-slots
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
@@ -83,7 +86,53 @@ final class SettingKeys {
 
   /** Returns what the keys of a group begin with. A variable cannot tell the separators apart. */
   static String prefixOf(String group) {
-    return GROUPS + group.toLowerCase(Locale.ROOT).replaceAll("[._]", "-") + ".";
+    return GROUPS + plain(group) + ".";
+  }
+
+  private static String plain(String group) {
+    return group.toLowerCase(Locale.ROOT).replace('.', '-').replace('_', '-');
+  }
+
+  /** Spring leaves out separators, but where they are given, they keep 1-11 apart from 11-1. */
+  static boolean mayName(String spelt, String group) {
+    return Values.letters(spelt).equals(Values.letters(group))
+        && (!plain(spelt).contains("-")
+            || plain(spelt).equals(plain(group.replaceAll("[-_]", "")))
+            || List.of(spelt.split("\\D+", -1)).equals(List.of(group.split("\\D+", -1))));
+  }
+
+  /**
+   * Returns whether a key is for a group, and not for another with the same letters.
+   *
+   * @param name the whole key as the user has spelt it
+   * @param spelt the name of the group in that key, as {@link #prefixOf} has it
+   */
+  static boolean isFor(String name, String spelt, String group, Collection<String> groups) {
+    if (!mayName(spelt, group)) {
+      return false;
+    }
+    Set<String> alike = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    alike.add(group);
+    groups.stream().filter(it -> mayName(spelt, it)).forEach(alike::add);
+    if (alike.size() == 1) {
+      return true;
+    }
+    // ORDERBOOK and orderBook are also what Spring makes of order-book.
+    List<String> exact =
+        alike.stream()
+            .filter(it -> plain(it).equals(spelt) && (spelt.contains("-") || name.contains(it)))
+            .toList();
+    if (exact.size() != 1) {
+      throw new IllegalArgumentException(
+          "%s may mean any of the groups %s; %s"
+              .formatted(
+                  Values.quoted(name),
+                  alike,
+                  exact.isEmpty()
+                      ? "give it as a property, with the exact name of the group"
+                      : "no key tells '.', '-' and '_' apart, so set it for all groups, or rename one"));
+    }
+    return exact.contains(group);
   }
 
   /** Takes the shortest name that a key follows, because names and keys have separators. */

@@ -6,6 +6,8 @@ import java.io.StringReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,10 +56,14 @@ public final class Settings {
   /** A password file may be a pipe, which can be read only once. */
   private final Map<String, Optional<Secret>> secrets = new ConcurrentHashMap<>();
 
-  /** A value, and its key as the user has spelt it. */
-  private record Given(String name, String text, boolean isLiteral) {
+  /**
+   * A value, and its key as the user has spelt it.
+   *
+   * @param rank higher for a fallback; only a group's name shows which keys give one setting
+   */
+  private record Given(String name, String text, boolean isLiteral, int rank) {
     Given(String name, String text) {
-      this(name, text, false);
+      this(name, text, false, 0);
     }
   }
 
@@ -149,11 +155,14 @@ public final class Settings {
   /** Returns a copy that takes from {@code fallback} what these settings leave out. */
   public Settings or(Settings fallback) {
     List<String> taken = byKey.keySet().stream().map(SettingKeys::family).toList();
+    int below = 1 + byKey.values().stream().mapToInt(Given::rank).max().orElse(0);
     Settings settings = copy();
     fallback.byKey.forEach(
         (key, given) -> {
           if (!taken.contains(SettingKeys.family(key))) {
-            settings.byKey.put(key, given);
+            settings.byKey.put(
+                key,
+                new Given(given.name(), given.text(), given.isLiteral(), below + given.rank()));
           }
         });
     return settings;
@@ -161,21 +170,50 @@ public final class Settings {
 
   /**
    * Returns the settings that are given as {@code groups.NAME.KEY} for one group of a host, under
-   * their plain keys. The name is compared without regard to letter case, and with {@code .},
-   * {@code _} and {@code -} as equal.
+   * their plain keys. The name may have any spelling that {@link #mayName} accepts.
    *
+   * @throws IllegalArgumentException if two spellings in one source give a setting two values
    * @since 0.1.0
    */
   public Settings group(String name) {
+    return group(name, List.of());
+  }
+
+  /**
+   * Like {@link #group(String)}, but leaves out the keys that have the exact name of another group.
+   *
+   * @param groups the groups of the host
+   * @throws IllegalArgumentException also if a key may mean this group as well as another
+   * @since 0.1.0
+   */
+  public Settings group(String name, Collection<String> groups) {
     String prefix = SettingKeys.prefixOf(name);
     Settings settings = new Settings(keys, key -> names.apply(prefix + key));
-    byKey.forEach(
-        (key, given) -> {
-          if (key.startsWith(prefix)) {
-            settings.byKey.put(key.substring(prefix.length()), given);
-          }
-        });
+    Map<String, Integer> ranks = new HashMap<>();
+    byKey.entrySet().stream()
+        .filter(it -> it.getKey().startsWith(SettingKeys.GROUPS))
+        .sorted(Comparator.comparingInt(it -> it.getValue().rank()))
+        .forEach(
+            entry -> {
+              String[] parts = entry.getKey().split("\\.", 3);
+              Given given = entry.getValue();
+              if (SettingKeys.isFor(given.name(), parts[1], name, groups)
+                  && ranks.merge(SettingKeys.family(parts[2]), given.rank(), Math::min)
+                      == given.rank()) {
+                settings.put(parts[2], given);
+              }
+            });
     return settings;
+  }
+
+  /**
+   * Returns whether a key may name a group in this way. Letter case does not count, nor do {@code
+   * .}, {@code _} and {@code -}, unless the spelling has some and divides digits otherwise.
+   *
+   * @since 0.1.0
+   */
+  public static boolean mayName(String spelt, String group) {
+    return SettingKeys.mayName(spelt, group);
   }
 
   /**
@@ -230,7 +268,7 @@ public final class Settings {
         throw new IllegalArgumentException(
             name + " is text, but was read as a number or a switch; put it in quotes");
       }
-      put(key.get(), new Given(name, text, value instanceof Secret));
+      put(key.get(), new Given(name, text, value instanceof Secret, 0));
     } else if (own.start(1) == 0 && text.isEmpty()) { // could be a password on the next line
       throw new IllegalArgumentException(
           "a key is unknown and has no value; write each setting as key=value on one line");
@@ -245,7 +283,7 @@ public final class Settings {
    * @param key in any spelling
    */
   public static boolean isText(String key) {
-    return Values.letters(key).matches(".*(password|file|store|bundle|user|cluster|data)");
+    return Values.letters(key).matches(".*(password|file|store|bundle|user|cluster|newin|data)");
   }
 
   private void put(String key, Given given) {

@@ -35,6 +35,8 @@ class SettingsTest {
       strings = {
         "paxos.groups.user-sessions.max-pending-bytes",
         "paxos.groups[user.sessions].maxPendingBytes",
+        "paxos.groups.userSessions.max-pending-bytes",
+        "PAXOS_GROUPS_USERSESSIONS_MAXPENDINGBYTES",
         "PAXOS_GROUP_USER_SESSIONS_MAX_PENDING_BYTES",
         "PAXOS_GROUPS_USER_SESSIONS_MAX_PENDING_BYTES"
       })
@@ -46,6 +48,44 @@ class SettingsTest {
     assertThat(settings.group("User_Sessions").nameOf("max-pending-bytes")).isEqualTo(key);
     assertThat(settings.group("user").givenKeys()).isEmpty();
     assertThat(settings.has("max-pending-bytes")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PAXOS_GROUPS_ORDER_BOOK_TICK, orderBook, , yes",
+    "PAXOS_GROUPS_T111_TICK, t1-11, , yes",
+    "PAXOS_GROUPS_EU_11_TICK, eu.1-1, , yes",
+    "paxos.groups.t1-11.tick, t11-1, , no",
+    "paxos.groups.orderbook.tick, orderbook, order-book, yes",
+    "paxos.groups.orderbook.tick, order-book, orderbook, no",
+    "PAXOS_GROUPS_ORDER_BOOK_TICK, order-book, orderbook, yes",
+    "PAXOS_GROUPS_ORDER_BOOK_TICK, orderbook, order-book, no",
+    "PAXOS_GROUPS_ORDERBOOK_TICK, orderbook, order-book, with the exact name",
+    "paxos.groups.orderBook.tick, order-book, orderbook, with the exact name",
+    "PAXOS_GROUPS_T111_TICK, t1-11, t11-1, with the exact name",
+    "paxos.groups.a-b.tick, a-b, a_b, set it for all groups"
+  })
+  void givesAKeyToTheOneGroupThatItCanMean(String key, String group, String other, String outcome) {
+    Settings settings = Settings.of(Map.of(key, "1s"), "paxos");
+    List<String> groups = other == null ? List.of(group) : List.of(group, other);
+
+    if (outcome.matches("yes|no")) {
+      assertThat(settings.group(group, groups).has("tick")).isEqualTo(outcome.equals("yes"));
+    } else {
+      assertThatThrownBy(() -> settings.group(group, groups))
+          .hasMessageContainingAll(key, group, other, outcome);
+    }
+  }
+
+  @Test
+  void twoSpellingsOfAGroupOverrideOnlyAcrossSources() {
+    Settings joined = Settings.of(Map.of("groups.ab.data", "x"));
+    Settings apart = Settings.of(Map.of("groups.a-b.data", "y"));
+
+    assertThat(joined.or(apart).group("a-b").path("data")).contains(Path.of("x"));
+    assertThat(apart.or(joined).group("a-b").path("data")).contains(Path.of("y"));
+    assertThatThrownBy(() -> joined.with(Map.of("groups.a-b.data", "y"), "").group("a-b"))
+        .hasMessageContaining("two values");
   }
 
   @ParameterizedTest

@@ -29,6 +29,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a replica opens its directory, founds its group or joins it, and under which id
@@ -67,6 +69,9 @@ final class Founding {
     this.clock = clock;
     found.addAll(HostDirectory.namesIn(options.data().resolve(SharedLogs.GROUPS)));
     found.removeIf(name -> name.startsWith("."));
+    options
+        .groups()
+        .declareStored(Stream.concat(found.stream(), directory.notes().keySet().stream()).toList());
   }
 
   synchronized Start decide(String group) throws IOException {
@@ -74,28 +79,101 @@ final class Founding {
     Path path = options.directoryOf(group);
     Optional<GroupNote> note = directory.noteOf(group);
     Optional<SharedLogs.Owner> owner = SharedLogs.ownerOf(path);
+    requireMoved(group, path, owner.isPresent());
     Start start;
     if (owner.isPresent()) {
       HostDirectory.requireOwn(options, group, owner.get());
       start = reopen(group, owner.get().node(), note);
-    } else if (!path.equals(options.usualDirectoryOf(group))
-        && HostDirectory.hasLog(options.usualDirectoryOf(group))) {
-      throw new IOException(
-          "the log of the group '%s' is in %s, but %s names %s; move it there, or remove the setting"
-              .formatted(
-                  group,
-                  options.usualDirectoryOf(group),
-                  options.settings().group(group).nameOf("data"),
-                  path));
     } else if (note.isPresent()) {
       start = replace(group, note.get());
     } else {
       start = create(group);
+      if (!start.joins() && !options.isDeclaredNew(group)) {
+        requireNotRestored(group);
+      }
     }
     stored.remove(group);
     startedNanos.put(group, clock.nanos());
     replicas.opening(group);
     return start;
+  }
+
+  /** A group may have run in its usual directory, while a setting was missing or had no effect. */
+  private void requireMoved(String group, Path path, boolean hasLog) throws IOException {
+    Path usual = options.usualDirectoryOf(group);
+    if (path.equals(usual) || !HostDirectory.hasLog(usual)) {
+      return;
+    }
+    if (!hasLog || lastStartIn(usual).compareTo(lastStartIn(path)) > 0) {
+      throw new IOException(
+          "the log of the group '%s' is in %s, but %s names %s%s; move it there, or remove the setting"
+              .formatted(
+                  group,
+                  usual,
+                  options.own(group).nameOf("data"),
+                  path,
+                  hasLog ? ", whose log was last started earlier" : ""));
+    }
+  }
+
+  private static FileTime lastStartIn(Path directory) throws IOException {
+    Path identity = directory.resolve("identity");
+    return Files.exists(identity) ? Files.getLastModifiedTime(identity) : FileTime.fromMillis(0);
+  }
+
+  /** The notes did not survive, so a group without one may be lost instead of new (rule G2). */
+  private void requireNotRestored(String group) throws IOException {
+    Map<String, PaxosNode<?, ?>> running = replicas.whenOpened();
+    Set<String> others = new TreeSet<>(unstarted());
+    others.addAll(running.keySet());
+    boolean isRestored = false;
+    for (String other : others) {
+      isRestored = isRestored || isRestored(other, running.get(other));
+    }
+    for (String key : options.settings().givenKeys()) { // moved before the first start
+      isRestored |=
+          key.endsWith(".data")
+              && options.settings().path(key).filter(Founding::hasOrigin).isPresent();
+    }
+    if (isRestored) {
+      throw new IOException(
+          ("this host has no group '%1$s', and does not found it unasked, because it has groups that"
+                  + " were restored or recovered. If '%1$s' had data, stop the host, and add it with"
+                  + " 'paxos restore FILE --group %1$s'. If it is new, or you accept its loss, set"
+                  + " %2$s=%3$s on every host")
+              .formatted(group, options.own(group).nameOf("new-in"), options.cluster()));
+    }
+  }
+
+  private static boolean hasOrigin(Path directory) {
+    return Files.exists(directory.resolve("origin.txt"));
+  }
+
+  /** Hosts that have joined later see it by the members: none has the first generation. */
+  private boolean isRestored(String group, @Nullable PaxosNode<?, ?> node) throws IOException {
+    Path path = options.directoryOf(group);
+    if (hasOrigin(path)) {
+      return true;
+    }
+    GroupNote note = directory.notes().get(group);
+    if (note == null
+        ? !HostDirectory.isRestored(path)
+        : ReplicaIds.generationOf(note.replica()) == 0) {
+      return false;
+    }
+    Optional<ClusterConfiguration> members;
+    if (node != null) {
+      members =
+          Optional.of(await(node, Founding::isRecovering))
+              .filter(Founding::hasFormed)
+              .map(NodeStatus::members);
+    } else {
+      members = HostDirectory.hasLog(path) ? StoredMembers.in(path) : Optional.empty();
+    }
+    return members
+        .filter(
+            it -> it.members().keySet().stream().allMatch(id -> ReplicaIds.generationOf(id) > 0))
+        .isPresent();
   }
 
   private void requireSpelling(String group) {
@@ -113,7 +191,7 @@ final class Founding {
 
   private Start reopen(String group, NodeId replica, Optional<GroupNote> given) throws IOException {
     Optional<GroupNote> note = given.filter(it -> it.replica().equals(replica));
-    boolean isExisting = options.neverFounds() || options.settings().group(group).isOn("existing");
+    boolean isExisting = options.neverFounds() || options.own(group).isOn("existing");
     Set<NodeId> voters =
         FileLog.in(options.directoryOf(group))
             .peekFirstEpoch()
@@ -148,7 +226,7 @@ final class Founding {
       throws IOException {
     if (!voters.contains(replica)
         || ReplicaIds.generationOf(replica) > 0
-        || options.settings().group(group).isOn("existing")) {
+        || options.own(group).isOn("existing")) {
       return Optional.empty();
     }
     Optional<Hosts> model = model(group).filter(it -> it.has(options.id()));
@@ -162,7 +240,7 @@ final class Founding {
   private Start replace(String group, GroupNote lost) throws IOException {
     NodeId next = ReplicaIds.of(options.generationOf(group), options.id());
     // The generation with which a host has joined says nothing about the groups added since.
-    boolean isMeant = !lost.isAdded() || options.settings().group(group).has("generation");
+    boolean isMeant = !lost.isAdded() || options.own(group).has("generation");
     if (!isMeant || next.compareTo(lost.replica()) <= 0) {
       int generation = ReplicaIds.generationOf(lost.replica()) + 1;
       throw new IOException(
@@ -183,7 +261,7 @@ final class Founding {
   }
 
   private Start create(String group) throws IOException {
-    Settings own = options.settings().group(group);
+    Settings own = options.own(group);
     if (own.isOn("existing")) {
       throw new IOException(
           "%s contains no log, but %s says that it does; check the path, and that the volume is mounted"

@@ -76,7 +76,7 @@ final class HostDirectory implements Closeable {
   }
 
   /** The commands that restore groups write no notes. */
-  private static boolean isRestored(Path group) throws IOException {
+  static boolean isRestored(Path group) throws IOException {
     return SharedLogs.ownerOf(group)
         .filter(it -> ReplicaIds.generationOf(it.node()) > 0)
         .isPresent();

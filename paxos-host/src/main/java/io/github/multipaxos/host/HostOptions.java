@@ -35,7 +35,8 @@ record HostOptions(
     FileLogOptions log,
     NettyOptions transport,
     boolean spreadsLeaders,
-    Settings settings) {
+    Settings settings,
+    GroupSettings groups) {
 
   private static final PaxosConfig LONE = PaxosConfig.defaults();
   private static final long MIB = 1 << 20;
@@ -49,8 +50,18 @@ record HostOptions(
     return isExisting || joins;
   }
 
+  /** Returns the settings that are given for this group alone. */
+  Settings own(String group) {
+    return groups.of(group);
+  }
+
+  /** A setting that is left from before a restore names another cluster, and so asks nothing. */
+  boolean isDeclaredNew(String group) {
+    return of(group).get("new-in", cluster.name()::equals).orElse(false);
+  }
+
   Path directoryOf(String group) {
-    return settings.group(group).path("data").orElse(usualDirectoryOf(group));
+    return own(group).path("data").orElse(usualDirectoryOf(group));
   }
 
   Path usualDirectoryOf(String group) {
@@ -58,13 +69,15 @@ record HostOptions(
   }
 
   ClusterId clusterOf(String group) {
-    return settings
-        .group(group)
+    return own(group)
         .get("cluster", ClusterId::new)
         .orElseGet(() -> isMain(group) ? cluster : new ClusterId(cluster + "." + group));
   }
 
   int generationOf(String group) {
+    if (own(group).has("new-in") && isDeclaredNew(group) && !own(group).has("generation")) {
+      return 0; // that of the host is for the groups that were restored
+    }
     return of(group)
         .get("generation", it -> (int) Values.number(it, 0, ReplicaIds.MAX_GENERATION))
         .orElse(0);
@@ -75,12 +88,12 @@ record HostOptions(
   }
 
   Optional<Members> firstMembersOf(String group) {
-    return settings.group(group).get("members", Members::parse);
+    return own(group).get("members", Members::parse);
   }
 
   /** Returns the group's settings, and the host's for what they leave out. */
   Settings of(String group) {
-    return settings.group(group).or(settings);
+    return own(group).or(settings);
   }
 
   PaxosConfig configOf(String group) {
@@ -148,7 +161,7 @@ record HostOptions(
   /** The port has the options of the main group. */
   NettyOptions transportOf(String group) {
     NettyOptions lone = NettyOptions.defaults();
-    Settings own = settings.group(group);
+    Settings own = own(group);
     if (isMain(group)) {
       return transport.with(own);
     }
@@ -180,9 +193,13 @@ record HostOptions(
 
   /** Reads every value, so that a wrong one stops the host before it touches its directory. */
   void check() {
-    for (String group : groupsWithSettings()) {
+    List<String> spelt = groupsWithSettings();
+    for (String group : spelt) {
       try {
-        check(group);
+        // Two spellings may be of one group or of two, which shows when those start.
+        if (spelt.stream().filter(it -> Settings.mayName(it, group)).count() == 1) {
+          check(group);
+        }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
             "the settings of group '" + group + "': " + e.getMessage(), e);
@@ -192,8 +209,8 @@ record HostOptions(
     var unused = sharedConfig();
   }
 
-  private void check(String group) {
-    Settings own = settings.group(group);
+  void check(String group) {
+    Settings own = own(group);
     firstMembersOf(group).ifPresent(HostOptions::requireHosts);
     var unused =
         List.of(

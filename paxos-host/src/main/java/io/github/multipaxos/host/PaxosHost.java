@@ -89,16 +89,19 @@ public final class PaxosHost implements AutoCloseable {
    *
    * <p>A group that this host has never started is founded by the present voters, once all of them
    * have started it. A host that has yet to be added joins it instead. {@code start} throws an
-   * {@link IOException} if the host has run the group before and its directory is missing. The
+   * {@link IOException} if the host has run the group before and its directory is missing, or if
+   * the host was restored and no setting {@code new-in} asks for a group that it lacks. The
    * consumer throws an {@link IllegalStateException} if the group runs already, or {@link
    * #MAX_GROUPS} do.
    *
    * @param name ASCII letters and digits, and between them dots, dashes or underscores; with the
    *     name of the cluster and a dot at most 64 characters
-   * @throws IllegalArgumentException if the name is invalid
+   * @throws IllegalArgumentException if the name is invalid, or a setting may mean this group as
+   *     well as another
    */
   public Consumer<PaxosNode.Builder<?, ?>> group(String name) {
     GroupNames.check(options.cluster(), name);
+    options.groups().declare(name, replicas.all().keySet());
     return node -> running.prepare(name, node);
   }
 
@@ -410,7 +413,8 @@ public final class PaxosHost implements AutoCloseable {
               log,
               transport.with(settings),
               spreadsLeaders,
-              settings);
+              settings,
+              new GroupSettings(settings));
       options.check();
       return new PaxosHost(options, clock, platforms);
     }

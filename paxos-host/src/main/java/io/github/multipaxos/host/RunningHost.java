@@ -70,6 +70,7 @@ final class RunningHost {
 
   void prepare(String group, PaxosNode.Builder<?, ?> node) {
     replicas.requireFree(group);
+    options.check(group);
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
     platform.place(group, node, new Replica(group, node));

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.text.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ final class Upkeep implements Runnable {
   }
 
   void onStarted(String group) {
-    unmatched.removeIf(it -> it.equalsIgnoreCase(group.replaceAll("[._]", "-")));
+    unmatched.removeIf(it -> Settings.mayName(it, group));
   }
 
   @Override
@@ -203,9 +204,11 @@ final class Upkeep implements Runnable {
   private List<String> warnings(SortedMap<String, NodeStatus> groups) {
     List<String> warnings = new ArrayList<>();
     for (String group : new TreeSet<>(unmatched)) {
-      var own = options.settings().group(group);
       warnings.add(
-          own.givenKeys().stream().map(own::nameOf).toList()
+          options.settings().givenKeys().stream()
+                  .filter(it -> it.startsWith("groups." + group + "."))
+                  .map(options.settings()::nameOf)
+                  .toList()
               + " have no effect, because no group of that name has been started; correct the name, or remove them");
     }
     Set<Integer> hosts = modelOf(groups).map(it -> hostsIn(it.getValue())).orElse(Set.of());

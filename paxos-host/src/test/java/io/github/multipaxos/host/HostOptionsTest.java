@@ -32,7 +32,8 @@ class HostOptionsTest {
         FileLogOptions.DEFAULT,
         NettyOptions.defaults().with(settings),
         true,
-        settings);
+        settings,
+        new GroupSettings(settings));
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,6 +44,10 @@ class RestoredHostTest {
 
   /** Runs a command, in which a word that begins with a slash is a path in the test's directory. */
   private String paxos(String line) {
+    return paxos(0, line);
+  }
+
+  private String paxos(int exitCode, String line) {
     StringWriter output = new StringWriter();
     CommandLine command =
         FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
@@ -52,7 +57,7 @@ class RestoredHostTest {
         Stream.of(line.split(" ", -1))
             .map(it -> it.startsWith("/") ? root.resolve(it.substring(1)).toString() : it)
             .toArray(String[]::new);
-    assertThat(FileCommands.execute(command, words)).as("%s", output).isZero();
+    assertThat(FileCommands.execute(command, words)).as("%s", output).isEqualTo(exitCode);
     return output.toString();
   }
 
@@ -112,12 +117,87 @@ class RestoredHostTest {
     assertThat(hosts.plus(2, other, 0)).isEqualTo(kept);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "restore /backups, orders, main",
+    "restore /backups, main, orders",
+    "recover /old --accept-data-loss, orders, main"
+  })
+  void foundsAMissingGroupOnNoHostUntilItIsAskedTo(String command, String lost, String kept)
+      throws IOException {
+    found();
+    backUp();
+    hosts.stop(1, 2);
+    Files.move(hosts.data(1), root.resolve("old"));
+    paxos(command + " --all --without " + lost + " --host 1 --to /host-1 --cluster shop-2");
+    String name = "cluster=shop-2";
+    String alone = "members=1=" + hosts.address(1);
+    String key = "groups." + lost + ".new-in=";
+
+    assertThatThrownBy(
+            () -> hosts.start(1, lost, name, alone, key + "shop", "groups." + lost + "." + alone))
+        .hasMessageContaining(key + "shop-2");
+    hosts.add(1, kept).whenReady().join();
+    hosts.start(3, kept, name, "generation=1");
+    hosts.change(1, to -> to.add(3, hosts.address(3)));
+    hosts.plus(3, kept, 0);
+    assertThatThrownBy(() -> hosts.add(1, lost)).hasMessageContaining(key + "shop-2");
+    assertThatThrownBy(() -> hosts.add(3, lost)).hasMessageContaining(key + "shop-2");
+    assertThatThrownBy(() -> hosts.start(3, lost, name, "generation=1"))
+        .hasMessageContaining(key + "shop-2");
+
+    hosts.start(1, kept + " " + lost, name, alone, key + "shop-2");
+    hosts.start(3, kept + " " + lost, name, "generation=1", key + "shop-2");
+    assertThat(hosts.plus(3, lost, 1)).isOne();
+    hosts.start(4, GROUPS, name, "generation=1", key + "shop-2");
+    hosts.change(1, to -> to.add(4, hosts.address(4)));
+    hosts.start(1, GROUPS, name, alone);
+    assertThat(hosts.plus(1, lost, 1)).isEqualTo(2);
+    assertThat(hosts.voters(1, lost)).containsExactly(1, 3, 4);
+  }
+
+  @Test
+  void foundsNoGroupBesideOneThatWasRestoredForALoneNodeOrMovedToAnotherDisk() throws IOException {
+    found();
+    backUp();
+    hosts.stop(1, 2);
+    paxos("restore /backups/main.backup --to /host-3 --cluster shop-2");
+    paxos("restore /backups --all --without main --host 4 --to /new --cluster shop-2");
+    String disk = "groups.orders.data=" + root.resolve("new/groups/orders");
+
+    for (int id : List.of(3, 4)) {
+      String[] settings = {
+        "cluster=shop-2", "members=" + id + "=" + hosts.address(id), id == 4 ? disk : "tick=20ms"
+      };
+      try (TestHosts alone = new VirtualHosts(root, id)) {
+        assertThatThrownBy(() -> alone.start(id, "stock", settings))
+            .hasMessageContaining("groups.stock.new-in=shop-2");
+      }
+    }
+  }
+
+  @Test
+  void continuesAnInterruptedRestoreOnlyFromTheSameBackup() throws IOException {
+    found();
+    backUp();
+    Files.move(root.resolve("backups"), root.resolve("earlier"));
+    hosts.plus(1, "main", 1);
+    backUp();
+    String rest = " --all --host 1 --to /new --cluster shop-2";
+    paxos("restore /earlier --without orders" + rest);
+    Files.createFile(root.resolve("new/groups/.unfinished"));
+
+    assertThat(paxos(FileCommands.NO_FILE, "restore /backups" + rest))
+        .contains("from another backup");
+    assertThat(paxos("restore /earlier" + rest)).contains("wrote 2 groups");
+  }
+
   private void restoreAndAddAGroup() throws IOException {
     hosts = new VirtualHosts(root, 1).found("main");
     backUp();
     hosts.lose(1, "");
     paxos("restore /backups --all --host 1 --to /host-1 --cluster shop-2");
-    hosts.start(1, "main late", "cluster=shop-2").whenReady().join();
+    hosts.start(1, "main late", "cluster=shop-2", "new-in=shop-2").whenReady().join();
   }
 
   @Test

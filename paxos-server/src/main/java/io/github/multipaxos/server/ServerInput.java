@@ -100,11 +100,33 @@ final class ServerInput {
       line = line.with(SET + " " + key, ofPort, assignment.split("=", 2)[1]);
     }
     line.refuse(it -> it.matches("servers|client\\..*"), "is for clients, not for a server");
-    Settings all = withVariables(line, variables).or(defaults);
+    Settings all = withVariables(line, variables);
     all.refuse(
-        it -> it.matches("groups\\..*|generation|spread-leaders"),
+        it -> it.matches("groups\\..*|generation|spread-leaders|new-in"),
         "is for a host with several groups, and this server has one; leave it out");
-    return all;
+    environment.forEach((name, value) -> requireRead(name, value, all));
+    return all.or(defaults);
+  }
+
+  /** Other programs take such a variable. To obey it now could move a server's data. */
+  private void requireRead(String name, String value, Settings all) {
+    if (name.startsWith("PAXOS_") || !name.matches("(?i)paxos[._-].+")) {
+      return;
+    }
+    String capitals = variable(name.substring("paxos_".length()));
+    Settings given;
+    try {
+      given = none.with(Map.of(capitals, value), "paxos");
+    } catch (IllegalArgumentException e) {
+      LOG.warn("the variable {} is ignored: {}", name, e.getMessage());
+      return;
+    }
+    if (!capitals.matches(OF_CLIENTS + "|" + OF_SCRIPTS)
+        && !given.givenKeys().stream().allMatch(all::has)) {
+      throw new IllegalArgumentException(
+          "a server does not read the variable %s; call it %s, or unset it"
+              .formatted(name, capitals));
+    }
   }
 
   /** Refuses during the parsing, because picocli would quote a password that is left over. */

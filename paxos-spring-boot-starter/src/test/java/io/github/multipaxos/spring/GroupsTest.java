@@ -476,6 +476,25 @@ class GroupsTest {
     assertThat(data).isEmptyDirectory();
   }
 
+  @Configuration(proxyBeanMethods = false)
+  static class AlikeWords {
+    @Bean
+    @PaxosGroup("mo-re")
+    Counter<String> alikeWords() {
+      return new Counter<>();
+    }
+  }
+
+  @Test
+  void aKeyThatMayMeanTwoGroupsStartsNeither() {
+    assertRefused(
+        member(NamedWords.class, MoreWords.class, AlikeWords.class)
+            .withPropertyValues("paxos.main=first", "PAXOS_GROUPS_MORE_TICK=20ms"),
+        "may mean any of the groups [mo-re, more]");
+
+    assertThat(data.resolve("groups")).doesNotExist();
+  }
+
   private ApplicationContextRunner ownLocks(ApplicationContextRunner runner) {
     return runner.withBean(Coordination.class, () -> Coordination.connect(it -> it.seeds(port)));
   }

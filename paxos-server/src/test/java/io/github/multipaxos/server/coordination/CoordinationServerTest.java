@@ -353,6 +353,22 @@ class CoordinationServerTest {
     assertThat(config.heartbeat()).hasSeconds(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"paxos_cluster", "paxos.cluster", "Paxos-Cluster"})
+  void refusesAVariableThatItWouldPassOverForItsSpelling(String name) throws IOException {
+    Map<String, String> variables = Map.of(name, "x", "paxos_home", "/opt", "paxos_id", "7");
+    String line = "--id=1 --data=d --members=" + members;
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(variables, line.split(" ", 0)))
+        .withMessageContainingAll(name, "call it PAXOS_CLUSTER");
+    assertThat(
+            read(variables, (line + " --cluster=y").split(" ", 0))
+                .settings()
+                .get("cluster", it -> it))
+        .contains("y");
+  }
+
   @Test
   void theVariablesOfTheCommandOpenOnlyAServerThatVariablesDescribe() throws IOException {
     Map<String, String> variables =

@@ -52,7 +52,7 @@ final class Groups {
     this.owners = setup.check(layout);
     layout
         .main()
-        .map(it -> setup.settings().group(it.name()))
+        .map(it -> setup.settings().group(it.name(), layout.names()))
         .ifPresent(
             own ->
                 own.refuse(
@@ -64,13 +64,22 @@ final class Groups {
     if (part.group().filter(it -> layout.named(it).isEmpty()).isPresent()) {
       throw new IllegalStateException(
           "the bean %s belongs to the group '%s', but the groups are %s; correct its @PaxosGroup"
-              .formatted(
-                  part, part.group().get(), layout.groups().stream().map(Group::name).toList()));
+              .formatted(part, part.group().get(), layout.names()));
     }
   }
 
   PaxosHost startHost() throws IOException {
-    return setup.startHost(layout.main().map(Group::kind).orElse(Layout.PLAIN));
+    PaxosHost host = setup.startHost(layout.main().map(Group::kind).orElse(Layout.PLAIN));
+    try {
+      // Whom a key means must not depend on the order in which the groups start.
+      layout.groups().stream()
+          .filter(it -> !layout.isMain(it))
+          .forEach(it -> host.group(it.name()));
+      return host;
+    } catch (IllegalArgumentException e) {
+      host.close();
+      throw e;
+    }
   }
 
   boolean hasLocksBesideMain() {

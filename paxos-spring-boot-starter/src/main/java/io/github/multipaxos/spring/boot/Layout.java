@@ -186,6 +186,10 @@ record Layout(List<Group> groups, Optional<Group> main) {
     }
   }
 
+  List<String> names() {
+    return groups.stream().map(Group::name).toList();
+  }
+
   boolean isMain(Group group) {
     return main.equals(Optional.of(group));
   }

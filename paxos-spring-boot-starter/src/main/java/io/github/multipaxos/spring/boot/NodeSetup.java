@@ -51,7 +51,7 @@ final class NodeSetup {
       throws IOException {
     settings()
         .refuse(
-            key -> key.matches("groups\\..*|generation|spread-leaders"),
+            key -> key.matches("groups\\..*|generation|spread-leaders|new-in"),
             "is for a member with several groups; remove it, or set paxos.main=" + name);
     Layout layout = Layout.alone(name);
     Optional<Owners> owners = check(layout);

@@ -200,7 +200,7 @@ final class Owners {
 
   private Path directoryOf(String group) {
     return settings
-        .group(group)
+        .group(group, names())
         .path("data")
         .orElse(
             group.equals(PaxosHost.MAIN) ? data : data.resolve(SharedLogs.GROUPS).resolve(group));
@@ -215,7 +215,7 @@ final class Owners {
   }
 
   private List<String> names() {
-    return layout.groups().stream().map(Group::name).toList();
+    return layout.names();
   }
 
   private List<String> recorded(String place) {

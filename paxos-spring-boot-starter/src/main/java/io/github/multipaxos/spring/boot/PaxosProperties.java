@@ -61,7 +61,7 @@ final class PaxosProperties {
    */
   static PaxosProperties of(ConfigurableEnvironment environment, Consumer<String> warnings) {
     Function<Predicate<String>, Settings> scan =
-        isWanted -> NONE.with(PropertyScan.of(environment, isWanted, warnings), "paxos");
+        isWanted -> PropertyScan.addTo(NONE, environment, isWanted, warnings);
     if (!scan.apply("enabled"::equals).get("enabled", Values::bool).orElse(true)) {
       return new PaxosProperties(NONE);
     }

@@ -2,6 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -44,6 +46,9 @@ final class PropertyScan {
   private final Consumer<String> warnings;
   private final Map<String, Object> found = new LinkedHashMap<>();
 
+  /** For each source, the keys of groups that look overridden, but may be of another group. */
+  private final List<Map<String, Object>> hidden = new ArrayList<>();
+
   /** The keys that a source of higher precedence has set. */
   private final Set<String> taken = new HashSet<>();
 
@@ -55,15 +60,22 @@ final class PropertyScan {
   }
 
   /**
-   * Returns the values under their names as the user has spelt them.
+   * Adds the properties to empty settings.
    *
    * @param isWanted tests the letters of a key, in lower case
    */
-  static Map<String, Object> of(
-      ConfigurableEnvironment environment, Predicate<String> isWanted, Consumer<String> warnings) {
+  static Settings addTo(
+      Settings none,
+      ConfigurableEnvironment environment,
+      Predicate<String> isWanted,
+      Consumer<String> warnings) {
     PropertyScan scan = new PropertyScan(environment, isWanted, warnings);
     environment.getPropertySources().forEach(scan::add);
-    return scan.found;
+    Settings settings = none.with(scan.found, "paxos");
+    for (Map<String, Object> values : scan.hidden) {
+      settings = settings.or(none.with(values, "paxos"));
+    }
+    return settings;
   }
 
   private void add(PropertySource<?> source) {
@@ -71,7 +83,9 @@ final class PropertyScan {
       composite.getPropertySources().forEach(this::add);
     } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
       Set<String> keys = new HashSet<>();
+      hidden.add(new LinkedHashMap<>());
       for (String name : namesIn(source)) {
+        refusePrefix(name, source);
         if (OWN.matcher(name).matches()
             && isWanted.test(keyOf(name))
             && !isPassedOver(name, source)) {
@@ -79,6 +93,19 @@ final class PropertyScan {
         }
       }
       taken.addAll(keys);
+    }
+  }
+
+  /** Spring would bind such a variable. To obey it now could move a member's data. */
+  private static void refusePrefix(String name, PropertySource<?> source) {
+    String prefix = source instanceof OriginLookup<?> lookup ? lookup.getPrefix() : null;
+    if (prefix != null && name.matches("(?i)" + Pattern.quote(prefix) + "_paxos_.+")) {
+      String own = name.substring(prefix.length() + 1);
+      if (!source.containsProperty(own)) {
+        throw new IllegalArgumentException(
+            "%s is not read, because the starter's variables take no environment prefix; call it %s"
+                .formatted(name, own));
+      }
     }
   }
 
@@ -122,12 +149,26 @@ final class PropertyScan {
     Matcher list = LIST.matcher(key);
     String whole = list.matches() ? list.group(1) : key;
     if (taken.contains(whole) || taken.contains(key)) {
+      if (key.startsWith("group")) {
+        hide(name, source);
+      }
       return key;
     }
     Object value = resolved(name, source);
     found.putIfAbsent(name, value);
     // As elsewhere in Spring, a list is replaced as a whole, and a map entry by entry.
     return whole.endsWith("members") && !value.toString().contains("=") ? key : whole;
+  }
+
+  private void hide(String name, PropertySource<?> source) {
+    try {
+      Object value = resolved(name, source);
+      if (Settings.of(Map.of(name, value), "paxos").has("groups")) {
+        hidden.get(hidden.size() - 1).put(name, value);
+      }
+    } catch (IllegalArgumentException e) { // such as a placeholder, which is there to be overridden
+      warnings.accept(name + " is overridden, and not valid itself");
+    }
   }
 
   private Object resolved(String name, PropertySource<?> source) {

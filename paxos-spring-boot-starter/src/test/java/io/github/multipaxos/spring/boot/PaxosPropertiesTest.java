@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.env.SystemEnvironmentPropertySourceEnvironmentPostProcessor;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -38,6 +40,51 @@ class PaxosPropertiesTest {
     assertThat(properties.settings().get("election-timeout", it -> it)).contains("4s");
     assertThat(properties.settings().get("cluster", it -> it)).contains("shop");
     assertThat(properties.settings().get("client.ttl", it -> it)).contains("5s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order-book, PAXOS_GROUPS_ORDERBOOK_DATA, /variable",
+    "order_book, PAXOS_GROUPS_ORDERBOOK_DATA, /variable",
+    "orderBook, PAXOS_GROUPS_ORDER_BOOK_DATA, /variable",
+    "orders-7, paxos_groups_orders7_data, /variable",
+    "t1-11, PAXOS_GROUPS_T11_1_DATA, /file"
+  })
+  void aVariableOverridesOnlyTheGroupThatItMeans(String group, String variable, String data)
+      throws IOException {
+    Settings settings =
+        read("paxos.groups." + group + ".data: /file", Map.of(variable, "/variable")).settings();
+
+    assertThat(settings.group(group).path("data")).contains(Path.of(data));
+  }
+
+  @Test
+  void aVariableOverridesAPlaceholderOrOneMemberOfAGroup() throws IOException {
+    Settings own =
+        read(
+                "paxos.groups.a-b: {data: '${UNSET}', members: {1: 'a:1', 2: 'b:1'}}",
+                Map.of("PAXOS_GROUPS_AB_DATA", "/x", "PAXOS_GROUPS_AB_MEMBERS_2", "x:1"))
+            .settings()
+            .group("a-b");
+
+    assertThat(own.path("data")).contains(Path.of("/x"));
+    assertThat(own.get("members", Members::parse)).contains(Members.parse("1=a:1,2=x:1"));
+  }
+
+  @Test
+  void refusesAVariableWithThePrefixOfTheApplication() {
+    StandardEnvironment environment = new StandardEnvironment();
+    String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+    environment
+        .getPropertySources()
+        .replace(name, new SystemEnvironmentPropertySource(name, Map.of("SHOP_PAXOS_DATA", "/x")));
+    SpringApplication application = new SpringApplication();
+    application.setEnvironmentPrefix("shop");
+    new SystemEnvironmentPropertySourceEnvironmentPostProcessor()
+        .postProcessEnvironment(environment, application);
+
+    assertThatThrownBy(() -> PaxosProperties.of(environment, warnings::add))
+        .hasMessageContainingAll("SHOP_PAXOS_DATA", "call it PAXOS_DATA");
   }
 
   @Test

@@ -1,0 +1,53 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.text.Settings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/**
+ * Gives each group its own settings. A key may spell a name loosely, so whom it means depends on
+ * the groups that the host knows. Thread-safe.
+ */
+final class GroupSettings {
+
+  private final Settings settings;
+  private final Set<String> known = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
+
+  GroupSettings(Settings settings) {
+    this.settings = settings;
+    known.add(PaxosHost.MAIN);
+  }
+
+  Settings of(String group) {
+    return settings.group(group, known);
+  }
+
+  /** Notes the groups on the disk, and throws if a key may mean two of them. */
+  void declareStored(Collection<String> groups) {
+    known.addAll(groups);
+    groups.forEach(this::of);
+  }
+
+  /** Notes a group, and throws if that would take a key from one that runs. */
+  synchronized void declare(String group, Collection<String> running) {
+    List<String> all = new ArrayList<>(known);
+    all.add(group);
+    for (String other : running) {
+      if (Settings.mayName(group.replaceAll("[-._]", ""), other)
+          && !namesIn(of(other)).equals(namesIn(settings.group(other, all)))) {
+        throw new IllegalArgumentException(
+            ("%s are for the group '%s', but were taken for '%s', whose name is alike; call group(…)"
+                    + " of the host for both before you start either")
+                .formatted(namesIn(settings.group(group, all)), group, other));
+      }
+    }
+    known.add(group);
+  }
+
+  private static List<String> namesIn(Settings own) {
+    return own.givenKeys().stream().map(own::nameOf).toList();
+  }
+}

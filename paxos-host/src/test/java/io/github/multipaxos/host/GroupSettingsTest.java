@@ -1,0 +1,71 @@
+package io.github.multipaxos.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GroupSettingsTest {
+
+  @TempDir private Path root;
+
+  @Test
+  void aSettingThatHadNoEffectDoesNotHideTheDataInTheUsualDirectory() throws IOException {
+    Path disk = root.resolve("disk");
+    String setting = "GROUPS_ORDERBOOK_DATA=" + disk;
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("order-book")) {
+      hosts.plus(1, "order-book", 7);
+
+      assertThatThrownBy(() -> hosts.start(1, "order-book", setting))
+          .hasMessageContainingAll("GROUPS_ORDERBOOK_DATA", "move it there");
+      assertThat(disk).doesNotExist();
+
+      Files.move(hosts.data(1).resolve("groups/order-book"), disk);
+      hosts.start(1, "order-book", setting);
+      assertThat(hosts.plus(1, "order-book", 1)).isEqualTo(8);
+      assertThat(hosts.host(1).warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void ofTwoLogsTheSettingMayNameOnlyTheOneThatRanLast() throws IOException {
+    Path disk = root.resolve("disk");
+    String setting = "groups.a.data=" + disk;
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("a", setting)) {
+      hosts.plus(1, "a", 7);
+      hosts.lose(1, "host/a.group");
+      hosts.found("a");
+
+      assertThatThrownBy(() -> hosts.start(1, "a", setting))
+          .hasMessageContaining("started earlier");
+
+      Files.setLastModifiedTime(hosts.data(1).resolve("groups/a/identity"), FileTime.fromMillis(0));
+      hosts.add(1, "a");
+      assertThat(hosts.plus(1, "a", 0)).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void groupsWithTheSameLettersKeepTheirSettingsApartOrDoNotStart() throws IOException {
+    String[] both = {"groups.ab.data=" + root.resolve("x"), "groups.a-b.data=" + root.resolve("y")};
+    try (TestHosts hosts = new VirtualHosts(root, 1)) {
+      PaxosHost host = hosts.start(1, "", both);
+      assertThatThrownBy(() -> hosts.add(1, "ab")).hasMessageContaining("two values");
+      var unused = host.group("a-b");
+      hosts.add(1, "ab");
+      hosts.add(1, "a-b");
+      assertThat(host.directoryOf("ab")).isEqualTo(root.resolve("x"));
+      assertThat(hosts.start(1, "a-b ab", both).directoryOf("a-b")).isEqualTo(root.resolve("y"));
+
+      assertThatThrownBy(() -> hosts.start(1, "", "GROUPS_AB_TICK=20ms"))
+          .hasMessageContaining("may mean any of the groups [a-b, ab]");
+      assertThatThrownBy(() -> hosts.start(1, "c-d cd", both[0], both[1], "groups.cd.tick=20ms"))
+          .hasMessageContaining("were taken for 'c-d'");
+    }
+  }
+}
