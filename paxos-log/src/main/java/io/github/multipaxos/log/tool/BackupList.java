@@ -84,14 +84,14 @@ public final class BackupList {
   }
 
   /**
-   * Reads a list, whatever an editor has done to its letter case, white space and order.
+   * Reads a list, whatever an editor has done to its letter case, white space, quotes and order.
    *
    * @throws IllegalArgumentException if it is incomplete, damaged, or of another format
    */
   public static BackupList parse(String text) {
     List<String> lines =
         text.lines()
-            .map(it -> it.replaceAll("#.*|[\\h\\x1A]", ""))
+            .map(it -> it.replaceAll("#.*|[\\h\\x1A\"']", ""))
             .filter(it -> !it.isEmpty())
             .distinct()
             .toList();

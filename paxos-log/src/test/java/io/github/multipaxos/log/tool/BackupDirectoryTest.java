@@ -101,7 +101,11 @@ class BackupDirectoryTest {
 
   @Test
   void readsWhatWindowsHasMadeOfTheListAndTheNames() throws IOException {
-    String text = Files.readString(list).toUpperCase(Locale.ROOT).replace("\n", " \r\n\r\n");
+    String text =
+        Files.readString(list)
+            .toUpperCase(Locale.ROOT)
+            .replaceAll("=(.*)", " = \"$1\"")
+            .replace("\n", " \r\n\r\n");
     Files.delete(list);
     Files.writeString(saved.resolve("BACKUP-LIST.TXT"), "\uFEFF" + text, StandardCharsets.UTF_16LE);
     Files.move(saved.resolve("orders.backup"), saved.resolve("Orders.BACKUP"));
