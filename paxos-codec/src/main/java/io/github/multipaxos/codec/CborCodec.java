@@ -57,6 +57,8 @@ import java.util.function.Function;
  *   <li>to add a component with a {@link DefaultValue}, or one that is an optional, a collection or
  *       a map, which is empty in older commands, or another that is nullable, which is null in them
  *   <li>to remove a component and add its name to {@link RemovedComponents}
+ *   <li>to remove a command or a constant that no log contains any more, and add its name to {@link
+ *       RemovedComponents} of its sealed interface or enum
  *   <li>to rename anything and keep its old name as {@link StoredName}
  *   <li>to replace the type {@code int} by {@code long}, {@code float} by {@code double}, or any
  *       type {@code T} by {@code Optional<T>}
@@ -64,7 +66,8 @@ import java.util.function.Function;
  *
  * <p>While the members run different releases, a node rejects each command that one of them cannot
  * read, with the code {@link io.github.multipaxos.ErrorCodes#UNREADABLE_COMMAND}. Default and empty
- * values are not stored, so a command that does not use a new component passes.
+ * values are not stored, so a command that does not use a new component passes. A node whose
+ * release has any other change stops at its start, and names the repair.
  *
  * <p>A record or enum that is no longer used must stay while there may be commands of that type in
  * the log. Bytes that do not fit the classes are never interpreted in part, because nodes would
@@ -169,7 +172,7 @@ public final class CborCodec<T> implements Codec<T> {
   /** Returns the stored names and the types of all records, components and constants. */
   @Override
   public Set<String> names() {
-    return TypeNames.of(stored);
+    return TypeNames.of(stored, /* isState= */ false);
   }
 
   @Override

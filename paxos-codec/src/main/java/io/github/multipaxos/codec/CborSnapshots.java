@@ -1,10 +1,17 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.state.SnapshotContext;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Set;
 
 /**
  * Writes and reads the snapshots of a state machine whose state is a record:
@@ -27,6 +34,10 @@ import java.io.UncheckedIOException;
  * CborCodec}. The bytes are streamed, so their number has no limit. Instances are immutable and
  * thread-safe.
  *
+ * <p>If the codec of its commands has names, a node calls {@code snapshot()} once on the empty
+ * state machine, to learn these types. During a deployment, it puts off the snapshots that another
+ * member could not restore.
+ *
  * <p>A restored state has new collections and timers, so keep no reference to the earlier ones:
  * write {@code () -> state.expiry().nextDeadlineMillis()}, and not a method reference.
  *
@@ -40,10 +51,12 @@ public final class CborSnapshots<T> {
 
   private final Class<T> type;
   private final StoredType stored;
+  private final Set<String> names;
 
   private CborSnapshots(Class<T> type, Converter<?>[] converters) {
     this.type = type;
     this.stored = TypeResolver.state(type, converters);
+    this.names = TypeNames.of(stored, /* isState= */ true);
   }
 
   /**
@@ -66,7 +79,7 @@ public final class CborSnapshots<T> {
    *     or null while the cluster of the calling node is below level 7
    */
   public Snapshot capture(T state) {
-    ValuePath path = new ValuePath("write a snapshot of", type).withNulls(true);
+    ValuePath path = path("write a snapshot of");
     Object captured = stored.capture(state, path);
     SnapshotContext context = SnapshotContext.current();
     if (context != null && path.firstNull() != null && !context.hasNulls()) {
@@ -86,6 +99,42 @@ public final class CborSnapshots<T> {
     };
   }
 
+  private ValuePath path(String action) {
+    SnapshotContext context = SnapshotContext.current();
+    if (context != null) {
+      context.onPart(names);
+    }
+    return new ValuePath(action, type).withNulls(true).within(context);
+  }
+
+  /**
+   * Returns a hash for {@link StateMachine#digest}. Equal values have the same hash in every
+   * process and in every release, also in one with a new component while that is empty, null or at
+   * its default. It is never {@link StateMachine#NO_DIGEST}.
+   *
+   * <p>It takes time in proportion to the value. For a large state, create an instance for the
+   * record of one entry, and keep the sum of the hashes of all entries: add one in {@code apply}
+   * when its entry is stored, and subtract it when that is replaced or removed.
+   *
+   * @throws IllegalArgumentException if the value cannot be stored
+   * @since 0.1.0
+   */
+  public long digest(T value) {
+    MessageDigest sha;
+    try {
+      sha = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest();
+    CborWriter writer =
+        new CborWriter(path, new DigestOutputStream(OutputStream.nullOutputStream(), sha));
+    stored.write(stored.capture(value, path), writer);
+    writer.flush();
+    long hash = ByteBuffer.wrap(sha.digest()).getLong();
+    return hash == StateMachine.NO_DIGEST ? 0 : hash;
+  }
+
   /**
    * Reads a state and no byte after it, so other parts of a snapshot may follow. Takes memory in
    * proportion to the bytes that the stream really has, and does not close it.
@@ -93,7 +142,7 @@ public final class CborSnapshots<T> {
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
    */
   public T restore(InputStream in) throws IOException {
-    CborReader reader = new CborReader(in, new ValuePath("restore", type).withNulls(true));
+    CborReader reader = new CborReader(in, path("restore"));
     try {
       return type.cast(stored.read(reader));
     } catch (UncheckedIOException e) {

@@ -37,7 +37,7 @@ final class CborWriter {
   CborWriter(ValuePath path, OutputStream sink) {
     this.path = path;
     this.sink = sink;
-    this.bytes = new byte[STREAM_BYTES];
+    this.bytes = new byte[path.isDigest() ? FIRST_BYTES : STREAM_BYTES]; // entries are small
   }
 
   /** Passes the buffered bytes to the stream. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ final class EnumType implements StoredType {
 
   private final String typeName;
   private final byte[][] encodedByOrdinal;
+  private final String[] useByOrdinal;
+  private final List<String> removed;
   private final Map<String, Object> constantByName = new HashMap<>();
 
   /**
@@ -17,10 +20,13 @@ final class EnumType implements StoredType {
    *
    * @param type the enum
    * @param names the stored name of each constant, in the order of the constants, all different
+   * @param removed the names of constants that were given up
    */
-  EnumType(Class<?> type, List<String> names) {
+  EnumType(Class<?> type, List<String> names, List<String> removed) {
+    this.removed = removed;
     typeName = type.getSimpleName();
     encodedByOrdinal = names.stream().map(TypeResolver::encoded).toArray(byte[][]::new);
+    useByOrdinal = names.stream().map(it -> TypeGraph.use(typeName, it)).toArray(String[]::new);
     Object[] constants = type.getEnumConstants();
     for (int i = 0; i < constants.length; i++) {
       constantByName.put(names.get(i), constants[i]);
@@ -29,6 +35,7 @@ final class EnumType implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
+    path.use(useByOrdinal[((Enum<?>) value).ordinal()]);
     return value;
   }
 
@@ -72,7 +79,9 @@ final class EnumType implements StoredType {
         this,
         "enum",
         typeName,
-        label ->
-            constantByName.keySet().forEach(it -> names.add("constant", label, TypeNames.ANY, it)));
+        label -> {
+          constantByName.keySet().forEach(it -> names.add("constant", label, TypeNames.ANY, it));
+          removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
+        });
   }
 }

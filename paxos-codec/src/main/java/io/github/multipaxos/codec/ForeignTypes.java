@@ -1,11 +1,10 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
+import io.github.multipaxos.node.state.TypeGraph.Type;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -16,67 +15,29 @@ import org.jspecify.annotations.Nullable;
 final class ForeignTypes {
 
   private final Class<?> ownType;
-  private final Map<String, Type> types = new HashMap<>();
-  private String root = TypeNames.ANY;
-
-  private static final class Type {
-    String kind = "";
-    String element = TypeNames.ANY;
-    String value = TypeNames.ANY;
-
-    /** The labels of the variants, components or constants, by their stored names. */
-    final Map<String, String> parts = new TreeMap<>();
-
-    final Set<String> required = new TreeSet<>();
-    final Set<String> nullable = new TreeSet<>();
-  }
+  private final TypeGraph types;
 
   ForeignTypes(Class<?> ownType, Set<String> names) {
     this.ownType = ownType;
-    for (String name : names) {
-      String[] words = name.split(" ", 4);
-      switch (words[0] + "/" + words.length) {
-        case "root/2" -> root = words[1];
-        case "sealed/2", "record/2", "enum/2" -> type(words[1]).kind = words[0];
-        case "variant/4", "optional/4", "constant/4" ->
-            type(words[1]).parts.put(words[3], words[2]);
-        case "required/4" -> {
-          type(words[1]).parts.put(words[3], words[2]);
-          type(words[1]).required.add(words[3]);
-        }
-        case "nullable/4" -> type(words[1]).nullable.add(words[3]);
-        case "list/3", "map/4" -> {
-          Type collection = type(words[1]);
-          collection.kind = words[0];
-          collection.element = words[2];
-          collection.value = words[words.length - 1];
-        }
-        default -> {} // a fact of a later release, or the name of another codec
-      }
-    }
-  }
-
-  private Type type(String label) {
-    return types.computeIfAbsent(label, it -> new Type());
+    this.types = new TypeGraph(names);
   }
 
   /** Returns the first thing in a command that the other release cannot read. */
   Optional<String> unreadable(ByteBuffer command) {
     CborReader in = new CborReader(command.slice(), new ValuePath("check", ownType));
-    return Optional.ofNullable(unreadable(root, ownType.getSimpleName(), in));
+    return Optional.ofNullable(unreadable(types.root(), ownType.getSimpleName(), in));
   }
 
   private @Nullable String unreadable(String label, String place, CborReader in) {
     try {
-      Type type = types.get(label);
+      Type type = types.type(label);
       if (type == null) {
         return scalar(label, in);
       }
-      String name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;
       return switch (type.kind) {
-        case "sealed" -> variant(type, name, in);
-        case "record" -> components(type, name, in);
-        case "enum" -> constant(type, name, in);
+        case "sealed" -> variant(type, type.name, in);
+        case "record" -> components(type, type.name, in);
+        case "enum" -> constant(type, type.name, in);
         case "list" -> elements(type, in.startArray(), place, in);
         case "map" -> elements(type, 2L * in.startMap(), place, in);
         default -> scalar(label, in);
@@ -142,10 +103,8 @@ final class ForeignTypes {
   /** The keys and values of a map take turns. */
   private @Nullable String elements(Type type, long count, String place, CborReader in) {
     for (long i = 0; i < count; i++) {
-      String problem =
-          i % 2 == 0 || type.kind.equals("list")
-              ? part(type, "element", type.element, place, in)
-              : part(type, "value", type.value, place, in);
+      String name = i % 2 == 0 || type.kind.equals("list") ? "element" : "value";
+      String problem = part(type, name, type.parts.getOrDefault(name, TypeNames.ANY), place, in);
       if (problem != null) {
         return problem;
       }

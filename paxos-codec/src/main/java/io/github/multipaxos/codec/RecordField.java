@@ -77,7 +77,7 @@ record RecordField(
     String outer = path.moveTo(place);
     path.onNull();
     path.moveTo(outer);
-    return whenMissing == null && element.isDeclared() ? null : NULL;
+    return whenMissing == null && (element.isDeclared() || path.isDigest()) ? null : NULL;
   }
 
   /** Returns {@link #whenMissing}, but never the same mutable collection twice. */

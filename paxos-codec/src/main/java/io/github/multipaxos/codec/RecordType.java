@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
@@ -21,6 +22,9 @@ final class RecordType implements StoredType {
   private final Constructor<?> constructor;
   private final RecordField[] fields;
   private final Map<String, Integer> positionByName = new HashMap<>();
+  private final String use;
+  private final String[] usesWith;
+  private final String[] usesWithout;
 
   /**
    * Creates the stored form of a record.
@@ -34,8 +38,13 @@ final class RecordType implements StoredType {
     fields = components.toArray(new RecordField[0]);
     // The order of the bytes, so that it does not depend on the order in the class.
     Arrays.sort(fields, Comparator.comparing(RecordField::encodedName, Arrays::compareUnsigned));
+    use = TypeGraph.use(typeName(), "");
+    usesWith = new String[fields.length];
+    usesWithout = new String[fields.length];
     for (int i = 0; i < fields.length; i++) {
       positionByName.put(fields[i].name(), i);
+      usesWith[i] = TypeGraph.use(typeName(), fields[i].name());
+      usesWithout[i] = TypeGraph.useWithout(typeName(), fields[i].name());
     }
     removed.forEach(name -> positionByName.put(name, REMOVED));
   }
@@ -44,8 +53,10 @@ final class RecordType implements StoredType {
   public Object capture(Object value, ValuePath path) {
     Object[] values = new Object[fields.length];
     path.enter();
+    path.use(use);
     for (int i = 0; i < fields.length; i++) {
       values[i] = fields[i].captureIn(value, path);
+      path.use(values[i] == null ? usesWithout[i] : usesWith[i]);
     }
     path.leave();
     return values;
@@ -100,7 +111,9 @@ final class RecordType implements StoredType {
     }
     String name = in.readText();
     Integer position = positionByName.get(name);
-    if (position == null) {
+    if (position == null && in.path().drops(TypeGraph.use(typeName(), name))) {
+      return REMOVED;
+    } else if (position == null) {
       throw in.path()
           .error(
               typeName()
@@ -162,8 +175,8 @@ final class RecordType implements StoredType {
           for (RecordField field : fields) {
             String kind = field.isOptional() ? "optional" : "required";
             names.add(kind, label, field.type().describe(names), field.name());
-            if (field.element().isDeclared() && field.whenMissing() != null) {
-              names.add("nullable", label, TypeNames.ANY, field.name());
+            if (field.whenMissing() != null) {
+              names.addNullable(label, field.element(), field.name());
             }
           }
           positionByName.forEach(

@@ -13,12 +13,16 @@ import java.lang.annotation.Target;
  * <p>Without it, {@link CborCodec} refuses commands with a component that the record does not have.
  * The component could be from a newer release, and a node that ignores it would apply the command
  * differently from the others.
+ *
+ * <p>On a sealed interface or an enum, it lists the records or constants that were removed on
+ * purpose. The members then reject commands that have them. They cannot be read any more, so remove
+ * them only when no log, snapshot or backup contains them.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface RemovedComponents {
 
-  /** The names. No component can have one of them again. */
+  /** The names. No component, record or constant can have one of them again. */
   String[] value();
 }

@@ -34,4 +34,10 @@ final class TokensType implements StoredType {
   public Object empty() {
     return new Tokens();
   }
+
+  /** In the names of a state, only a removed component may stand for every value. */
+  @Override
+  public String describe(TypeNames names) {
+    return names.isState() ? TypeNames.SCALAR + "Long" : TypeNames.ANY;
+  }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -8,9 +9,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Describes the types of a codec as its {@linkplain CborCodec#names names}, which {@link
- * ForeignTypes} reads on other members. Each name is one fact, so a release that only adds has all
- * names of the one before:
+ * Describes the types of a codec as its {@linkplain CborCodec#names names}, which {@link TypeGraph}
+ * reads on other members. Each name is one fact, so a release that only adds has all names of the
+ * one before:
  *
  * <pre>
  * root TYPE
@@ -20,10 +21,12 @@ import java.util.function.Consumer;
  * list TYPE ELEMENT
  * map TYPE KEY VALUE
  * nullable TYPE - NAME
+ * removed TYPE - NAME
  * </pre>
  *
- * <p>The last says that a component, or the {@code element} (also a key) or {@code value} of a
- * collection, may be a stored null. Most nullable components are just optional.
+ * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
+ * of a collection, may be a stored null. Most nullable components are just optional. {@code
+ * removed} names a variant or constant that was given up on purpose.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
@@ -31,19 +34,27 @@ import java.util.function.Consumer;
  */
 final class TypeNames {
 
-  static final String ANY = "-";
-  static final String SCALAR = "java:";
+  static final String ANY = TypeGraph.ANY;
+  static final String SCALAR = TypeGraph.SCALAR;
 
   private final Set<String> facts = new TreeSet<>();
   private final IdentityHashMap<StoredType, String> labels = new IdentityHashMap<>();
   private final Set<String> taken = new HashSet<>();
 
-  private TypeNames() {}
+  private final boolean isState;
 
-  static Set<String> of(StoredType root) {
-    TypeNames names = new TypeNames();
+  private TypeNames(boolean isState) {
+    this.isState = isState;
+  }
+
+  static Set<String> of(StoredType root, boolean isState) {
+    TypeNames names = new TypeNames(isState);
     names.add("root", root.describe(names));
     return Collections.unmodifiableSet(names.facts);
+  }
+
+  boolean isState() {
+    return isState;
   }
 
   void add(String... words) {
@@ -88,8 +99,9 @@ final class TypeNames {
     return element.isDeclared() ? "?" : "";
   }
 
-  private void addNullable(String label, Element element, String part) {
-    if (element.isDeclared()) {
+  /** A state may have a null anywhere. */
+  void addNullable(String label, Element element, String part) {
+    if (element.isDeclared() && !isState) {
       add("nullable", label, ANY, part);
     }
   }

@@ -199,14 +199,18 @@ final class TypeResolver {
 
   private VariantType variants(Class<?> type) {
     Map<String, Class<?>> byName = new TreeMap<>();
-    addVariants(type, byName);
-    return new VariantType(type, byName, this);
+    Set<String> removed = new HashSet<>();
+    addVariants(type, byName, removed);
+    List<String> names = new ArrayList<>(removed);
+    byName.forEach((name, variant) -> addName(names, name, variant.getName()));
+    return new VariantType(type, byName, removed, this);
   }
 
-  private void addVariants(Class<?> type, Map<String, Class<?>> byName) {
+  private void addVariants(Class<?> type, Map<String, Class<?>> byName, Set<String> removed) {
     if (type.isInterface() && type.isSealed() && !converters.containsKey(type)) {
+      removed.addAll(removedFrom(type));
       for (Class<?> permitted : type.getPermittedSubclasses()) {
-        addVariants(permitted, byName);
+        addVariants(permitted, byName, removed);
       }
     } else if (type.isRecord() || type.isEnum() || isConvertedVariant(type)) {
       Class<?> other = byName.put(storedName(type, type.getSimpleName()), type);
@@ -225,7 +229,8 @@ final class TypeResolver {
   }
 
   private StoredType enumType(Class<?> type) {
-    List<String> names = new ArrayList<>();
+    List<String> removed = removedFrom(type);
+    List<String> names = new ArrayList<>(removed);
     for (Object constant : type.getEnumConstants()) {
       String javaName = ((Enum<?>) constant).name();
       String place = type.getSimpleName() + "." + javaName;
@@ -235,13 +240,17 @@ final class TypeResolver {
         throw new IllegalStateException(place + " has no field", e);
       }
     }
-    return new EnumType(type, names);
+    return new EnumType(type, names.subList(removed.size(), names.size()), removed);
+  }
+
+  private static List<String> removedFrom(Class<?> type) {
+    RemovedComponents annotation = type.getAnnotation(RemovedComponents.class);
+    return annotation == null ? List.of() : List.of(annotation.value());
   }
 
   private StoredType recordType(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
-    RemovedComponents annotation = type.getAnnotation(RemovedComponents.class);
-    List<String> removed = annotation == null ? List.of() : List.of(annotation.value());
+    List<String> removed = removedFrom(type);
     List<String> names = new ArrayList<>(removed);
     List<RecordField> fields = new ArrayList<>();
     Class<?>[] parameters = new Class<?>[components.length];

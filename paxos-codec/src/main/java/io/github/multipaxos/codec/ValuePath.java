@@ -1,5 +1,7 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.SnapshotContext;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ final class ValuePath {
   private String field = "";
   private int depth;
   private boolean hasNulls;
+  private boolean isDigest;
+  private @Nullable SnapshotContext context;
+  private @Nullable Set<String> uses;
   private @Nullable String firstNull;
 
   /**
@@ -35,6 +40,35 @@ final class ValuePath {
   ValuePath withNulls(boolean isAllowed) {
     hasNulls = isAllowed;
     return this;
+  }
+
+  /** Reports to the node that is calling, if any, and returns this path. */
+  ValuePath within(@Nullable SnapshotContext calling) {
+    context = calling;
+    uses = calling == null ? null : calling.uses();
+    return this;
+  }
+
+  /** Marks the value as one that is only hashed, and returns this path. */
+  ValuePath forDigest() {
+    isDigest = true;
+    return this;
+  }
+
+  boolean isDigest() {
+    return isDigest;
+  }
+
+  /** Notes that the value uses a type or one of its parts. */
+  void use(String word) {
+    if (uses != null) {
+      uses.add(word);
+    }
+  }
+
+  /** Returns whether a stored component that its record lacks is left out. */
+  boolean drops(String component) {
+    return context != null && context.drops(component);
   }
 
   boolean hasNulls() {

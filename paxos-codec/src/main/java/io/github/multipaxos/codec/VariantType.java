@@ -1,7 +1,9 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -15,11 +17,12 @@ final class VariantType implements StoredType {
   private static final int ELEMENTS = 2;
 
   private final Class<?> type;
+  private final Set<String> removed;
   private final Map<Class<?>, Variant> variantByClass = new HashMap<>();
   private final Map<String, StoredType> typeByName = new HashMap<>();
 
   /** A record or enum, and its stored name in CBOR. */
-  private record Variant(byte[] encodedName, StoredType type) {}
+  private record Variant(byte[] encodedName, String use, StoredType type) {}
 
   /** A captured value of a variant. */
   private record Captured(Variant variant, Object value) {}
@@ -29,14 +32,23 @@ final class VariantType implements StoredType {
    *
    * @param type the interface
    * @param classByName all records and enums that implement it, by their stored names
+   * @param removed the names of records and enums that were given up
    * @param resolver returns the stored forms of these classes
    */
-  VariantType(Class<?> type, Map<String, Class<?>> classByName, TypeResolver resolver) {
+  VariantType(
+      Class<?> type,
+      Map<String, Class<?>> classByName,
+      Set<String> removed,
+      TypeResolver resolver) {
+    this.removed = removed;
     this.type = type;
     classByName.forEach(
         (name, each) -> {
           StoredType stored = resolver.resolve(each, each.getSimpleName());
-          variantByClass.put(each, new Variant(TypeResolver.encoded(name), stored));
+          variantByClass.put(
+              each,
+              new Variant(
+                  TypeResolver.encoded(name), TypeGraph.use(type.getSimpleName(), name), stored));
           typeByName.put(name, stored);
         });
   }
@@ -50,6 +62,7 @@ final class VariantType implements StoredType {
     if (variant == null) {
       throw path.error(actual.getName() + " is not a " + type.getSimpleName());
     }
+    path.use(variant.use());
     return new Captured(variant, variant.type().capture(value, path));
   }
 
@@ -95,8 +108,10 @@ final class VariantType implements StoredType {
         this,
         "sealed",
         type.getSimpleName(),
-        label ->
-            new TreeMap<>(typeByName)
-                .forEach((name, it) -> names.add("variant", label, it.describe(names), name)));
+        label -> {
+          new TreeMap<>(typeByName)
+              .forEach((name, it) -> names.add("variant", label, it.describe(names), name));
+          removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
+        });
   }
 }

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.state.AttachedStore;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -140,9 +141,11 @@ final class SnapshotStart {
       schedule.onPostponed();
       obstructedNanos = now;
     } else if (now - obstructedNanos >= PATIENCE_NANOS) {
-      schedule.reject(
+      RejectedException failure =
           new RejectedException(RejectionReason.STORAGE, "no snapshot is taken: " + why)
-              .withCode(ErrorCodes.SNAPSHOT_FAILED));
+              .withCode(ErrorCodes.SNAPSHOT_FAILED);
+      snapshots.onAttempt(CompletableFuture.failedFuture(failure));
+      schedule.reject(failure);
       if (!hasWarned) {
         hasWarned = true;
         LOG.warn("takes no snapshot, and the log grows: {}", why);

@@ -67,6 +67,13 @@ record GroupStatus(
         it ->
             warnings.add(
                 NodeWarning.of(NodeWarning.DOWNLOAD_FAILED, "this node cannot catch up: " + it)));
+    snapshots
+        .failure()
+        .map(
+            it ->
+                NodeWarning.of(
+                    NodeWarning.SNAPSHOT_FAILED, "the log grows, because " + it.getMessage()))
+        .ifPresent(warnings::add);
     warnings.addAll(state.warnings());
     checks.warning().ifPresent(warnings::add);
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);

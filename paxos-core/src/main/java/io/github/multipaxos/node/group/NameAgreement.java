@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.client.ClientOperations;
@@ -17,11 +18,13 @@ import io.github.multipaxos.node.client.ReadableCheck;
 import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.node.state.Announcement;
 import io.github.multipaxos.node.state.MemberNames;
+import io.github.multipaxos.node.state.ReleaseNames;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * This node's part in rules C7 and C8: announces the names of its codec when the replicated state
+ * This node's part in rules C7 and C8: announces the names of its release when the replicated state
  * has others, and tells the {@link ProposalScreen} what to hold and what to reject. Called by the
  * protocol thread.
  */
@@ -40,7 +43,9 @@ final class NameAgreement {
 
   private final Identity self;
   private final Codec<?> codec;
+  private final ReleaseNames release;
   private final Set<String> own;
+  private final FailStop failStop;
   private final ReplicatedState<?, ?> state;
   private final ClientOperations<?, ?> operations;
   private final ProposalScreen<?> screen;
@@ -67,7 +72,9 @@ final class NameAgreement {
       Inbox inbox) {
     this.self = host.identity();
     this.codec = settings.codec();
-    this.own = settings.isWitness() ? Set.of() : announceable(codec, settings.config());
+    this.release = announceable(state.snapshots().names(), settings.config());
+    this.own = release.commands();
+    this.failStop = host.failStop();
     this.state = state;
     this.operations = operations;
     this.screen = operations.screen();
@@ -81,19 +88,23 @@ final class NameAgreement {
   }
 
   /** Returns the names as the log will have them, or none if they do not fit into a slot. */
-  private static Set<String> announceable(Codec<?> codec, PaxosConfig config) {
-    Set<String> names = codec.names();
-    if (names.isEmpty()) {
-      return Set.of();
+  private static ReleaseNames announceable(ReleaseNames names, PaxosConfig config) {
+    int bytes = new Announcement(0, 0, names.commands(), names.state()).encode().length;
+    if (names.commands().isEmpty()) {
+      return ReleaseNames.NONE;
+    } else if (bytes <= Math.max(config.maxCommandBytes(), config.batchBytes())) {
+      return new ReleaseNames(asStored(names.commands()), asStored(names.state()));
     }
-    int bytes = new Announcement(0, 0, names).encode().length;
-    if (bytes > Math.max(config.maxCommandBytes(), config.batchBytes())) {
-      LOG.warn(
-          "the names of the codec are too large to announce, so a command of another release may"
-              + " stop a member bytes={} action=raise maxCommandBytes on every node",
-          bytes);
-      return Set.of();
-    }
+    LOG.warn(
+        "the names of the codec are too large to announce, so a command of another release may"
+            + " stop a member bytes={} action=raise maxCommandBytes on every node",
+        bytes);
+    return names.state().isEmpty()
+        ? ReleaseNames.NONE
+        : announceable(new ReleaseNames(names.commands(), Set.of()), config);
+  }
+
+  private static Set<String> asStored(Set<String> names) {
     return names.stream()
         .map(it -> new String(it.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8))
         .collect(Collectors.toUnmodifiableSet());
@@ -125,7 +136,7 @@ final class NameAgreement {
     boolean isDue =
         members.versions().hasNames()
             && members.members().containsKey(self.node())
-            && (fence > 0 || !names.of(self.node()).equals(own));
+            && (fence > 0 || !names.releaseOf(self.node()).equals(release.in(members)));
     if (!isDue && (hasCaughtUp || own.isEmpty())) {
       release(names.all());
       return;
@@ -140,7 +151,16 @@ final class NameAgreement {
       return;
     }
     if (hasCaughtUp) {
-      announce(new Announcement(fence, lastSequence, own), leader, tick);
+      ReleaseNames said = release.in(members);
+      Optional<String> refusal =
+          names.releaseOf(self.node()).equals(said)
+              ? Optional.empty()
+              : said.refusal(self.node(), names, members);
+      if (refusal.isPresent()) {
+        failStop.fail(refusal.get());
+      } else {
+        announce(new Announcement(fence, lastSequence, own, said.state()), leader, tick);
+      }
     } else if (catchUp == null || catchUp.isCompletedExceptionally()) {
       catchUp = operations.catchUp();
     }

@@ -4,6 +4,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Identity;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,10 +23,20 @@ import java.util.TreeSet;
  * @param lastSequence the member has checked no command beyond this number, and holds back all new
  *     ones until the announcement is applied
  * @param names empty if the codec announces none
+ * @param state the {@link StateNames}; empty below level 7
  */
-public record Announcement(long fenceSlot, long lastSequence, Set<String> names) {
+public record Announcement(
+    long fenceSlot, long lastSequence, Set<String> names, Set<String> state) {
 
   private static final byte FORMAT = 1;
+
+  /** Has the names of the state, with their total length, before those of the commands. */
+  private static final byte WITH_STATE = 2;
+
+  /** Creates an announcement that says nothing of the state. */
+  public Announcement(long fenceSlot, long lastSequence, Set<String> names) {
+    this(fenceSlot, lastSequence, names, Set.of());
+  }
 
   /** Returns the id of an announcement, whose sequence numbers start at 1 in each boot. */
   public static CommandId id(Identity member, long sequence) {
@@ -39,32 +50,46 @@ public record Announcement(long fenceSlot, long lastSequence, Set<String> names)
 
   public byte[] encode() {
     byte[] texts = encode(names);
-    return ByteBuffer.allocate(1 + 2 * Long.BYTES + texts.length)
-        .put(FORMAT)
-        .putLong(fenceSlot)
-        .putLong(lastSequence)
-        .put(texts)
-        .array();
+    byte[] ofState = encode(state);
+    int stateBytes = state.isEmpty() ? 0 : Integer.BYTES + ofState.length;
+    ByteBuffer out =
+        ByteBuffer.allocate(1 + 2 * Long.BYTES + stateBytes + texts.length)
+            .put(state.isEmpty() ? FORMAT : WITH_STATE)
+            .putLong(fenceSlot)
+            .putLong(lastSequence);
+    if (!state.isEmpty()) {
+      out.putInt(ofState.length).put(ofState);
+    }
+    return out.put(texts).array();
   }
 
   static Announcement decode(ByteBuffer in) {
     byte format = in.get();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != WITH_STATE) {
       throw new IllegalArgumentException(
           "an announcement of names has format " + format + "; run the release that wrote it");
     }
-    return new Announcement(in.getLong(), in.getLong(), decodeNames(in));
+    long fenceSlot = in.getLong();
+    long lastSequence = in.getLong();
+    int stateBytes = format == WITH_STATE ? in.getInt() : 0;
+    Set<String> state = decodeNames(in.slice(in.position(), stateBytes));
+    return new Announcement(
+        fenceSlot, lastSequence, decodeNames(in.position(in.position() + stateBytes)), state);
   }
 
-  /** Writes names with their total length, for {@link #decodeNames}. */
+  /** Writes names with their total length, for {@link #read}. */
   static void write(Set<String> names, DataOutputStream out) throws IOException {
     byte[] texts = encode(names);
     out.writeInt(texts.length);
     out.write(texts);
   }
 
+  static Set<String> read(DataInputStream in) throws IOException {
+    return decodeNames(ByteBuffer.wrap(in.readNBytes(in.readInt())));
+  }
+
   /** Sorted, so that equal sets have equal bytes. */
-  private static byte[] encode(Set<String> names) {
+  static byte[] encode(Set<String> names) {
     List<byte[]> texts = new ArrayList<>();
     int bytes = 0;
     for (String name : new TreeSet<>(names)) {
@@ -77,7 +102,7 @@ public record Announcement(long fenceSlot, long lastSequence, Set<String> names)
     return out.array();
   }
 
-  static Set<String> decodeNames(ByteBuffer in) {
+  private static Set<String> decodeNames(ByteBuffer in) {
     Set<String> names = new TreeSet<>();
     while (in.hasRemaining()) {
       int length = in.getInt();

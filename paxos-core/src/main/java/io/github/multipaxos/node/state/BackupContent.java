@@ -60,7 +60,8 @@ public final class BackupContent {
             state.results(),
             state.applied(),
             state.skips(),
-            MemberNames.NONE, // the new cluster has other members
+            state.names().withoutMembers(),
+            state.written(),
             application::transferTo)
         .writeTo(new DataOutputStream(out));
   }

@@ -1,10 +1,12 @@
 package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterConfiguration;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * The content of a snapshot: the replicated state at one slot, which consists of the library's own
@@ -20,6 +22,7 @@ import java.io.IOException;
  * @param applied which commands have been applied
  * @param skips which commands have been skipped
  * @param names what the members can read
+ * @param written what the release that wrote the application's state knows of it
  * @param application the application's state
  */
 public record Checkpoint(
@@ -32,16 +35,66 @@ public record Checkpoint(
     AppliedCommands applied,
     Skips skips,
     MemberNames names,
+    Written written,
     Snapshot application) {
 
-  Checkpoint with(Snapshot other) {
+  /**
+   * Describes the application's state.
+   *
+   * @param names its {@link StateNames}; empty if they are unknown
+   * @param digest the digest of the state machine, if there are names
+   */
+  public record Written(Set<String> names, long digest) {
+    static final Written UNKNOWN = new Written(Set.of(), StateMachine.NO_DIGEST);
+  }
+
+  /** Creates the checkpoint of a state without names. */
+  public Checkpoint(
+      ClusterConfiguration configuration,
+      long slot,
+      long timeMillis,
+      long hash,
+      PrefixHashes prefixes,
+      AppliedResults.Mark results,
+      AppliedCommands applied,
+      Skips skips,
+      MemberNames names,
+      Snapshot application) {
+    this(
+        configuration,
+        slot,
+        timeMillis,
+        hash,
+        prefixes,
+        results,
+        applied,
+        skips,
+        names,
+        Written.UNKNOWN,
+        application);
+  }
+
+  Checkpoint with(MemberNames known, Written state, Snapshot other) {
     return new Checkpoint(
-        configuration, slot, timeMillis, hash, prefixes, results, applied, skips, names, other);
+        configuration,
+        slot,
+        timeMillis,
+        hash,
+        prefixes,
+        results,
+        applied,
+        skips,
+        known,
+        state,
+        other);
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
-    boolean hasFacts = skips.lastSlot() > 0 || !names.isEmpty();
-    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasFacts), out);
+    boolean hasReleases =
+        configuration.versions().hasStateChecks()
+            && (names.hasHistory() || !written.names.isEmpty());
+    boolean hasFacts = hasReleases || skips.lastSlot() > 0 || !names.isEmpty();
+    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasFacts, hasReleases), out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -54,6 +107,11 @@ public record Checkpoint(
       skips.writeTo(out);
       names.writeTo(out);
     }
+    if (hasReleases) {
+      names.writeReleases(out);
+      Announcement.write(written.names, out);
+      out.writeLong(written.digest);
+    }
     application.writeTo(out);
     out.flush();
   }
@@ -64,18 +122,25 @@ public record Checkpoint(
    */
   public static Checkpoint readFrom(DataInputStream in) throws IOException {
     SnapshotPreamble.Header header = SnapshotPreamble.readHeader(in);
-    return new Checkpoint(
-        header.configuration(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        PrefixHashes.readFrom(in),
-        new AppliedResults.Mark(in.readLong(), in.readBoolean(), in.readLong()),
-        AppliedCommands.readFrom(in),
-        header.hasFacts() ? Skips.readFrom(in) : Skips.NONE,
-        header.hasFacts() ? MemberNames.readFrom(in) : MemberNames.NONE,
-        out -> {
-          throw new IOException("a checkpoint that was read from a snapshot cannot be written");
-        });
+    Checkpoint read =
+        new Checkpoint(
+            header.configuration(),
+            in.readLong(),
+            in.readLong(),
+            in.readLong(),
+            PrefixHashes.readFrom(in),
+            new AppliedResults.Mark(in.readLong(), in.readBoolean(), in.readLong()),
+            AppliedCommands.readFrom(in),
+            header.hasFacts() ? Skips.readFrom(in) : Skips.NONE,
+            header.hasFacts() ? MemberNames.readFrom(in) : MemberNames.NONE,
+            out -> {
+              throw new IOException("a checkpoint that was read from a snapshot cannot be written");
+            });
+    return header.hasReleases()
+        ? read.with(
+            read.names.readReleases(in),
+            new Written(Announcement.read(in), in.readLong()),
+            read.application)
+        : read;
   }
 }

@@ -2,50 +2,223 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.state.TypeGaps.Gap;
+import io.github.multipaxos.node.state.TypeGaps.Kind;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
-/** Captures and restores the state machine's part of a snapshot. */
+/**
+ * Captures and restores the state machine's part of a snapshot, so that the releases of a
+ * deployment can take each other's (rule C7).
+ */
 public final class MachineSnapshots {
 
-  private final StateMachine<?, ?> machine;
-  private final boolean hasStore;
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  MachineSnapshots(NodeSettings<?, ?> settings, StateMachine<?, ?> machine, boolean hasStore) {
-    this.machine = machine;
-    this.hasStore = hasStore;
+  private final NodeId self;
+  private final StateMachine<?, ?> machine;
+  private final int digestVersion;
+  private final boolean hasStore;
+  private final ReleaseNames own;
+  private volatile boolean needsRoom;
+
+  /** What a member cannot read of the newest snapshot, so that waiting no longer helps. */
+  private volatile @Nullable String overruled;
+
+  /** Says that no snapshot is taken now, for the sake of another release. */
+  public static final class PutOff extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private PutOff(String why) {
+      super(why, null, false, false);
+    }
   }
 
-  /** Adds the state of the application to that of the library. */
-  Checkpoint capture(Checkpoint library) {
+  MachineSnapshots(NodeSettings<?, ?> settings, StateMachine<?, ?> machine, boolean hasStore) {
+    this.self = settings.self();
+    this.machine = machine;
+    this.digestVersion = settings.machine().digestOnlyVersion();
+    this.hasStore = hasStore;
+    Set<String> commands = settings.isWitness() ? Set.of() : settings.codec().names();
+    // A store may expect restoreFrom() before any other call.
+    this.own = new ReleaseNames(commands, commands.isEmpty() || hasStore ? Set.of() : probe());
+  }
+
+  /** Learns the names of the state from a snapshot of the machine, which is still empty. */
+  private Set<String> probe() {
     SnapshotContext context =
-        new SnapshotContext(library.configuration().versions().hasStateChecks());
-    Snapshot application;
-    context.enter();
+        SnapshotContext.ofCapture(/* hasNulls= */ true, /* needsUses= */ false);
     try {
-      application = machine.snapshot();
-    } finally {
-      SnapshotContext.leave();
+      write(context.around(machine::snapshot), context, OutputStream.nullOutputStream());
+      return context.parts().isEmpty() ? Set.of() : namesOf(context, machine.digest());
+    } catch (IOException | RuntimeException | Error e) {
+      if (FailStop.isFatal(e)) {
+        throw (Error) e;
+      }
+      LOG.warn(
+          "cannot capture the empty state, so changes of its types are not checked cause={}",
+          e.toString());
+      return Set.of();
     }
+  }
+
+  private Set<String> namesOf(SnapshotContext context, long digest) {
+    return StateNames.of(
+        context.parts(),
+        digest == StateMachine.NO_DIGEST ? Optional.empty() : Optional.of(digestVersion));
+  }
+
+  private static void write(Snapshot snapshot, SnapshotContext context, OutputStream out)
+      throws IOException {
+    var unused =
+        context.around(
+            () -> {
+              snapshot.writeTo(out);
+              return snapshot;
+            });
+  }
+
+  /** Returns what this release can read. */
+  public ReleaseNames names() {
+    return own;
+  }
+
+  /** Says whether the next snapshot must free the log, even if a member cannot read it. */
+  public void setNeedsRoom(boolean needsRoom) {
+    this.needsRoom = needsRoom;
+  }
+
+  /**
+   * Adds the state of the application to that of the library.
+   *
+   * @throws PutOff if the log should stay for another release. Writing may throw it too
+   */
+  Checkpoint capture(Checkpoint library) {
+    boolean hasChecks = library.configuration().versions().hasStateChecks();
+    boolean isMixed =
+        library.names().releases().values().stream()
+            .anyMatch(it -> !it.state().isEmpty() && !it.state().equals(own.state()));
+    SnapshotContext context = SnapshotContext.ofCapture(hasChecks, isMixed);
+    Snapshot application = context.around(machine::snapshot);
     if (application == Snapshot.NONE && !hasStore) { // the log would be compacted for nothing
       throw new IllegalStateException(
           "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
               + " diskState(…) of the builder");
     }
+    Checkpoint.Written written = hasChecks ? describe(context) : Checkpoint.Written.UNKNOWN;
+    if (isMixed) {
+      requireReadable(library, written, context);
+    } else {
+      overruled = null;
+    }
     return library.with(
+        library.names(),
+        written,
         out -> {
-          context.enter();
-          try {
-            application.writeTo(out);
-          } finally {
-            SnapshotContext.leave();
+          write(application, context, out);
+          if (isMixed) { // the application may have captured only now
+            requireReadable(library, written, context);
           }
         });
   }
 
+  private Checkpoint.Written describe(SnapshotContext context) {
+    if (context.parts().isEmpty() && own.state().isEmpty()) {
+      return Checkpoint.Written.UNKNOWN;
+    }
+    long digest = machine.digest();
+    return new Checkpoint.Written(
+        context.parts().isEmpty() ? own.state() : namesOf(context, digest), digest);
+  }
+
+  private void requireReadable(
+      Checkpoint library, Checkpoint.Written written, SnapshotContext context) {
+    Optional<String> problem =
+        obstacle(library.names(), written, context)
+            .or(() -> own.refusal(self, library.names(), library.configuration()));
+    if (problem.isPresent() && !problem.get().equals(overruled)) {
+      if (!needsRoom) {
+        throw new PutOff(problem.get());
+      }
+      LOG.warn("takes a snapshot that was put off, because the log needs room: {}", problem.get());
+    }
+    overruled = problem.orElse(null);
+  }
+
+  /** Returns why a member could not restore the state that was captured. */
+  private static Optional<String> obstacle(
+      MemberNames members, Checkpoint.Written written, SnapshotContext context) {
+    Set<String> uses = context.uses();
+    for (var member : members.releases().entrySet()) {
+      ReleaseNames other = member.getValue();
+      boolean mayDrop = mayDrop(other, members, written);
+      for (Gap gap : StateNames.gaps(written.names(), other.state())) {
+        boolean isUsed = uses != null && uses.contains(gap.use());
+        if (gap.kind() == Kind.EMPTIED
+            || (isUsed && !(mayDrop && gap.kind() == Kind.NEW_OPTIONAL))) {
+          return Optional.of(
+              "the release of member "
+                  + member.getKey()
+                  + (gap.kind() == Kind.EMPTIED ? " would lose " : " cannot read ")
+                  + gap.what()
+                  + " of the state; complete the deployment or roll it back, and start or remove"
+                  + " the members that are down");
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A release may leave out new components if it would have reached the same state from the log: it
+   * could have applied every command, and its digest can confirm that nothing has moved into them.
+   */
+  private static boolean mayDrop(
+      ReleaseNames reader, MemberNames members, Checkpoint.Written written) {
+    return members.hasStayedWithin(reader)
+        && StateNames.haveOneDigest(written.names(), reader.state());
+  }
+
   /** Restores the state of the application, which follows that of the library. */
   void restore(Checkpoint library, InputStream in) throws IOException {
-    machine.restore(in);
+    Checkpoint.Written written = library.written();
+    SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
+    var unused =
+        context.around(
+            () -> {
+              machine.restore(in);
+              return in;
+            });
+    List<Gap> gaps = StateNames.gaps(written.names(), namesOf(context, StateMachine.NO_DIGEST));
+    for (Gap gap : gaps) {
+      if (gap.kind() == Kind.EMPTIED) {
+        throw new IOException(
+            "the release that wrote the snapshot has removed "
+                + gap.what()
+                + ", which would be empty; start this node with that release or a later one, or "
+                + gap.repair());
+      }
+    }
+    if (context.dropped() != null) {
+      if (machine.digest() != written.digest()) {
+        throw new IOException(
+            "this release lacks the component "
+                + context.dropped()
+                + " of the snapshot, and has another digest without it; start this node with the"
+                + " release that wrote the snapshot, or a later one");
+      }
+      LOG.info(
+          "leaves out what a later release has added to the state, such as {}", context.dropped());
+    }
   }
 }

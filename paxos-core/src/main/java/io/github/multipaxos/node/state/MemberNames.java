@@ -6,7 +6,6 @@ import io.github.multipaxos.model.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,9 +17,10 @@ import java.util.TreeMap;
  */
 public final class MemberNames {
 
-  public static final MemberNames NONE = new MemberNames(new TreeMap<>());
+  public static final MemberNames NONE = new MemberNames(new TreeMap<>(), ReleaseHistory.NONE);
 
   private final SortedMap<NodeId, Entry> entries;
+  private final ReleaseHistory history;
   private final boolean hasFences;
 
   /** A place among the commands, or among the announcements, of one member. */
@@ -43,18 +43,23 @@ public final class MemberNames {
    * @param fenceSlot the slot since which all its commands are dropped; 0 if they are not
    * @param dropped its commands up to here are dropped for good, because it proposes them again
    */
-  private record Entry(Set<String> names, Place announced, long fenceSlot, Place dropped) {
-    static Entry presumed(Set<String> names) {
-      return new Entry(names, Place.FIRST, 0, Place.FIRST);
+  private record Entry(ReleaseNames release, Place announced, long fenceSlot, Place dropped) {
+    static Entry presumed(ReleaseNames release) {
+      return new Entry(release, Place.FIRST, 0, Place.FIRST);
+    }
+
+    Set<String> names() {
+      return release.commands();
     }
 
     Entry fenced(long slot, Place through) {
-      return new Entry(names, announced, slot, dropped.max(through));
+      return new Entry(release, announced, slot, dropped.max(through));
     }
   }
 
-  private MemberNames(SortedMap<NodeId, Entry> entries) {
+  private MemberNames(SortedMap<NodeId, Entry> entries, ReleaseHistory history) {
     this.entries = entries;
+    this.history = history;
     this.hasFences =
         entries.values().stream().anyMatch(it -> it.fenceSlot > 0 || it.dropped.boot > 0);
   }
@@ -65,14 +70,49 @@ public final class MemberNames {
 
   /** Returns the names of a member; empty if none are known, and it counts as reading all. */
   public Set<String> of(NodeId member) {
+    return releaseOf(member).commands();
+  }
+
+  /** Returns all names of a member, as far as they are known. */
+  public ReleaseNames releaseOf(NodeId member) {
     Entry entry = entries.get(member);
-    return entry == null ? Set.of() : entry.names;
+    return entry == null ? ReleaseNames.NONE : entry.release;
+  }
+
+  /** Returns a new map of all that is known of the members. */
+  SortedMap<NodeId, ReleaseNames> releases() {
+    SortedMap<NodeId, ReleaseNames> all = new TreeMap<>();
+    entries.forEach((member, entry) -> all.put(member, entry.release));
+    return all;
+  }
+
+  /** Returns whether the names of a member are its own word, and not presumed. */
+  boolean hasSpoken(NodeId member) {
+    Entry entry = entries.get(member);
+    return entry != null && entry.announced.isAfter(Place.FIRST);
+  }
+
+  /** Returns whether a member runs this release, or has run it lately. */
+  boolean hasHad(ReleaseNames release) {
+    return releases().containsValue(release) || history.find(release).isPresent();
+  }
+
+  /**
+   * Returns whether the cluster has had this release, and since then only commands that it reads.
+   */
+  boolean hasStayedWithin(ReleaseNames release) {
+    return history.find(release).filter(it -> !it.isOutgrown()).isPresent();
+  }
+
+  /** Returns what a cluster keeps that is restored from a backup, and has other members. */
+  MemberNames withoutMembers() {
+    return new MemberNames(new TreeMap<>(), history);
   }
 
   /** Returns the members that have names, with these. */
   public SortedMap<NodeId, Set<String>> all() {
     SortedMap<NodeId, Set<String>> all = new TreeMap<>();
-    entries.forEach((member, entry) -> all.put(member, entry.names));
+    entries.forEach((member, entry) -> all.put(member, entry.names()));
     all.values().removeIf(Set::isEmpty);
     return all;
   }
@@ -100,37 +140,50 @@ public final class MemberNames {
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
     next.computeIfPresent(
         id.origin(), (node, it) -> it.fenced(it.fenceSlot, new Place(id.boot(), id.sequence())));
-    return new MemberNames(next);
+    return new MemberNames(next, history);
   }
 
   /** Returns the state after an announcement. One that is overtaken changes nothing. */
   MemberNames after(CommandId id, Announcement said, long slot, ClusterConfiguration members) {
     Place place = new Place(-id.boot(), id.sequence());
-    Entry before = entries.getOrDefault(id.origin(), Entry.presumed(Set.of()));
+    Entry before = entries.getOrDefault(id.origin(), Entry.presumed(ReleaseNames.NONE));
     if (!members.members().containsKey(id.origin()) || !place.isAfter(before.announced)) {
       return this;
     }
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
-    if (!before.names.isEmpty() && !before.names.equals(said.names())) {
+    ReleaseNames release = new ReleaseNames(said.names(), said.state());
+    // The first word on the state is no change of the release.
+    boolean isOther =
+        !before.names().equals(said.names())
+            || (!before.release.state().isEmpty() && !before.release.equals(release));
+    if (!before.names().isEmpty() && isOther) {
       // A member that has never spoken may run the release that this one leaves behind.
       members
           .members()
           .forEach(
               (node, member) -> {
                 if (!member.isWitness()) {
-                  next.putIfAbsent(node, Entry.presumed(before.names));
+                  next.putIfAbsent(node, Entry.presumed(before.release));
                 }
               });
     }
-    Entry after = new Entry(said.names(), place, before.fenceSlot, before.dropped);
+    Entry after = new Entry(release, place, before.fenceSlot, before.dropped);
     boolean isLifted = before.fenceSlot > 0 && said.fenceSlot() == before.fenceSlot;
     next.put(
         id.origin(),
         isLifted ? after.fenced(0, new Place(place.boot, said.lastSequence())) : after);
     if (isNarrowedBy(said.names())) {
-      next.replaceAll((node, it) -> it.names.isEmpty() ? it : it.fenced(slot, Place.FIRST));
+      next.replaceAll((node, it) -> it.names().isEmpty() ? it : it.fenced(slot, Place.FIRST));
     }
-    return new MemberNames(next);
+    return with(next, members);
+  }
+
+  private MemberNames with(SortedMap<NodeId, Entry> next, ClusterConfiguration members) {
+    return new MemberNames(
+        next,
+        members.versions().hasStateChecks()
+            ? history.with(next.values().stream().map(Entry::release).toList())
+            : history);
   }
 
   /** The commands on their way suit every member, and so whoever knows all names of one member. */
@@ -144,7 +197,8 @@ public final class MemberNames {
   /** Returns the state without the nodes that are no members. */
   MemberNames within(ClusterConfiguration members) {
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
-    return next.keySet().retainAll(members.members().keySet()) ? new MemberNames(next) : this;
+    boolean isChanged = next.keySet().retainAll(members.members().keySet());
+    return isChanged || (!next.isEmpty() && !hasHistory()) ? with(next, members) : this;
   }
 
   void writeTo(DataOutputStream out) throws IOException {
@@ -152,7 +206,7 @@ public final class MemberNames {
     for (var member : entries.entrySet()) {
       Entry entry = member.getValue();
       out.writeInt(member.getKey().value());
-      Announcement.write(entry.names, out);
+      Announcement.write(entry.names(), out);
       out.writeLong(entry.announced.boot);
       out.writeLong(entry.announced.sequence);
       out.writeLong(entry.fenceSlot);
@@ -167,11 +221,35 @@ public final class MemberNames {
       entries.put(
           NodeId.of(in.readInt()),
           new Entry(
-              Announcement.decodeNames(ByteBuffer.wrap(in.readNBytes(in.readInt()))),
+              new ReleaseNames(Announcement.read(in), Set.of()),
               new Place(in.readLong(), in.readLong()),
               in.readLong(),
               new Place(in.readLong(), in.readLong())));
     }
-    return new MemberNames(entries);
+    return new MemberNames(entries, ReleaseHistory.NONE);
+  }
+
+  /** Returns whether there is anything for {@link #writeReleases}. */
+  boolean hasHistory() {
+    return !history.releases().isEmpty();
+  }
+
+  /** Writes what level 7 has added to {@link #writeTo}. */
+  void writeReleases(DataOutputStream out) throws IOException {
+    for (Entry entry : entries.values()) {
+      Announcement.write(entry.release.state(), out);
+    }
+    history.writeTo(out);
+  }
+
+  /** Returns these names with what {@link #writeReleases} has written. */
+  MemberNames readReleases(DataInputStream in) throws IOException {
+    SortedMap<NodeId, Entry> next = new TreeMap<>();
+    for (var member : entries.entrySet()) {
+      Entry it = member.getValue();
+      ReleaseNames release = new ReleaseNames(it.names(), Announcement.read(in));
+      next.put(member.getKey(), new Entry(release, it.announced, it.fenceSlot, it.dropped));
+    }
+    return new MemberNames(next, ReleaseHistory.readFrom(in));
   }
 }

@@ -1,19 +1,43 @@
 package io.github.multipaxos.node.state;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node and {@code CborSnapshots} tell each other while the state machine's snapshot is
- * captured or written. It belongs to the thread, because the application's code is between them.
+ * captured, written or restored. It belongs to the thread, because the application's code is
+ * between them.
  */
 public final class SnapshotContext {
 
   private static final ThreadLocal<SnapshotContext> CURRENT = new ThreadLocal<>();
 
   private final boolean hasNulls;
+  private final @Nullable Set<String> uses;
+  private final boolean mayDrop;
+  private final List<Set<String>> parts = new ArrayList<>();
+  private @Nullable String dropped;
 
-  SnapshotContext(boolean hasNulls) {
+  /** Calls the application. */
+  interface Call<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  private SnapshotContext(boolean hasNulls, boolean needsUses, boolean mayDrop) {
     this.hasNulls = hasNulls;
+    this.uses = needsUses ? new HashSet<>() : null;
+    this.mayDrop = mayDrop;
+  }
+
+  static SnapshotContext ofCapture(boolean hasNulls, boolean needsUses) {
+    return new SnapshotContext(hasNulls, needsUses, /* mayDrop= */ false);
+  }
+
+  static SnapshotContext ofRestore(boolean mayDrop) {
+    return new SnapshotContext(/* hasNulls= */ true, /* needsUses= */ false, mayDrop);
   }
 
   /** Returns the context of this thread, or null if no node is calling. */
@@ -21,16 +45,46 @@ public final class SnapshotContext {
     return CURRENT.get();
   }
 
+  <T, E extends Exception> T around(Call<T, E> call) throws E {
+    CURRENT.set(this);
+    try {
+      return call.run();
+    } finally {
+      CURRENT.remove();
+    }
+  }
+
+  /** Notes that a part of the state with these names is captured or restored. */
+  public void onPart(Set<String> names) {
+    if (!parts.contains(names)) {
+      parts.add(names);
+    }
+  }
+
+  List<Set<String>> parts() {
+    return parts;
+  }
+
   /** Returns whether all members can read a null. */
   public boolean hasNulls() {
     return hasNulls;
   }
 
-  void enter() {
-    CURRENT.set(this);
+  /** Returns the set that receives the {@linkplain TypeGraph#use uses}, or null if none matter. */
+  public @Nullable Set<String> uses() {
+    return uses;
   }
 
-  static void leave() {
-    CURRENT.remove();
+  /** Returns whether a component that this release lacks may be left out, and notes it if so. */
+  public boolean drops(String component) {
+    if (mayDrop) {
+      dropped = component;
+    }
+    return mayDrop;
+  }
+
+  /** Returns one of the components that were left out, if any. */
+  @Nullable String dropped() {
+    return dropped;
   }
 }

@@ -23,22 +23,25 @@ public final class SnapshotPreamble {
    */
   private static final int WITH_SKIPS = 5;
 
+  /** Also has the releases of the members, and the names and the digest of the state. */
+  private static final int WITH_RELEASES = 6;
+
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
 
   private SnapshotPreamble() {}
 
   /** The content of a header. */
-  record Header(ClusterConfiguration configuration, boolean hasFacts) {}
+  record Header(ClusterConfiguration configuration, boolean hasFacts, boolean hasReleases) {}
 
   /** Writes the header of a snapshot. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
       throws IOException {
-    write(new Header(configuration, false), out);
+    write(new Header(configuration, false, false), out);
   }
 
   static void write(Header header, DataOutputStream out) throws IOException {
     out.writeInt(MAGIC);
-    out.writeInt(header.hasFacts ? WITH_SKIPS : VERSION);
+    out.writeInt(header.hasReleases ? WITH_RELEASES : header.hasFacts ? WITH_SKIPS : VERSION);
     byte[] members = header.configuration.toBytes().toArray();
     out.writeInt(members.length);
     out.write(members);
@@ -63,14 +66,14 @@ public final class SnapshotPreamble {
     }
     int magic = (int) (first >> Integer.SIZE);
     int version = (int) first;
-    if (magic != MAGIC || (version != VERSION && version != WITH_SKIPS)) {
+    if (magic != MAGIC || version < VERSION || version > WITH_RELEASES) {
       throw new IOException(
           "the snapshot is written in format "
               + version
               + ", and this release reads format "
               + VERSION
-              + " or "
-              + WITH_SKIPS
+              + " to "
+              + WITH_RELEASES
               + (version < VERSION
                   ? "; see docs/operate/migrating.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
@@ -81,7 +84,9 @@ public final class SnapshotPreamble {
     }
     try {
       return new Header(
-          ClusterConfiguration.of(Bytes.wrap(in.readNBytes(length))), version == WITH_SKIPS);
+          ClusterConfiguration.of(Bytes.wrap(in.readNBytes(length))),
+          version >= WITH_SKIPS,
+          version >= WITH_RELEASES);
     } catch (IllegalArgumentException e) {
       throw new IOException("the snapshot has " + e.getMessage(), e);
     }

@@ -5,6 +5,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.state.MachineSnapshots;
 import io.github.multipaxos.node.state.ReplicatedState;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,12 @@ public final class SnapshotSchedule {
   /** A snapshot comes early by at most this part of the interval. Late ones would need room. */
   private static final double MAX_ADVANCE = 0.25;
 
+  /** Snapshots are put off for another release until the log has grown by this many intervals. */
+  private static final int MAX_INTERVALS = 3;
+
+  /** Stands for the interval in that bound if snapshots are taken only on request. */
+  private static final long REQUESTED_INTERVAL_BYTES = 256L << 20;
+
   private final long everyBytes;
   private final long leastDueBytes; // spares most slots the question of the snapshot's size
   private final LongBinaryOperator storedBytes;
@@ -53,6 +60,8 @@ public final class SnapshotSchedule {
   private volatile boolean isOverdue; // the next snapshot waits for the one being written
   private volatile boolean isClosing;
   private volatile boolean isForced;
+  private volatile boolean isRetryDue;
+  private volatile boolean isShort;
   private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
   private long lastSlot; // the slot of the last snapshot, which may still be in progress
   private long bytes; // the log space used since that slot
@@ -192,6 +201,16 @@ public final class SnapshotSchedule {
     isForced = true;
   }
 
+  /** Makes a failed snapshot due, unless they are taken only on request. Called by any thread. */
+  public void retry() {
+    isRetryDue = everyBytes > 0;
+  }
+
+  /** Says whether the log has a shortage. Called by any thread. */
+  public void setShort(boolean isShort) {
+    this.isShort = isShort;
+  }
+
   /** Returns whether a forced snapshot has yet to begin, or any snapshot is being written. */
   public boolean isBusy() {
     return isForced || !writing.isDone();
@@ -203,6 +222,7 @@ public final class SnapshotSchedule {
     return writing.isDone()
         && (requested != null
             || isForced
+            || isRetryDue
             || (everyBytes > 0 && bytes >= leastDueBytes && bytes >= dueBytes()));
   }
 
@@ -212,8 +232,15 @@ public final class SnapshotSchedule {
    */
   public void begin(ReplicatedState<?, ?> state, Snapshots snapshots) {
     boolean isAwaited = requested != null || isForced;
+    if (writing.isCompletedExceptionally()) { // no slot has been applied since
+      onFailed();
+    }
+    long interval = everyBytes > 0 ? interval() : REQUESTED_INTERVAL_BYTES;
+    state.snapshots().setNeedsRoom(isShort || bytes / MAX_INTERVALS >= interval);
     onBegun(state.slot());
     CompletableFuture<Long> written = take();
+    snapshots.onAttempt(written);
+    isRetryDue = false;
     writing = written;
     isForced = false;
     if (state.hasUnstoredSkip()) {
@@ -229,6 +256,11 @@ public final class SnapshotSchedule {
           written,
           () -> isOverdue || isClosing,
           () -> isAwaited || requested != null || isForced);
+    } catch (MachineSnapshots.PutOff e) {
+      LOG.warn("puts off a snapshot, and the log grows: {}", e.getMessage());
+      written.completeExceptionally(
+          new RejectedException(RejectionReason.STORAGE, "snapshots are put off: " + e.getMessage())
+              .withCode(ErrorCodes.SNAPSHOT_FAILED));
     } catch (IOException | RuntimeException | Error e) { // the state is unchanged
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(

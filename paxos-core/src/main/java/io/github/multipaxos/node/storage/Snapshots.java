@@ -30,6 +30,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,6 +78,12 @@ public final class Snapshots {
 
   private volatile SnapshotId newest = SnapshotId.NONE;
 
+  /** The latest attempt to take a snapshot, and the failure of the one before it. */
+  private record Attempt(CompletableFuture<Long> written, Optional<Throwable> before) {}
+
+  private volatile Attempt attempt =
+      new Attempt(CompletableFuture.completedFuture(0L), Optional.empty());
+
   /** Completes when a witness has downloaded the snapshot that it needs to compact its log. */
   private volatile CompletableFuture<Long> fetched = new CompletableFuture<>();
 
@@ -109,6 +116,25 @@ public final class Snapshots {
   /** Returns the newest snapshot, or {@link SnapshotId#NONE}. */
   public SnapshotId newest() {
     return newest;
+  }
+
+  /** Notes an attempt to take a snapshot. Called by the apply thread. */
+  public void onAttempt(CompletableFuture<Long> written) {
+    attempt = new Attempt(written, failure());
+  }
+
+  /** Returns why the last attempt that has ended has failed, if it has. Never blocks. */
+  public Optional<Throwable> failure() {
+    Attempt last = attempt;
+    if (!last.written.isDone()) {
+      return last.before;
+    }
+    return last.written
+        .handle((slot, failure) -> Optional.ofNullable(failure))
+        .join()
+        .filter(
+            it ->
+                !(it instanceof RejectedException why && why.reason() == RejectionReason.STOPPED));
   }
 
   /** Returns about how many bytes the next snapshot will write. Never blocks. */

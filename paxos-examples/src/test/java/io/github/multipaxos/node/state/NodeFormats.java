@@ -70,6 +70,8 @@ public final class NodeFormats {
         List.of(
             checkpoint(),
             checkpointWithSkips(),
+            checkpointWithReleases(),
+            namesWithState(),
             backup(),
             logHash(),
             stateHash(),
@@ -205,6 +207,59 @@ public final class NodeFormats {
                   .isEqualTo(Map.of(NodeId.of(1), wide.names(), NodeId.of(2), narrow.names()));
               assertThat(read.fenceSlot(NodeId.of(1))).isEqualTo(41);
               assertThat(bytesOf(out -> read.writeTo(new DataOutputStream(out)))).isEqualTo(it);
+            });
+  }
+
+  private static Announcement announcementWithState(String... commands) {
+    return new Announcement(7, 900, Set.of(commands), Set.of("0 root State", "digest 3"));
+  }
+
+  private static Format namesWithState() {
+    Announcement said = announcementWithState("Order");
+    return new Format("names", Format.number(Announcement.class, "WITH_STATE"))
+        .example(
+            "announcement-with-state",
+            said::encode,
+            it -> assertThat(Announcement.decode(ByteBuffer.wrap(it))).isEqualTo(said));
+  }
+
+  /** The fingerprints are those of names, which every release must compute alike. */
+  private static Format checkpointWithReleases() {
+    ClusterConfiguration members = UPGRADED.upgraded(new Versions(7, 7));
+    Announcement first = announcementWithState("Order");
+    Announcement second = announcementWithState("Order", "Refund");
+    ReleaseNames earlier = new ReleaseNames(first.names(), first.state());
+    ReleaseNames later = new ReleaseNames(second.names(), second.state());
+    Checkpoint.Written written = new Checkpoint.Written(second.state(), -44);
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_RELEASES"), HASH_VERSION)
+        .example(
+            "releases",
+            () -> {
+              Checkpoint plain = after(CHECKPOINT_SLOT).capture();
+              Checkpoint checkpoint =
+                  new Checkpoint(
+                      members,
+                      plain.slot(),
+                      plain.timeMillis(),
+                      plain.hash(),
+                      plain.prefixes(),
+                      plain.results(),
+                      plain.applied(),
+                      Skips.NONE,
+                      MemberNames.NONE
+                          .after(new CommandId(NodeId.of(1), -11, 1), first, 40, members)
+                          .after(new CommandId(NodeId.of(1), -12, 1), second, 41, members),
+                      written,
+                      plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              Checkpoint read =
+                  Checkpoint.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)));
+              assertThat(read.written()).isEqualTo(written);
+              assertThat(read.names().releaseOf(NodeId.of(1))).isEqualTo(later);
+              assertThat(read.names().withoutMembers().hasStayedWithin(earlier)).isTrue();
             });
   }
 

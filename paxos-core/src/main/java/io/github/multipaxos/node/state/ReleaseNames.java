@@ -1,0 +1,94 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.state.TypeGaps.Gap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * What a release of the application can read.
+ *
+ * @param commands the names of its codec
+ * @param state its {@link StateNames}; empty if they are unknown
+ */
+public record ReleaseNames(Set<String> commands, Set<String> state) {
+
+  public static final ReleaseNames NONE = new ReleaseNames(Set.of(), Set.of());
+
+  /** Returns what a cluster with these members may be told of the release. */
+  public ReleaseNames in(ClusterConfiguration members) {
+    return members.versions().hasStateChecks() ? this : new ReleaseNames(commands, Set.of());
+  }
+
+  /**
+   * Returns why a node must not announce this release, if it would keep the members from writing
+   * what they write now (rule C7).
+   */
+  public Optional<String> refusal(NodeId self, MemberNames known, ClusterConfiguration members) {
+    Check check = new Check(this, self, known, members);
+    // A command that is in the log fails in the replay, but a state may lose a part unnoticed.
+    boolean isAlone = Set.of(self).containsAll(known.all().keySet());
+    Optional<String> ofCommands =
+        isAlone
+            ? Optional.empty()
+            : check.of(
+                "commands",
+                ReleaseNames::commands,
+                (writer, reader) -> TypeGaps.between(new TypeGraph(writer), new TypeGraph(reader)));
+    return ofCommands.or(() -> check.of("state", ReleaseNames::state, StateNames::gaps));
+  }
+
+  private record Check(
+      ReleaseNames release, NodeId self, MemberNames known, ClusterConfiguration members) {
+
+    Optional<String> of(
+        String subject,
+        Function<ReleaseNames, Set<String>> part,
+        BiFunction<Set<String>, Set<String>, List<Gap>> gaps) {
+      Set<String> own = part.apply(release);
+      SortedMap<NodeId, ReleaseNames> all = known.releases();
+      all.values().removeIf(it -> part.apply(it).isEmpty());
+      boolean isNewcomer = !all.containsKey(self) || !known.hasSpoken(self);
+      long peers =
+          members.members().entrySet().stream()
+              .filter(it -> !it.getKey().equals(self) && !it.getValue().isWitness())
+              .count();
+      if (own.isEmpty() || (isNewcomer && 2L * all.size() <= peers)) {
+        return Optional.empty(); // the first to speak may be the odd one
+      }
+      // An earlier release looks like one with a removal. Only the history tells them apart.
+      boolean mayBeEarlier =
+          isNewcomer || !members.versions().hasStateChecks() || known.hasHad(release);
+      Optional<String> refusal = Optional.empty();
+      for (var member : all.entrySet()) {
+        Set<String> other = part.apply(member.getValue());
+        List<Gap> mistakes = gaps.apply(other, own).stream().filter(Gap::isMistake).toList();
+        // What is written suits every member, so it is enough to read all of one.
+        if (mistakes.isEmpty()
+            || (mayBeEarlier && gaps.apply(own, other).stream().noneMatch(Gap::isMistake))) {
+          return Optional.empty();
+        }
+        refusal = refusal.or(() -> Optional.of(text(subject, member.getKey(), mistakes)));
+      }
+      return refusal;
+    }
+
+    private static String text(String subject, NodeId member, List<Gap> mistakes) {
+      List<String> problems =
+          mistakes.stream().map(it -> it.what() + ": " + it.repair()).distinct().limit(5).toList();
+      return "this release of the application cannot read the "
+          + subject
+          + " of the release that member "
+          + member
+          + " has announced. It cannot read "
+          + String.join(". It cannot read ", problems)
+          + ". The data is intact: start this node with the previous release, or with a repaired"
+          + " one";
+    }
+  }
+}

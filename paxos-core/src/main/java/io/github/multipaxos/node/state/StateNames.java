@@ -1,0 +1,74 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.node.state.TypeGaps.Gap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The names of a state. Each {@code CborSnapshots} in a snapshot is a part, whose names follow its
+ * number and a space. The name {@code digest VERSION} says that the state machine has a digest.
+ */
+final class StateNames {
+
+  private static final String DIGEST = "digest ";
+
+  private StateNames() {}
+
+  static Set<String> of(List<Set<String>> parts, Optional<Integer> digestVersion) {
+    Set<String> names = new TreeSet<>();
+    for (int number = 0; number < parts.size(); number++) {
+      for (String name : parts.get(number)) {
+        names.add(number + " " + name);
+      }
+    }
+    digestVersion.ifPresent(it -> names.add(DIGEST + it));
+    return Collections.unmodifiableSet(names);
+  }
+
+  /** Returns whether both releases have a digest, and compute it alike. */
+  static boolean haveOneDigest(Set<String> one, Set<String> other) {
+    return one.stream().anyMatch(it -> it.startsWith(DIGEST) && other.contains(it));
+  }
+
+  /**
+   * Compares the parts that have a stored name in common. Only the application knows what it does
+   * with the others, unless each release has just one.
+   */
+  static List<Gap> gaps(Set<String> writer, Set<String> reader) {
+    List<TypeGraph> written = parts(writer);
+    List<TypeGraph> read = parts(reader);
+    List<Gap> gaps = new ArrayList<>();
+    for (TypeGraph from : written) {
+      List<TypeGraph> matches = read.stream().filter(it -> haveOneRoot(from, it)).toList();
+      if (written.size() == 1 && read.size() == 1) {
+        gaps.addAll(TypeGaps.between(from, read.get(0)));
+      } else if (matches.size() == 1) {
+        gaps.addAll(TypeGaps.between(from, matches.get(0)));
+      }
+    }
+    return gaps;
+  }
+
+  private static boolean haveOneRoot(TypeGraph one, TypeGraph other) {
+    return !Collections.disjoint(one.rootNames(), other.rootNames());
+  }
+
+  private static List<TypeGraph> parts(Set<String> names) {
+    Map<String, List<String>> byNumber = new TreeMap<>();
+    for (String name : names) {
+      int space = name.indexOf(' ');
+      if (space > 0 && !name.startsWith(DIGEST)) {
+        byNumber
+            .computeIfAbsent(name.substring(0, space), it -> new ArrayList<>())
+            .add(name.substring(space + 1));
+      }
+    }
+    return byNumber.values().stream().map(TypeGraph::new).toList();
+  }
+}

@@ -1,0 +1,157 @@
+package io.github.multipaxos.node.state;
+
+import static io.github.multipaxos.node.state.TypeGraph.ANY;
+import static io.github.multipaxos.node.state.TypeGraph.SCALAR;
+
+import io.github.multipaxos.node.state.TypeGraph.Type;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds all that one release may write and another cannot read, from their types alone. */
+final class TypeGaps {
+
+  /** Each of these scalars reads those before it. */
+  private static final List<List<String>> WIDENINGS =
+      List.of(
+          List.of("Byte", "Short", "Integer", "Long"),
+          List.of("Float", "Double"),
+          List.of("byte[]", "Bytes"),
+          List.of("Bytes", "byte[]"));
+
+  /** What a gap means. */
+  enum Kind {
+    /** The reader fails. */
+    UNREADABLE,
+    /** The reader lacks an optional component, and fails unless it may drop that. */
+    NEW_OPTIONAL,
+    /** The reader fails, and has declared that it wants to. */
+    GIVEN_UP,
+    /** The writer has removed a component, which the reader would take for empty. */
+    EMPTIED
+  }
+
+  /**
+   * One difference.
+   *
+   * @param use it matters to the values that have this {@linkplain TypeGraph#use use}
+   * @param what the thing that the reader cannot read
+   * @param repair the change of the reader that closes the gap
+   */
+  record Gap(Kind kind, String use, String what, String repair) {
+
+    /** Returns whether the reader fails without having said so. */
+    boolean isMistake() {
+      return kind == Kind.UNREADABLE || kind == Kind.NEW_OPTIONAL;
+    }
+  }
+
+  private final TypeGraph writer;
+  private final TypeGraph reader;
+  private final Set<List<String>> compared = new HashSet<>();
+  private final List<Gap> gaps = new ArrayList<>();
+
+  private TypeGaps(TypeGraph writer, TypeGraph reader) {
+    this.writer = writer;
+    this.reader = reader;
+  }
+
+  static List<Gap> between(TypeGraph writer, TypeGraph reader) {
+    TypeGaps search = new TypeGaps(writer, reader);
+    search.compare(writer.root(), reader.root(), writer.root());
+    return search.gaps;
+  }
+
+  /** Compares the types that both have for a place, which is also the word for its use. */
+  private void compare(String written, String read, String place) {
+    if (written.equals(ANY) || read.equals(ANY)) {
+      return;
+    }
+    Type from = writer.type(written);
+    Type to = reader.type(read);
+    if (from == null || to == null || !from.kind.equals(to.kind)) {
+      if (!reads(read, written, from)) {
+        gaps.add(
+            new Gap(
+                Kind.UNREADABLE,
+                place,
+                place + " as " + text(written) + ", which it has as " + text(read),
+                "keep the type, or add an optional component with another name and list the old"
+                    + " one in @RemovedComponents"));
+      }
+    } else if (from.kind.equals("list") || from.kind.equals("map")) {
+      from.parts.forEach((name, label) -> comparePart(from, to, name, label, place));
+    } else if (compared.add(List.of(written, read))) {
+      from.parts.forEach((name, label) -> compareNamed(from, to, name, label));
+      to.required.forEach(name -> compareRequired(from, to, name));
+    }
+  }
+
+  private static boolean reads(String read, String written, @Nullable Type from) {
+    if (from != null) {
+      return from.kind.equals("enum") && read.equals(SCALAR + "String");
+    }
+    return read.equals(written)
+        || WIDENINGS.stream()
+            .anyMatch(
+                it ->
+                    it.contains(text(written))
+                        && it.indexOf(text(written)) < it.indexOf(text(read))
+                        && read.startsWith(SCALAR));
+  }
+
+  private static String text(String label) {
+    return label.replace(SCALAR, "");
+  }
+
+  private void compareNamed(Type from, Type to, String name, String label) {
+    String place = TypeGraph.use(from.name, name);
+    boolean isRecord = from.kind.equals("record");
+    if (isRecord && label.equals(ANY)) {
+      if (!to.parts.getOrDefault(name, ANY).equals(ANY)) {
+        gaps.add(new Gap(Kind.EMPTIED, place, "the component " + place, removal(to, name)));
+      }
+    } else if (to.parts.containsKey(name)) {
+      comparePart(from, to, name, label, place);
+    } else {
+      boolean isOptional = isRecord && !from.required.contains(name);
+      Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
+      String noun = from.kind.equals("enum") ? "the constant " : "the type ";
+      gaps.add(
+          new Gap(
+              to.removed.contains(name) ? Kind.GIVEN_UP : unknown,
+              place,
+              (isRecord ? "the component " : noun) + place,
+              "keep it; if it was renamed, put @StoredName(\""
+                  + name
+                  + "\") on it; if it is obsolete, "
+                  + removal(to, name)));
+    }
+  }
+
+  private static String removal(Type to, String name) {
+    return "put @RemovedComponents(\"" + name + "\") on " + to.name;
+  }
+
+  private void comparePart(Type from, Type to, String name, String label, String place) {
+    String read = to.parts.getOrDefault(name, ANY);
+    if (from.nullable.contains(name) && !to.nullable.contains(name) && !read.equals(ANY)) {
+      gaps.add(new Gap(Kind.UNREADABLE, place, "null in " + place, "keep its @Nullable"));
+    }
+    compare(label, read, place);
+  }
+
+  private void compareRequired(Type from, Type to, String name) {
+    if (!from.required.contains(name)) {
+      boolean isWritten = !from.parts.getOrDefault(name, ANY).equals(ANY);
+      gaps.add(
+          new Gap(
+              Kind.UNREADABLE,
+              isWritten ? TypeGraph.useWithout(from.name, name) : TypeGraph.use(from.name, ""),
+              to.name + " without the component " + TypeGraph.use(to.name, name),
+              "give it a @DefaultValue, or declare it as Optional or @Nullable"));
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.github.multipaxos.node.state;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The types of a release, from the names that {@code TypeNames} of the codec module writes and
+ * describes. The names of any other codec give a graph that stands for every value. Not changed
+ * after its construction.
+ */
+public final class TypeGraph {
+
+  /** The label that stands for every value. A component has it if it was removed. */
+  public static final String ANY = "-";
+
+  /** Precedes the class in the label of a scalar. */
+  public static final String SCALAR = "java:";
+
+  private final Map<String, Type> types = new HashMap<>();
+  private String root = ANY;
+
+  /** A type that has parts. */
+  public static final class Type {
+    public final String name;
+    public String kind = "";
+
+    /** The labels of the variants, components, constants or elements, by their stored names. */
+    public final Map<String, String> parts = new TreeMap<>();
+
+    public final Set<String> required = new TreeSet<>();
+    public final Set<String> nullable = new TreeSet<>();
+    final Set<String> removed = new TreeSet<>();
+
+    private Type(String label) {
+      name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;
+    }
+  }
+
+  public TypeGraph(Collection<String> names) {
+    for (String name : names) {
+      String[] words = name.split(" ", 4);
+      switch (words[0] + "/" + words.length) {
+        case "root/2" -> root = words[1];
+        case "sealed/2", "record/2", "enum/2" -> declare(words[1]).kind = words[0];
+        case "variant/4", "optional/4", "constant/4" ->
+            declare(words[1]).parts.put(words[3], words[2]);
+        case "required/4" -> {
+          declare(words[1]).parts.put(words[3], words[2]);
+          declare(words[1]).required.add(words[3]);
+        }
+        case "nullable/4" -> declare(words[1]).nullable.add(words[3]);
+        case "removed/4" -> declare(words[1]).removed.add(words[3]);
+        case "list/3", "map/4" -> {
+          Type collection = declare(words[1]);
+          collection.kind = words[0];
+          collection.parts.put("element", words[2]);
+          if (words.length == 4) {
+            collection.parts.put("value", words[3]);
+          }
+        }
+        default -> {} // a fact of a later release, or the name of another codec
+      }
+    }
+  }
+
+  private Type declare(String label) {
+    return types.computeIfAbsent(label, Type::new);
+  }
+
+  /** Returns the label of the whole value. */
+  public String root() {
+    return types.containsKey(root) ? root : ANY;
+  }
+
+  /** Returns the type with a label, or null for a scalar and for {@link #ANY}. */
+  public @Nullable Type type(String label) {
+    return types.get(label);
+  }
+
+  /** Returns the stored names of the records and enums that the whole value may be. */
+  Set<String> rootNames() {
+    Type type = types.get(root);
+    return type == null ? Set.of() : type.parts.keySet();
+  }
+
+  /**
+   * Returns the word for the use of a part of a type. With an empty part, it is that of the type.
+   */
+  public static String use(String type, String part) {
+    return type + "." + part;
+  }
+
+  /** Returns the word for the use of a record that does not store a component. */
+  public static String useWithout(String type, String component) {
+    return "-" + use(type, component);
+  }
+}
