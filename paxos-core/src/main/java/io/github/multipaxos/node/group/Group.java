@@ -224,6 +224,8 @@ public final class Group<C, R> {
             applier::appliedThrough);
     StateChecks checks = new StateChecks(applier, host.ticks().of(config.electionTimeout()));
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
+    SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
+    stepper.everyTick(() -> retry.onTick(stepper.tick()));
     status =
         new GroupStatus(
             host,
