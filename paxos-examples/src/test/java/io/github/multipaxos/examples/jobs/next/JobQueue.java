@@ -5,10 +5,10 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborSnapshots;
 import io.github.multipaxos.codec.DefaultValue;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ final class JobQueue implements StateMachine<JobCommand, Boolean> {
 
   private record State(Map<String, Integer> jobs, @DefaultValue("0") int cancelled) {}
 
-  private static final Codec<State> STATES = CborCodec.of(State.class);
+  private static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
 
   private final SortedMap<String, Integer> jobs = new TreeMap<>();
   private int cancelled;
@@ -41,18 +41,17 @@ final class JobQueue implements StateMachine<JobCommand, Boolean> {
 
   @Override
   public long digest() {
-    return 31L * jobs.hashCode() + cancelled;
+    return SNAPSHOTS.digest(new State(jobs, cancelled));
   }
 
   @Override
   public Snapshot snapshot() {
-    State captured = new State(new TreeMap<>(jobs), cancelled);
-    return out -> out.write(STATES.encode(captured));
+    return SNAPSHOTS.capture(new State(jobs, cancelled));
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    State restored = STATES.decode(ByteBuffer.wrap(in.readAllBytes()));
+    State restored = SNAPSHOTS.restore(in);
     jobs.clear();
     jobs.putAll(restored.jobs());
     cancelled = restored.cancelled();
