@@ -15,6 +15,7 @@ record ArrayType(Class<?> component, Element element) implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
+    path.useValue(value);
     return value instanceof Object[] objects
         ? ListType.captureAll(element, Arrays.asList(objects), path)
         : copy(value, Array.getLength(value));

@@ -55,7 +55,9 @@ final class RecordType implements StoredType {
     path.enter();
     path.use(use);
     for (int i = 0; i < fields.length; i++) {
+      String outer = path.usePart(usesWith[i]);
       values[i] = fields[i].captureIn(value, path);
+      path.usePart(outer);
       path.use(values[i] == null ? usesWithout[i] : usesWith[i]);
     }
     path.leave();

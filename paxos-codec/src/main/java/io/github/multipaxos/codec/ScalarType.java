@@ -26,6 +26,7 @@ record ScalarType<T>(
 
   @Override
   public Object capture(Object value, ValuePath path) {
+    path.useValue(value);
     return copy.apply(type.cast(value));
   }
 

@@ -10,7 +10,9 @@ final class TokensType implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
-    return ((Tokens) value).last();
+    Long last = ((Tokens) value).last();
+    path.useValue(last);
+    return last;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.SnapshotContext;
+import io.github.multipaxos.node.state.TypeGraph;
+import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class ValuePath {
   private int depth;
   private boolean hasNulls;
   private boolean isDigest;
+  private String part = "";
   private @Nullable SnapshotContext context;
   private @Nullable Set<String> uses;
   private @Nullable String firstNull;
@@ -64,6 +67,27 @@ final class ValuePath {
     if (uses != null) {
       uses.add(word);
     }
+  }
+
+  /** Names the use of the current component, and returns the previous word to restore it. */
+  String usePart(String next) {
+    String previous = part;
+    part = next;
+    return previous;
+  }
+
+  /** Notes a scalar or an array of primitives, if a release with int or float could not read it. */
+  void useValue(Object value) {
+    if (uses != null && isWide(value)) {
+      uses.add(TypeGraph.useWide(part));
+    }
+  }
+
+  private static boolean isWide(Object value) {
+    return (value instanceof Long whole && whole.longValue() != whole.intValue())
+        || (value instanceof Double real && Double.compare(real, real.floatValue()) != 0)
+        || (value instanceof long[] wholes && Arrays.stream(wholes).anyMatch(it -> isWide(it)))
+        || (value instanceof double[] reals && Arrays.stream(reals).anyMatch(it -> isWide(it)));
   }
 
   /** Returns whether a stored component that its record lacks is left out. */

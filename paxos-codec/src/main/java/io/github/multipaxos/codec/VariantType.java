@@ -63,7 +63,10 @@ final class VariantType implements StoredType {
       throw path.error(actual.getName() + " is not a " + type.getSimpleName());
     }
     path.use(variant.use());
-    return new Captured(variant, variant.type().capture(value, path));
+    String outer = path.usePart(variant.use()); // a converter may make it a scalar
+    Object captured = variant.type().capture(value, path);
+    path.usePart(outer);
+    return new Captured(variant, captured);
   }
 
   @Override

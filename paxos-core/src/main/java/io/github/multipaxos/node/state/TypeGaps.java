@@ -21,6 +21,12 @@ final class TypeGaps {
           List.of("byte[]", "Bytes"),
           List.of("Bytes", "byte[]"));
 
+  /** The second of each pair reads the values of the first that fit. */
+  private static final Set<List<String>> NARROWINGS =
+      Set.of(
+          List.of(SCALAR + "Long", SCALAR + "Integer"),
+          List.of(SCALAR + "Double", SCALAR + "Float"));
+
   /** What a gap means. */
   enum Kind {
     /** The reader fails. */
@@ -73,10 +79,11 @@ final class TypeGaps {
     Type to = reader.type(read);
     if (from == null || to == null || !from.kind.equals(to.kind)) {
       if (!reads(read, written, from)) {
+        boolean readsSome = NARROWINGS.contains(List.of(written, read));
         gaps.add(
             new Gap(
                 Kind.UNREADABLE,
-                place,
+                readsSome ? TypeGraph.useWide(place) : place,
                 place + " as " + text(written) + ", which it has as " + text(read),
                 "keep the type, or add an optional component with another name and list the old"
                     + " one in @RemovedComponents"));

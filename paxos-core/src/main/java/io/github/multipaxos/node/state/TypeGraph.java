@@ -95,6 +95,11 @@ public final class TypeGraph {
     return type + "." + part;
   }
 
+  /** Returns the word for the use of a part with a long or double that is no int or float. */
+  public static String useWide(String use) {
+    return "+" + use;
+  }
+
   /** Returns the word for the use of a record that does not store a component. */
   public static String useWithout(String type, String component) {
     return "-" + use(type, component);

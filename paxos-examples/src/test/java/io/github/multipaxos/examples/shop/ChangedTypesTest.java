@@ -93,6 +93,9 @@ class ChangedTypesTest {
   @RemovedComponents("note")
   record Trimmed(long count) {}
 
+  @StoredName("State")
+  record Small(int count) {}
+
   /** The state's type of a release, and how that keeps the count. */
   private record Shape<S>(Class<S> type, LongFunction<S> of, ToLongFunction<S> count) {}
 
@@ -280,6 +283,19 @@ class ChangedTypesTest {
     assertThat(snapshotWarnings(3)).isEmpty();
     assertThat(cluster.node(3).status().snapshotSlot())
         .isEqualTo(cluster.node(3).status().chosenSlot());
+  }
+
+  @Test
+  void putsOffAWidenedNumberOnlyOnceItNoLongerFits() {
+    found(Command.class, new Shape<>(Small.class, it -> new Small((int) it), Small::count));
+    deploy(Command.class, new Shape<>(Bare.class, it -> new Bare(it << 30), Bare::count), 3);
+    propose(1, new Cancel());
+    assertThat(cluster.node(3).snapshot().join()).isPositive();
+
+    propose(1, new Cancel());
+
+    assertThatThrownBy(() -> cluster.node(3).snapshot().join())
+        .hasMessageContaining("member 1 cannot read Bare.count as Long");
   }
 
   @Test
