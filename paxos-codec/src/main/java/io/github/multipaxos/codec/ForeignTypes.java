@@ -1,7 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.TypeGraph;
-import io.github.multipaxos.node.state.TypeGraph.Type;
+import io.github.multipaxos.node.state.TypeGraph.Composite;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class ForeignTypes {
 
   private @Nullable String unreadable(String label, String place, CborReader in) {
     try {
-      Type type = types.type(label);
+      Composite type = types.type(label);
       if (type == null) {
         return scalar(label, in);
       }
@@ -47,7 +47,8 @@ final class ForeignTypes {
     }
   }
 
-  private @Nullable String part(Type type, String name, String label, String place, CborReader in) {
+  private @Nullable String part(
+      Composite type, String name, String label, String place, CborReader in) {
     if (!in.skipNull()) {
       return unreadable(label, place, in);
     }
@@ -64,7 +65,7 @@ final class ForeignTypes {
     return null;
   }
 
-  private @Nullable String variant(Type type, String typeName, CborReader in) {
+  private @Nullable String variant(Composite type, String typeName, CborReader in) {
     if (in.startArray() != 2) {
       throw in.path().error("expected a type name and a value");
     }
@@ -76,7 +77,7 @@ final class ForeignTypes {
     return problem;
   }
 
-  private @Nullable String components(Type type, String typeName, CborReader in) {
+  private @Nullable String components(Composite type, String typeName, CborReader in) {
     Set<String> missing = new TreeSet<>(type.required);
     for (int left = in.startMap(); left > 0; left--) {
       String name = in.readText();
@@ -95,13 +96,13 @@ final class ForeignTypes {
         : typeName + " without a value for the component " + missing.iterator().next();
   }
 
-  private static @Nullable String constant(Type type, String typeName, CborReader in) {
+  private static @Nullable String constant(Composite type, String typeName, CborReader in) {
     String name = in.readText();
     return type.parts.containsKey(name) ? null : "the constant " + typeName + "." + name;
   }
 
   /** The keys and values of a map take turns. */
-  private @Nullable String elements(Type type, long count, String place, CborReader in) {
+  private @Nullable String elements(Composite type, long count, String place, CborReader in) {
     for (long i = 0; i < count; i++) {
       String name = i % 2 == 0 || type.kind.equals("list") ? "element" : "value";
       String problem = part(type, name, type.parts.getOrDefault(name, TypeNames.ANY), place, in);

@@ -21,6 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings({"NullOptional", "ArrayRecordComponent"}) // programs have both
 class NullsTest {
 
   record Loose(

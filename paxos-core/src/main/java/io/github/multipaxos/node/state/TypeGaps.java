@@ -3,7 +3,7 @@ package io.github.multipaxos.node.state;
 import static io.github.multipaxos.node.state.TypeGraph.ANY;
 import static io.github.multipaxos.node.state.TypeGraph.SCALAR;
 
-import io.github.multipaxos.node.state.TypeGraph.Type;
+import io.github.multipaxos.node.state.TypeGraph.Composite;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,8 +75,8 @@ final class TypeGaps {
     if (written.equals(ANY) || read.equals(ANY)) {
       return;
     }
-    Type from = writer.type(written);
-    Type to = reader.type(read);
+    Composite from = writer.type(written);
+    Composite to = reader.type(read);
     if (from == null || to == null || !from.kind.equals(to.kind)) {
       if (!reads(read, written, from)) {
         boolean readsSome = NARROWINGS.contains(List.of(written, read));
@@ -96,7 +96,7 @@ final class TypeGaps {
     }
   }
 
-  private static boolean reads(String read, String written, @Nullable Type from) {
+  private static boolean reads(String read, String written, @Nullable Composite from) {
     if (from != null) {
       return from.kind.equals("enum") && read.equals(SCALAR + "String");
     }
@@ -113,7 +113,7 @@ final class TypeGaps {
     return label.replace(SCALAR, "");
   }
 
-  private void compareNamed(Type from, Type to, String name, String label) {
+  private void compareNamed(Composite from, Composite to, String name, String label) {
     String place = TypeGraph.use(from.name, name);
     boolean isRecord = from.kind.equals("record");
     if (isRecord && label.equals(ANY)) {
@@ -138,11 +138,11 @@ final class TypeGaps {
     }
   }
 
-  private static String removal(Type to, String name) {
+  private static String removal(Composite to, String name) {
     return "put @RemovedComponents(\"" + name + "\") on " + to.name;
   }
 
-  private void comparePart(Type from, Type to, String name, String label, String place) {
+  private void comparePart(Composite from, Composite to, String name, String label, String place) {
     String read = to.parts.getOrDefault(name, ANY);
     if (from.nullable.contains(name) && !to.nullable.contains(name) && !read.equals(ANY)) {
       gaps.add(new Gap(Kind.UNREADABLE, place, "null in " + place, "keep its @Nullable"));
@@ -150,7 +150,7 @@ final class TypeGaps {
     compare(label, read, place);
   }
 
-  private void compareRequired(Type from, Type to, String name) {
+  private void compareRequired(Composite from, Composite to, String name) {
     if (!from.required.contains(name)) {
       boolean isWritten = !from.parts.getOrDefault(name, ANY).equals(ANY);
       gaps.add(

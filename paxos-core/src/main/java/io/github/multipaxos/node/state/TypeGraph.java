@@ -21,11 +21,11 @@ public final class TypeGraph {
   /** Precedes the class in the label of a scalar. */
   public static final String SCALAR = "java:";
 
-  private final Map<String, Type> types = new HashMap<>();
+  private final Map<String, Composite> types = new HashMap<>();
   private String root = ANY;
 
   /** A type that has parts. */
-  public static final class Type {
+  public static final class Composite {
     public final String name;
     public String kind = "";
 
@@ -36,7 +36,7 @@ public final class TypeGraph {
     public final Set<String> nullable = new TreeSet<>();
     final Set<String> removed = new TreeSet<>();
 
-    private Type(String label) {
+    private Composite(String label) {
       name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;
     }
   }
@@ -56,7 +56,7 @@ public final class TypeGraph {
         case "nullable/4" -> declare(words[1]).nullable.add(words[3]);
         case "removed/4" -> declare(words[1]).removed.add(words[3]);
         case "list/3", "map/4" -> {
-          Type collection = declare(words[1]);
+          Composite collection = declare(words[1]);
           collection.kind = words[0];
           collection.parts.put("element", words[2]);
           if (words.length == 4) {
@@ -68,8 +68,8 @@ public final class TypeGraph {
     }
   }
 
-  private Type declare(String label) {
-    return types.computeIfAbsent(label, Type::new);
+  private Composite declare(String label) {
+    return types.computeIfAbsent(label, Composite::new);
   }
 
   /** Returns the label of the whole value. */
@@ -78,13 +78,13 @@ public final class TypeGraph {
   }
 
   /** Returns the type with a label, or null for a scalar and for {@link #ANY}. */
-  public @Nullable Type type(String label) {
+  public @Nullable Composite type(String label) {
     return types.get(label);
   }
 
   /** Returns the stored names of the records and enums that the whole value may be. */
   Set<String> rootNames() {
-    Type type = types.get(root);
+    Composite type = types.get(root);
     return type == null ? Set.of() : type.parts.keySet();
   }
 

@@ -128,6 +128,8 @@ public final class Snapshots {
     Attempt last = attempt;
     if (!last.written.isDone()) {
       return last.before;
+    } else if (!last.written.isCompletedExceptionally()) {
+      return Optional.empty();
     }
     return last.written
         .handle((slot, failure) -> Optional.ofNullable(failure))

@@ -382,6 +382,7 @@ class ChangedTypesTest {
   }
 
   @Test
+  @SuppressWarnings("NullOptional") // the null is the subject
   void storesANullOfTheStateFromLevel7On() {
     config.upgradeDelay(Duration.ZERO);
     found(Command.class, new Shape<>(State.class, it -> new State(it, null), State::count));
