@@ -216,6 +216,17 @@ public interface DurableLog extends AutoCloseable {
   PeerMemory peers();
 
   /**
+   * Returns the store for small facts about this node, if the log has one. Called after {@link
+   * #open}, by any thread. Without it, a node that restarts does not know which commands it had
+   * applied, and cannot refuse to skip them.
+   *
+   * @since 0.1.0
+   */
+  default Optional<LocalFacts> facts() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the voters that the log recorded when it was created (rule N6). Later membership
    * changes do not affect the result. Called after {@link #open}, by any thread.
    */

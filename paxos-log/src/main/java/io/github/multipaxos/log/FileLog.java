@@ -11,6 +11,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.text.Settings;
@@ -183,6 +184,11 @@ public final class FileLog implements DurableLog {
   @Override
   public PeerMemory peers() {
     return opened().peers();
+  }
+
+  @Override
+  public Optional<LocalFacts> facts() {
+    return Optional.of(opened().facts());
   }
 
   private OpenLog opened() {

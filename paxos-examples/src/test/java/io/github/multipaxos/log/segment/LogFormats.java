@@ -28,6 +28,7 @@ import io.github.multipaxos.log.format.LogOwner;
 import io.github.multipaxos.log.frame.BatchEncoder;
 import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.identity.DualCopyFile;
+import io.github.multipaxos.log.identity.FactFiles;
 import io.github.multipaxos.log.identity.IdentityCopy;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersCopy;
@@ -86,6 +87,7 @@ public final class LogFormats {
     return List.of(
         identity(),
         peers(),
+        fact(),
         records(),
         flatRecords(),
         segment(RecordCodec.OLDEST_VERSION, BATCH),
@@ -120,6 +122,24 @@ public final class LogFormats {
         PeersFile.LAYOUT,
         new PeersCopy(INCARNATION, 20, true, false, peers),
         new PeersCopy(INCARNATION, 21, false, true, peers));
+  }
+
+  private static Format fact() {
+    byte[] value = {1, 2, 3};
+    return new Format("fact", Format.number(FactFiles.class, "VERSION"))
+        .example(
+            "fact-example",
+            () -> {
+              SimulatedDirectory directory = directory();
+              new FactFiles(directory, INCARNATION, Runnable::run).put("example", value);
+              return directory.bytes("fact-example");
+            },
+            bytes -> {
+              SimulatedDirectory directory = directoryWith("fact-example", bytes);
+              assertThat(new FactFiles(directory, INCARNATION, Runnable::run).get("example"))
+                  .contains(value);
+              assertThat(new FactFiles(directory, 1, Runnable::run).get("example")).isEmpty();
+            });
   }
 
   private static <C extends DualCopyFile.Copy> Format twoCopies(

@@ -7,6 +7,7 @@ import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.frame.BatchEncoder;
+import io.github.multipaxos.log.identity.FactFiles;
 import io.github.multipaxos.log.identity.FilePeerMemory;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersFile;
@@ -128,7 +129,9 @@ final class LogOpening {
     AppendPath appends = openAppends(identity, allocator, found);
     LogCompactor compactor = new LogCompactor(directory, identity, found.index(), allocator);
     StoredSlots slots = new StoredSlots(directory, identity.owner(), found.index(), compactor);
-    FilePeerMemory memory = new FilePeerMemory(peers, task -> appends.append(List.of(), task));
+    Consumer<Runnable> logThread = task -> appends.append(List.of(), task);
+    FilePeerMemory memory = new FilePeerMemory(peers, logThread);
+    FactFiles facts = new FactFiles(directory, identity.owner().incarnation(), logThread);
     start(identity.identity(), appends, found);
     SharedMemory shared = setup.shared();
     SharedMemory.Backlog backlog =
@@ -136,7 +139,8 @@ final class LogOpening {
     if (backlog != null) {
       resources.push(backlog::close);
     }
-    return new OpenLog(resources, identity, appends, slots, compactor, snapshots, memory, backlog);
+    return new OpenLog(
+        resources, identity, appends, slots, compactor, snapshots, memory, facts, backlog);
   }
 
   /**

@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.spi.DurableLog.SyncListener;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.Closeable;
@@ -50,6 +51,7 @@ public final class OpenLog implements Closeable {
   private final LogCompactor compactor;
   private final SnapshotStore snapshots;
   private final PeerMemory peers;
+  private final LocalFacts facts;
   private final SharedMemory.@Nullable Backlog backlog;
   private boolean isReleased; // guarded by this
 
@@ -66,6 +68,7 @@ public final class OpenLog implements Closeable {
       LogCompactor compactor,
       SnapshotStore snapshots,
       PeerMemory peers,
+      LocalFacts facts,
       SharedMemory.@Nullable Backlog backlog) {
     this.resources = resources;
     this.identity = identity;
@@ -74,6 +77,7 @@ public final class OpenLog implements Closeable {
     this.compactor = compactor;
     this.snapshots = snapshots;
     this.peers = peers;
+    this.facts = facts;
     this.backlog = backlog;
   }
 
@@ -144,6 +148,11 @@ public final class OpenLog implements Closeable {
   /** Returns the store that records the identity of each known peer's data directory. */
   public PeerMemory peers() {
     return peers;
+  }
+
+  /** Returns the store for small facts about the node. */
+  public LocalFacts facts() {
+    return facts;
   }
 
   /** Returns the store for the snapshots in the log's directory. */

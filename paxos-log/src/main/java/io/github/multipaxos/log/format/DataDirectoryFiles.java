@@ -28,6 +28,8 @@ public final class DataDirectoryFiles {
 
   private static final Pattern FETCHED = Pattern.compile(LogFormat.FETCHED + "[0-9]{1,18}");
 
+  private static final Pattern FACT = Pattern.compile(LogFormat.FACT + "[a-z0-9-]{1,32}");
+
   private static final Pattern POOLED =
       Pattern.compile("file-[0-9a-f]{64}\\.bin(\\.part|\\.damaged)?");
   private static final Pattern WORK = Pattern.compile("work-[0-9]+\\.files");
@@ -51,6 +53,11 @@ public final class DataDirectoryFiles {
     return FETCHED.matcher(name).matches()
         ? Long.parseLong(name.substring(LogFormat.FETCHED.length()))
         : 0;
+  }
+
+  /** Returns whether the file holds a local fact. */
+  public static boolean isFact(String name) {
+    return FACT.matcher(name).matches();
   }
 
   /** Returns whether the file is a snapshot that is still being fetched. */
@@ -85,6 +92,7 @@ public final class DataDirectoryFiles {
         || LogFormat.segmentOf(name).isPresent()
         || LogFormat.snapshotOf(name).isPresent()
         || isUnfinished(name)
+        || isFact(name)
         || isPartial(name)
         || isPooled(name)
         || isWorkDirectory(name);

@@ -33,6 +33,9 @@ public final class LogFormat {
   /** Begins the name of an empty file, which ends with the slot of the last fetched snapshot. */
   public static final String FETCHED = "fetched-";
 
+  /** Begins the name of the file of a local fact, which ends with the name of the fact. */
+  public static final String FACT = "fact-";
+
   /** The subdirectory in which a tool writes a new log before it moves the files into place. */
   public static final String STAGED = "paxos.unfinished";
 

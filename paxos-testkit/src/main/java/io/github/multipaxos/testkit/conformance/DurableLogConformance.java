@@ -32,5 +32,6 @@ public interface DurableLogConformance
         LogReadingConformance,
         LogCompactionConformance,
         PeerMemoryConformance,
+        LocalFactsConformance,
         LogClosingConformance,
         LogFailureConformance {}

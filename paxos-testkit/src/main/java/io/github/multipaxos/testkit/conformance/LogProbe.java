@@ -10,6 +10,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -60,6 +62,10 @@ final class LogProbe implements AutoCloseable {
   private void failed(String reason) {
     failures.incrementAndGet();
     failure.complete(reason);
+  }
+
+  Optional<LocalFacts> facts() {
+    return log.facts();
   }
 
   Identity identity() {

@@ -12,7 +12,9 @@ import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.records.RecordDisk;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,8 @@ public final class MemoryDisk {
   private final AtomicLong
       bootIds; // shared with all copies, so that each opening gets another number
   private MemoryPeers peers = new MemoryPeers();
+  private Map<String, byte[]> facts = new HashMap<>();
+  private Map<String, byte[]> durableFacts = Map.of();
   private Boots boots = Boots.NONE;
   private @Nullable ClusterId cluster;
   private @Nullable NodeId node;
@@ -78,6 +82,8 @@ public final class MemoryDisk {
     copy.epoch = epoch;
     copy.boots = boots;
     copy.peers = peers.copy();
+    copy.facts = new HashMap<>(facts);
+    copy.durableFacts = durableFacts;
     return copy;
   }
 
@@ -112,6 +118,7 @@ public final class MemoryDisk {
     }
     kill();
     records.cutPower(keptRecords);
+    facts = new HashMap<>(durableFacts);
   }
 
   /**
@@ -209,6 +216,7 @@ public final class MemoryDisk {
     this.node = node;
     epoch = epoch == null ? Epoch.first(voters) : epoch;
     owner = log;
+    durableFacts = Map.copyOf(facts);
     boots = boots.opened(bootIds.incrementAndGet());
     return new Identity(cluster, node, incarnation, boots);
   }
@@ -252,6 +260,17 @@ public final class MemoryDisk {
   synchronized void detach(MemoryLog log) {
     if (owner == log) {
       owner = null;
+      durableFacts = Map.copyOf(facts);
+    }
+  }
+
+  synchronized Optional<byte[]> fact(String name) {
+    return Optional.ofNullable(facts.get(name)).map(byte[]::clone);
+  }
+
+  synchronized void putFact(MemoryLog log, String name, byte[] value) {
+    if (owner == log) {
+      facts.put(name, value.clone());
     }
   }
 

@@ -8,6 +8,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
@@ -190,6 +191,23 @@ public final class MemoryLog implements DurableLog {
   @Override
   public PeerMemory peers() {
     return Objects.requireNonNull(peers, "the log is not open");
+  }
+
+  /** Returns facts that survive a kill. A power cut undoes those of the log that is open. */
+  @Override
+  public Optional<LocalFacts> facts() {
+    return Optional.of(
+        new LocalFacts() {
+          @Override
+          public Optional<byte[]> get(String name) {
+            return disk.fact(name);
+          }
+
+          @Override
+          public void put(String name, byte[] value) {
+            disk.putFact(MemoryLog.this, name, value);
+          }
+        });
   }
 
   /** Makes all appended records durable and runs their callbacks. Only for stepped logs. */

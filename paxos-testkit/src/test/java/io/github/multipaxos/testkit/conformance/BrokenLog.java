@@ -67,6 +67,8 @@ enum BrokenLog {
       (disk, log) -> BrokenLogs.knowing(log, BrokenLogs.shyPeers()),
       "hasNoPeersAndIsNotAdmittedWhenNew",
       "returnsANewEntryAtOnce"),
+  FORGETS_ITS_FACTS(
+      (disk, log) -> BrokenLogs.forgettingFacts(log), "keepsTheLatestFactsAfterRestartsAndKills"),
   OPENS_FOR_ANYBODY(
       (disk, log) -> BrokenLogs.openingForAnybody(log),
       "refusesToOpenForAnotherCluster",

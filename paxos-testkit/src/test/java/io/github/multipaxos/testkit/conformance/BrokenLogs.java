@@ -11,6 +11,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.DurableLog.FailureListener;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
@@ -19,11 +20,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -44,6 +47,27 @@ final class BrokenLogs {
           FailureListener listener)
           throws IOException {
         return misnamer.apply(target.open(cluster, node, voters, replay, listener));
+      }
+    }.proxy();
+  }
+
+  /** Keeps its facts only as long as it is open. */
+  static DurableLog forgettingFacts(DurableLog log) {
+    Map<String, byte[]> values = new ConcurrentHashMap<>();
+    return new Decorator<DurableLog>(log) {
+      public Optional<LocalFacts> facts() {
+        return Optional.of(
+            new LocalFacts() {
+              @Override
+              public Optional<byte[]> get(String name) {
+                return Optional.ofNullable(values.get(name));
+              }
+
+              @Override
+              public void put(String name, byte[] value) {
+                values.put(name, value);
+              }
+            });
       }
     }.proxy();
   }
