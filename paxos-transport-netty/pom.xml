@@ -49,6 +49,10 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-unix-common</artifactId>
+    </dependency>
     <!-- Native epoll, on the two platforms most nodes run on. Elsewhere java.nio does the same. -->
     <dependency>
       <groupId>io.netty</groupId>

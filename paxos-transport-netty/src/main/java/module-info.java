@@ -9,6 +9,7 @@ module io.github.multipaxos.transport.netty {
   requires transitive io.netty.handler; // in the signatures of the package tls
   requires transitive io.netty.transport;
   requires io.netty.transport.classes.epoll;
+  requires io.netty.transport.unix.common;
   requires org.slf4j;
   requires static org.jspecify;
 

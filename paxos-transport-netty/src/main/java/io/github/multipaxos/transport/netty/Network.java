@@ -11,6 +11,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Local;
+import io.github.multipaxos.transport.netty.loop.LoopGroup;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -259,8 +260,9 @@ final class Network {
                   done.countDown();
                 }
               });
-      if (isRunning) {
-        await(done, self.id());
+      Channel listening = server;
+      if (isRunning && !await(done, self.id()) && listening != null) {
+        LoopGroup.release(listening); // a command that hangs may hold the loop for ever
       }
     }
     if (seat == null || seat.group() == null) {
@@ -274,14 +276,17 @@ final class Network {
     }
   }
 
-  private static void await(CountDownLatch closed, NodeId self) {
+  /** Returns false if the time is over. */
+  private static boolean await(CountDownLatch closed, NodeId self) {
     try {
       if (!closed.await(CLOSE_SECONDS, TimeUnit.SECONDS)) {
         LOG.warn("connections did not close in time, the shutdown continues node={}", self);
+        return false;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return true;
   }
 
   // ---- called by the event loop

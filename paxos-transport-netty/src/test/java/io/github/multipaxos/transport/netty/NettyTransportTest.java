@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexRequest;
@@ -16,6 +17,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.wire.RandomMessages;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,11 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -67,6 +71,24 @@ class NettyTransportTest {
 
   private static void awaitConnected(TestNode one, TestNode two) {
     await().until(() -> one.isConnected(2) && two.isConnected(1));
+  }
+
+  @Test
+  @Tag("full") // waits for the timeouts of the shutdown
+  void freesItsPortAlthoughItsLoopIsBlocked() throws IOException {
+    assumeTrue(Epoll.isAvailable());
+    Members members = Loopback.members(2);
+    TestNode blocked = start(members, 1);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    blocked.transport().eventLoop().orElseThrow().execute(released::join);
+
+    try {
+      blocked.close();
+
+      awaitConnected(start(members, 1, 2), start(members, 2));
+    } finally {
+      released.complete(null);
+    }
   }
 
   private static List<Message> asks(long boot, int count) {

@@ -9,7 +9,9 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -60,6 +62,20 @@ public class LoopGroup {
 
   public static Class<? extends ServerChannel> serverSocket() {
     return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  }
+
+  /**
+   * Frees the port of a socket whose loop is blocked. With NIO that is impossible, because only the
+   * selector's thread completes a close.
+   */
+  public static void release(Channel server) {
+    if (server instanceof UnixChannel socket) {
+      try {
+        socket.fd().close(); // at most once, also if the loop closes it later
+      } catch (IOException e) {
+        // The descriptor is released even then.
+      }
+    }
   }
 
   /** Runs a task on a loop, later. Returns false if the loop has shut down. */
