@@ -27,6 +27,14 @@ public final class NodeWarning {
   public static final String SKIP_NOT_STORED = "SKIP_NOT_STORED";
 
   /**
+   * The setting {@code skip-commands} names a command that has been applied, so the node does not
+   * skip it.
+   *
+   * @since 0.1.0
+   */
+  public static final String SKIP_REFUSED = "SKIP_REFUSED";
+
+  /**
    * The digest or the results of this node are not compared with those of a majority, so a
    * difference in them would go unnoticed.
    *

@@ -13,6 +13,7 @@ import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
@@ -365,6 +366,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private RunningNode.Launcher launcher = ThreadedNode::start;
 
     static {
+      Timers.reportPollsTo(TimerPolls::onPoll);
       BuilderAccess.register(
           new BuilderAccess() {
             @Override
@@ -552,9 +554,14 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Skips commands that stop every member, because {@code apply} or {@code decode} throws. Give
-     * all members the value that the error prints. It fits only those commands of that cluster, so
-     * it does no harm if it stays.
+     * Skips commands that stop every member, because {@code apply} or {@code decode} throws or
+     * hangs. Give all members the value that the error prints. It fits only those commands of that
+     * cluster, so it does no harm if it stays.
+     *
+     * <p>Before it skips a command, the node waits for a leader and for two election timeouts, to
+     * hear its peers. If it or a peer is known to have applied the command, the node applies it
+     * too, and warns of {@link NodeWarning#SKIP_REFUSED}. A name that ends with {@code
+     * -accept-loss} is skipped even then, although the command may have been acknowledged.
      *
      * <p>The node passes a skipped command without calling the state machine, takes a snapshot, and
      * drops its log up to there. From then on it needs no setting, and neither do the members and

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ public final class Timers<K extends Comparable<? super K>> {
 
   private static final int FORMAT = 1;
 
+  /** Tells the node of each poll, so that it does not blame a command for a timer's failure. */
+  private static volatile Consumer<Boolean> polls = isDue -> {};
+
   private final TreeMap<K, Timer<K>> byKey = new TreeMap<>();
   private final TreeSet<Timer<K>> byTime = new TreeSet<>();
 
@@ -56,6 +60,10 @@ public final class Timers<K extends Comparable<? super K>> {
 
   /** Creates an instance without timers. */
   public Timers() {}
+
+  static void reportPollsTo(Consumer<Boolean> observer) {
+    polls = observer;
+  }
 
   /** Sets the deadline of a key, in place of an earlier one. */
   public void schedule(K key, long atMillis) {
@@ -79,7 +87,9 @@ public final class Timers<K extends Comparable<? super K>> {
 
   /** Removes and returns the first timer that is due, by deadline and then by key. */
   public Optional<K> pollDue(Moment at) {
-    if (byTime.isEmpty() || byTime.first().atMillis() > at.timeMillis()) {
+    boolean isDue = !byTime.isEmpty() && byTime.first().atMillis() <= at.timeMillis();
+    polls.accept(isDue);
+    if (!isDue) {
       return Optional.empty();
     }
     K key = byTime.first().key();

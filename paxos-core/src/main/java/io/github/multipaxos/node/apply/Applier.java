@@ -13,6 +13,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.node.base.Activity;
+import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.Ticks;
@@ -77,6 +78,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final Consumer<Event> inbox;
   private final SnapshotSchedule schedule;
   private final SnapshotStart snapshotStart;
+  private final SkipGate gate;
+  private final FailureSurvey<C, R> survey;
   private final ApplyQueue queue;
   private final Scheduler scheduler;
   private final Ticks ticks;
@@ -107,6 +110,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.scheduler = scheduler;
     this.ticks = ticks;
     this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
+    this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart);
+    this.survey = new FailureSurvey<>(state, snapshots, readable, this::readChosen);
     this.inbox = inbox;
     this.state = state;
     this.history = history;
@@ -151,6 +156,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         && !state.isSpared()
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
+        && !gate.isHolding()
         && !schedule.isDue()
         && !snapshotStart.isAwaited();
   }
@@ -197,10 +203,22 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     scheduler.applyReady();
   }
 
+  /** Reports that the peers have had time to say what they have applied (rule L18). */
+  public void onListened() {
+    gate.onListened();
+  }
+
+  /** Reports a command that does not end. Called by the watchdog, about ten times a second. */
+  public void checkForHang(FailStop failStop) {
+    state.bad().checkForHang();
+    survey.check(failStop);
+  }
+
   /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
   public void close() {
     isClosed = true;
     snapshotStart.close();
+    survey.close();
   }
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
@@ -235,7 +253,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return isDone;
     } catch (StateMachineFailure e) {
       snapshots.onStateMachineFailure();
-      throw e;
+      throw gate.isInBacklog() ? survey.complete(e) : e;
     } catch (ShortageException e) {
       if (!shortage.equals(e.getMessage())) {
         shortage = String.valueOf(e.getMessage());
@@ -262,6 +280,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       isHashDue = false;
       hash(true);
     }
+    if (gate.isHolding() && !isClosed && tryToOpenGate()) {
+      return true;
+    }
     ApplyQueue.Item next = queue.peek();
     if (next == null) {
       return applyFromLog(chosenThrough);
@@ -271,9 +292,27 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (state.slot() < afterSlot) {
       return applyFromLog(afterSlot);
     }
+    if (next instanceof ApplyQueue.Item.Decided decided && decided.chosen().slot() > state.slot()) {
+      if (gate.isHolding()) {
+        return false;
+      } else if (!gate.admits(decided.chosen().decree())) {
+        return true;
+      }
+    }
     queue.remove();
     process(next);
     return true;
+  }
+
+  private boolean tryToOpenGate() throws IOException {
+    try {
+      return gate.tryToOpen();
+    } catch (IOException e) {
+      if (toInstall.slot() > state.slot()) {
+        return true; // as in applyFromLog
+      }
+      throw e;
+    }
   }
 
   private interface Restore {
@@ -368,7 +407,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private boolean applyFromLog(long throughSlot) throws IOException, StateMachineFailure {
     long first = state.slot() + 1;
     long readableThrough = Math.min(throughSlot, readable.throughSlot());
-    if (isClosed || readableThrough < first) {
+    if (isClosed || readableThrough < first || gate.isHolding()) {
       return false;
     }
     List<Decree> decrees = read(first, readableThrough);
@@ -379,7 +418,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       throw new IOException("the log lacks the chosen decree of slot " + first);
     }
     int count = 0;
-    while (count < decrees.size() && !snapshotStart.isAwaited()) {
+    while (count < decrees.size()
+        && !snapshotStart.isAwaited()
+        && gate.admits(decrees.get(count))) {
       apply(state.slot() + 1, decrees.get(count++));
     }
     reportOwnCommands(decrees.subList(0, count));
@@ -425,6 +466,14 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
               + ". Restart the node: it learns again from its peers what its log has lost",
           e);
     }
+  }
+
+  private List<Decree> readChosen(long firstSlot, long throughSlot) throws IOException {
+    List<Decree> decrees = read(firstSlot, throughSlot);
+    if (decrees.isEmpty()) {
+      throw new IOException("the log lacks the chosen decree of slot " + firstSlot);
+    }
+    return decrees;
   }
 
   private void apply(long slot, Decree decree) throws StateMachineFailure {

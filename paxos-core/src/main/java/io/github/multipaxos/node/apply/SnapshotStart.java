@@ -71,7 +71,7 @@ final class SnapshotStart {
     schedule.hurry();
   }
 
-  /** Has the next snapshot record a skipped command. A witness must wait for that of a peer. */
+  /** Has a snapshot taken before or after a skip. A witness must wait for that of a peer. */
   void onSkip() {
     schedule.force();
     isAwaited = !state.isWitness();

@@ -15,10 +15,20 @@ import java.util.regex.Pattern;
  * or copied to another cluster, fits no command.
  *
  * @param fingerprint covers the decrees before the slot, and the id and the bytes of the command
+ * @param acceptsLoss whether the command is to be skipped even if it has been applied
  */
-public record CommandName(long slot, long fingerprint) {
+public record CommandName(long slot, long fingerprint, boolean acceptsLoss) {
 
-  private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,17})-(\\p{XDigit}{16})");
+  /** The suffix of a name that accepts the loss of an applied command. */
+  public static final String ACCEPT_LOSS = "-accept-loss";
+
+  private static final Pattern FORM =
+      Pattern.compile("([1-9][0-9]{0,17})-(\\p{XDigit}{16})((?i)" + ACCEPT_LOSS + ")?");
+
+  /** Creates a name that accepts no loss. */
+  public CommandName(long slot, long fingerprint) {
+    this(slot, fingerprint, false);
+  }
 
   /**
    * Returns the name of a command. It is the same in every release.
@@ -52,7 +62,8 @@ public record CommandName(long slot, long fingerprint) {
       Matcher name = FORM.matcher(word);
       if (name.matches()) {
         long fingerprint = HexFormat.fromHexDigitsToLong(name.group(2));
-        names.add(new CommandName(Long.parseLong(name.group(1)), fingerprint));
+        names.add(
+            new CommandName(Long.parseLong(name.group(1)), fingerprint, name.group(3) != null));
       } else if (!word.isEmpty()) {
         throw new IllegalArgumentException(
             "expected a slot, a hyphen and 16 hexadecimal digits for each command, such as"
@@ -63,8 +74,22 @@ public record CommandName(long slot, long fingerprint) {
     return names;
   }
 
+  /**
+   * Returns the second name of a command, under which it is skipped without being decoded for its
+   * description. That is for a command on which the codec hangs.
+   */
+  public CommandName undecoded() {
+    return new CommandName(slot, ~fingerprint, acceptsLoss);
+  }
+
+  /** Returns whether both names stand for the same command. */
+  public boolean fits(CommandName other) {
+    return slot == other.slot
+        && (fingerprint == other.fingerprint || fingerprint == ~other.fingerprint);
+  }
+
   @Override
   public String toString() {
-    return slot + "-" + HexFormat.of().toHexDigits(fingerprint);
+    return slot + "-" + HexFormat.of().toHexDigits(fingerprint) + (acceptsLoss ? ACCEPT_LOSS : "");
   }
 }

@@ -39,6 +39,11 @@ public final class FailStop {
     this.host = host;
   }
 
+  /** Returns whether the node belongs to a host. */
+  public boolean isHosted() {
+    return host != null;
+  }
+
   /** Returns whether the node belongs to a group of a host other than its main group. */
   public boolean isBesideMain() {
     return !group.isEmpty() && !group.equals("main");

@@ -83,6 +83,7 @@ public final class Group<C, R> {
   private final FileVerification verification;
   private final NameAgreement names;
   private final Stepper stepper;
+  private final SkipChecks skips;
   private final GroupStatus status;
   private final ReadyWaiters ready = new ReadyWaiters(this::isReady);
   private long ledEpoch = -1; // used by the protocol thread only
@@ -226,6 +227,8 @@ public final class Group<C, R> {
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
     stepper.everyTick(() -> retry.onTick(stepper.tick()));
+    skips = new SkipChecks(state.bad(), applier, config, host.ticks(), this::handOverLeadership);
+    stepper.everyTick(() -> skips.onTick(statusView.view(), stepper.tick()));
     status =
         new GroupStatus(
             host,
@@ -394,7 +397,11 @@ public final class Group<C, R> {
         return true; // without an acknowledgement, so that this node is not promoted
       }
     }
-    return !sources.admits(from, message) || inbox.putReceived(from, message);
+    if (!sources.admits(from, message)) {
+      return true;
+    }
+    skips.onMessage(from, message);
+    return inbox.putReceived(from, message);
   }
 
   /** Runs the applier once. Returns false if it had no work that was ready to run. */
@@ -424,6 +431,11 @@ public final class Group<C, R> {
   /** Returns whether the last {@link #verifyFiles} found something to read. */
   public boolean isVerifyingFiles() {
     return verification.isUnderWay();
+  }
+
+  /** Reports a command that does not end. Called about ten times a second. */
+  public void checkForHang() {
+    applier.checkForHang(host.failStop());
   }
 
   /** Enforces the deadlines that the group misses while it takes no steps. */
@@ -467,6 +479,11 @@ public final class Group<C, R> {
     statusView.stop();
     operations.rejectWaiting("the node stopped before it processed this");
     applier.close();
+  }
+
+  /** Records how far the group has applied its log, which is still open. */
+  public void afterLastApply() {
+    skips.close();
   }
 
   /** Fails every future that is still pending. */

@@ -5,7 +5,9 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.state.AppliedMark;
 import io.github.multipaxos.node.state.AttachedStore;
+import io.github.multipaxos.node.state.BadCommands;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.slots.RecoveredState;
@@ -68,6 +70,12 @@ final class GroupRecovery {
         files == null || settings.isWitness()
             ? null
             : AttachedStore.open(files, settings.machine(), host.identity(), host.userCode());
-    return new ReplicatedState<>(settings, host.userCode(), first, store);
+    AppliedMark mark =
+        new AppliedMark(
+            settings.isWitness() ? null : host.log().facts().orElse(null),
+            host.identity().boot(),
+            Math.max(host.found().position().get().slot(), recovered.chosenThrough()));
+    BadCommands<C> bad = new BadCommands<>(settings, mark, host.failStop().isHosted());
+    return new ReplicatedState<>(settings, host.userCode(), first, store, bad);
   }
 }

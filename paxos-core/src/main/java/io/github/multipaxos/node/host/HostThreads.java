@@ -65,6 +65,7 @@ final class HostThreads {
       checks.add(group::verifyFiles);
     }
     checks.add(userCodeWatch::check);
+    checks.add(group::checkForHang);
     checks.add(group::failOverdue);
     checks.add(group::answerIfReady);
     checks.add(

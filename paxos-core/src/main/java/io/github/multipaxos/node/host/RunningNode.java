@@ -249,6 +249,7 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
     end.accept(Stage.PROTOCOL);
     group.afterLastStep();
     end.accept(Stage.APPLY);
+    group.afterLastApply();
     host.closeTransport();
     end.accept(Stage.READER);
     end.accept(Stage.SNAPSHOTS);

@@ -1,97 +1,182 @@
 package io.github.multipaxos.node.state;
 
+import static io.github.multipaxos.node.state.SkipAdvice.bounded;
+
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.SkippedCommand;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.TimerPolls;
+import io.github.multipaxos.node.state.AppliedMark.Past;
+import io.github.multipaxos.node.state.SkipAdvice.Suspect;
+import io.github.multipaxos.node.state.SlotCursor.Place;
+import io.github.multipaxos.node.state.SlotCursor.Running;
+import io.github.multipaxos.spi.ShortageException;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Tells the operator how to skip a command that has stopped the node, and recognizes the commands
- * that the setting {@code skip-commands} names (rule L18).
+ * Decides which commands are skipped, and explains the failure of one that stops the node (rule
+ * L18). Used by the applier, unless a method says otherwise.
  *
  * @param <C> the command type
  */
-final class BadCommands<C> {
+public final class BadCommands<C> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
-  private static final int MAX_CHARS = 500;
+  private static final int MAX_CAUSES = 16;
+  private static final int MAX_SHOWN = 20;
 
   /** The code with which the sessions report a failure outside of the command. */
   private static final String NOT_SKIPPABLE = "NOT_SKIPPABLE";
 
+  private final NodeSettings<C, ?> settings;
   private final Codec<C> codec;
-  private final boolean isWitness;
-  private final List<CommandName> named;
-  private final List<Attachments.WakeUp<C>> wakeUps;
-  private int passed;
-  private long nextSlot;
+  private final SkipSetting setting;
+  private final AppliedMark mark;
+  private final boolean isTrial;
+  private final HangWatch<C> hangs = new HangWatch<>(this);
+  private final List<Failure> failures = new CopyOnWriteArrayList<>();
+  private volatile SlotCursor<C> cursor = new SlotCursor<>(0, 0);
+  private volatile Skips skips = Skips.NONE;
+  private volatile boolean hasPeers = true;
 
-  BadCommands(Codec<C> codec, boolean isWitness, Attachments<C> attachments) {
-    this.codec = codec;
-    this.isWitness = isWitness;
-    this.wakeUps = attachments.wakeUps();
-    this.named =
-        attachments.skipped().stream()
-            .distinct()
-            .sorted(Comparator.comparing(CommandName::slot))
-            .toList();
-    onReached(0, Skips.NONE);
+  /** A command that has thrown; {@code repair} says what a new release must change. */
+  private record Failure(
+      String summary, String repair, Throwable thrown, Place place, SkipAdvice advice) {}
+
+  /**
+   * Creates the instance of a node.
+   *
+   * @param isHosted whether the node is a group of a host, whose groups may share one setting
+   */
+  public BadCommands(NodeSettings<C, ?> settings, AppliedMark mark, boolean isHosted) {
+    this(settings, new SkipSetting(settings.attachments().skipped(), isHosted), mark, false);
   }
 
-  /** Returns the next slot that the setting names; 0 if there is none. */
-  long nextSlot() {
-    return nextSlot;
+  private BadCommands(
+      NodeSettings<C, ?> settings, SkipSetting setting, AppliedMark mark, boolean isTrial) {
+    this.settings = settings;
+    this.codec = settings.codec();
+    this.setting = setting;
+    this.mark = mark;
+    this.isTrial = isTrial;
   }
 
-  /** Returns the last slot that the setting names; 0 if there is none. */
-  long lastSlot() {
-    return named.isEmpty() ? 0 : named.get(named.size() - 1).slot();
+  /** Returns how far the log is known to be applied. Called by any thread. */
+  public AppliedMark mark() {
+    return mark;
   }
 
-  /** Moves on to the names after a slot, and reports those that have had no effect. */
-  void onReached(long slot, Skips skips) {
-    for (; passed < named.size() && named.get(passed).slot() <= slot; passed++) {
-      if (!skips.contains(named.get(passed))) {
-        LOG.warn(
-            "skip-commands names a command that this node has applied, or that is not in its log"
-                + " name={} next=compare the setting with the error that has printed it",
-            named.get(passed));
-      }
+  /** Returns whether the setting names a command that stays. Called by any thread. */
+  public boolean hasRefused() {
+    return setting.hasRefused();
+  }
+
+  /** Reports a command that does not end. Called by the watchdog, about ten times a second. */
+  public void checkForHang() {
+    hangs.check();
+  }
+
+  /** Called by any thread. */
+  List<NodeWarning> warnings() {
+    return Stream.concat(setting.warnings(), hangs.warning().stream()).toList();
+  }
+
+  SkipSetting setting() {
+    return setting;
+  }
+
+  SlotCursor<C> cursor() {
+    return cursor;
+  }
+
+  Skips skips() {
+    return skips;
+  }
+
+  void onRestored(long slot, Skips restored) {
+    skips = restored;
+    setting.onReached(slot, restored);
+  }
+
+  /** Begins a slot with commands, given the rolling hash of those before it. */
+  void beginSlot(long slot, long history) {
+    SlotCursor<C> begun = new SlotCursor<>(slot, history);
+    cursor = begun;
+    mark.follow(begun);
+  }
+
+  void endSlot(long slot) {
+    if (slot == setting.nextSlot()) {
+      setting.onReached(slot, skips);
     }
-    nextSlot = passed < named.size() ? named.get(passed).slot() : 0;
   }
 
-  /** Returns the record of a command's skip, if the setting names the command. */
-  Optional<Skips.Skip> skip(CommandName name, CommandRun run, int index) {
-    if (!named.contains(name)) {
-      return Optional.empty();
+  void onMembers(ClusterConfiguration configuration) {
+    hasPeers = configuration.members().size() != 1;
+  }
+
+  /** Returns whether the next decree has a command that is skipped unless a peer has applied it. */
+  boolean maySkipIn(long slot, long history, Decree decree) {
+    return slot == setting.nextSlot()
+        && setting.namesPlainly(decree, new SlotCursor<C>(slot, history))
+        && !mark.hasApplied(slot);
+  }
+
+  /** Passes the next command if it is a retry of a skipped one, or is to be skipped. */
+  boolean refuses(CommandRun run, int index, long slot) {
+    boolean isRefused =
+        skips.containsRetryKey(retryKey(run, index))
+            || (slot == setting.nextSlot() && skip(run, index));
+    if (isRefused) {
+      cursor.pass();
     }
-    SkippedCommand command =
-        SkippedCommand.of(name.slot(), run.id(index), describe(run.payload(index)));
-    LOG.warn(
-        "skips a command slot={} id={} command={}",
-        command.slot(),
-        command.id(),
-        command.description());
+    return isRefused;
+  }
+
+  private boolean skip(CommandRun run, int index) {
+    CommandName name = cursor.nameOf(run, index);
+    CommandName entry = setting.entryOf(name).orElse(null);
+    if (entry == null) {
+      return false;
+    } else if (!entry.acceptsLoss() && mark.pastOf(cursor.place()) == Past.APPLIED) {
+      setting.refuse(entry);
+      return false;
+    }
+    mark.onSkip(cursor.place());
+    ByteBuffer bytes = run.payload(index);
+    boolean isShown = !settings.isWitness() && entry.fingerprint() == name.fingerprint();
+    String description =
+        isShown ? describe(bytes.remaining(), () -> codec.decode(bytes)) : sizeOf(bytes);
+    SkippedCommand command = SkippedCommand.of(name.slot(), run.id(index), description);
+    if (!isTrial) {
+      LOG.warn("skips a command slot={} id={} command={}", name.slot(), command.id(), description);
+    }
     ByteBuffer key = retryKey(run, index); // a view, which would keep the batch in memory
     ByteBuffer copy = ByteBuffer.allocate(key.remaining()).put(key).flip();
-    return Optional.of(new Skips.Skip(command, name.fingerprint(), copy));
+    skips = skips.with(new Skips.Skip(command, name.fingerprint(), copy));
+    return true;
   }
 
   /** Returns no bytes if the command has no key. */
-  ByteBuffer retryKey(CommandRun run, int index) {
+  private ByteBuffer retryKey(CommandRun run, int index) {
     try {
       return codec.retryKey(run.payload(index)).orElse(ByteBuffer.allocate(0));
     } catch (RuntimeException e) { // decode() reports the malformed command
@@ -99,84 +184,186 @@ final class BadCommands<C> {
     }
   }
 
-  /**
-   * Returns the failure with which the node stops.
-   *
-   * @param what says what has happened, and where
-   * @param repair says what a new release must change
-   * @throws Error if that was thrown and affects the whole process
-   */
-  StateMachineFailure failure(
-      String what,
-      String repair,
-      Throwable thrown,
-      CommandName name,
-      ByteBuffer bytes,
-      Skips skips) {
+  /** Returns the failure for a command that the codec could not decode. */
+  StateMachineFailure undecodable(Throwable thrown, MemberNames names) {
+    Running<C> command = cursor.abort();
+    String what = "the codec could not decode the command at slot " + command.place().slot();
+    if (thrown instanceof RuntimeException
+        && isOfAnotherRelease(command, names.of(command.run().origin()))) {
+      return new StateMachineFailure(
+          what
+              + ", which member "
+              + command.run().origin()
+              + " has proposed with another release of the application. Do not skip it: restart"
+              + " this node with that release, or a later one: "
+              + bounded(thrown.toString()),
+          thrown);
+    }
+    return failure(
+        what + ", command " + command.run().id(command.index()),
+        "change decode() to accept what encode() returned, then restart the node",
+        thrown,
+        command);
+  }
+
+  /** Returns whether the names that its origin has announced explain an undecodable command. */
+  private boolean isOfAnotherRelease(Running<C> command, Set<String> origin) {
+    try {
+      return !origin.isEmpty()
+          && codec.checkAgainst(codec.names()).apply(command.bytes()).isPresent()
+          && codec.checkAgainst(origin).apply(command.bytes()).isEmpty();
+    } catch (RuntimeException e) { // a malformed command, which the caller reports
+      return false;
+    }
+  }
+
+  /** Returns the failure for a command that the state machine could not apply. */
+  StateMachineFailure threw(Throwable thrown) {
+    Running<C> command = cursor.abort();
+    return failure(
+        "the state machine threw at slot "
+            + command.place().slot()
+            + ", command "
+            + command.run().id(command.index())
+            + (settings.attachments().store() == null
+                ? ""
+                : " (if only on this node, its store may be damaged: see the runbook)")
+            + ", and its state is unknown",
+        "fix the state machine, then restart the node",
+        thrown,
+        command);
+  }
+
+  /** Throws an error that affects the whole process, instead of returning. */
+  private StateMachineFailure failure(
+      String what, String repair, Throwable thrown, Running<C> command) {
+    mark.saveFinal();
     String summary = what + ": " + bounded(thrown.toString());
     if (thrown instanceof Coded coded && coded.code().equals(NOT_SKIPPABLE)) {
       return new StateMachineFailure(
           summary + ". No setting helps, because the command is not the cause; " + repair, thrown);
     }
-    String warning =
-        isWakeUp(bytes)
-            ? "It is the command of wakeUp(…). If a timer has thrown, no skip helps, because the"
-                + " timer fires again at the next command: deploy a correction. "
-            : "";
-    String advice = ". The command: " + describe(bytes) + ". " + warning + howToSkip(name, skips);
-    if (thrown instanceof Error error && FailStop.isFatal(error)) {
-      LOG.error("{}{}", summary, advice); // a command can ask for more memory than any heap has
+    Suspect suspect = isShortage(thrown) ? Suspect.SHORTAGE : suspectOf(command, cursor.polls());
+    String description = describe(command.bytes().remaining(), () -> codec.decode(command.bytes()));
+    SkipAdvice advice = adviceOn(command, suspect, description, command.name());
+    failures.add(new Failure(summary, repair, thrown, command.place(), advice));
+    StateMachineFailure failure = failure();
+    if (thrown instanceof Error error && FailStop.isFatal(error) && !isTrial) {
+      LOG.error("{}", failure.getMessage()); // a command can ask for more than any heap has
       throw error;
     }
-    return new StateMachineFailure(summary, advice + " Otherwise " + repair, thrown);
+    return failure;
   }
 
-  /** A client may have sent the same command, so the error still has the setting. */
+  /** Returns the failure of the node, with all that trials have found. Called by any thread. */
+  public StateMachineFailure failure() {
+    List<Failure> all = List.copyOf(failures);
+    Failure first = all.get(0);
+    StringBuilder note = new StringBuilder();
+    if (all.size() > 1) {
+      note.append("In a trial without it, ").append(all.size() - 1);
+      note.append(" later commands have failed too, and the setting names them: ");
+      for (Failure later : all.subList(1, Math.min(all.size(), MAX_SHOWN + 1))) {
+        note.append(later.advice.command()).append(" with ");
+        note.append(later.thrown.getClass().getSimpleName()).append("; ");
+      }
+      note.replace(note.length() - 2, note.length(), all.size() > MAX_SHOWN + 1 ? "; … " : ". ");
+    }
+    String steps = steps(first.advice, note.toString(), namesOf(all));
+    return new StateMachineFailure(
+        first.summary,
+        ". " + first.advice.knowledge() + steps + " Otherwise " + first.repair,
+        first.thrown);
+  }
+
+  private static List<CommandName> namesOf(List<Failure> failures) {
+    return failures.stream().map(it -> it.advice.name()).toList();
+  }
+
+  SkipAdvice adviceOn(Running<C> command, Suspect suspect, String description, CommandName name) {
+    return new SkipAdvice(mark.pastOf(command.place()), hasPeers, suspect, description, name);
+  }
+
+  String steps(SkipAdvice advice, String note, List<CommandName> names) {
+    String mistake = setting.isMistaken(skips) ? "The present setting does not name it. " : "";
+    return advice.steps(mistake + note, setting.with(names, skips));
+  }
+
+  /** Returns whether the node has failed on a command, and would recommend to skip it. */
+  public boolean offersSkip() {
+    return !failures.isEmpty() && failures.get(0).advice.isPlain();
+  }
+
+  /** Returns an instance that does what a restart with the recommended setting would do. */
+  BadCommands<C> trial() {
+    SkipSetting names = new SkipSetting(setting.with(namesOf(failures), skips), true);
+    return new BadCommands<>(settings, names, new AppliedMark(), true);
+  }
+
+  /** Adds the command on which a trial has failed. Returns false if it may be innocent. */
+  public boolean adopt(BadCommands<?> trial) {
+    if (!trial.offersSkip()) {
+      return false;
+    }
+    Failure found = trial.failures.get(0);
+    Past past = mark.pastOf(found.place);
+    return failures.get(failures.size() - 1).place.isBefore(found.place)
+        && (past == Past.UNKNOWN || past == Past.NOT_APPLIED_HERE)
+        && failures.add(found);
+  }
+
+  private static boolean isShortage(Throwable thrown) {
+    return Stream.iterate(
+            Optional.of(thrown), Optional::isPresent, it -> it.map(Throwable::getCause))
+        .limit(MAX_CAUSES)
+        .map(Optional::orElseThrow)
+        .anyMatch(
+            it ->
+                FailStop.isFatal(it)
+                    || it instanceof ShortageException
+                    || String.valueOf(it.getMessage()).contains("No space left on device"));
+  }
+
+  Suspect suspectOf(Running<C> command, TimerPolls polls) {
+    if (isWakeUp(command.bytes())) {
+      return Suspect.WAKE_UP;
+    } else if (polls.isFiring()) {
+      return Suspect.TIMER;
+    }
+    return polls.hasFired() ? Suspect.EARLIER_TIMER : Suspect.NONE;
+  }
+
   private boolean isWakeUp(ByteBuffer bytes) {
     try {
-      return wakeUps.stream()
-          .anyMatch(it -> bytes.equals(ByteBuffer.wrap(codec.encode(it.command().get()))));
+      for (Attachments.WakeUp<C> wakeUp : settings.attachments().wakeUps()) {
+        if (bytes.equals(ByteBuffer.wrap(codec.encode(wakeUp.command().get())))) {
+          return true;
+        }
+      }
+      return false;
     } catch (Throwable e) { // the way out must not depend on the codec
       return false;
     }
   }
 
-  /** Keeps the names that this node, or another one, may still need. */
-  private String howToSkip(CommandName name, Skips skips) {
-    Stream<CommandName> kept =
-        named.stream().filter(it -> it.slot() > name.slot() || skips.contains(it));
-    String value =
-        Stream.concat(kept, Stream.of(name))
-            .map(CommandName::toString)
-            .collect(Collectors.joining(","));
-    boolean isMistaken = !named.stream().allMatch(skips::contains);
-    return (isMistaken ? "The present setting does not name it. " : "")
-        + "After a rollback, run the newer release again: a skip would lose what it has applied. If"
-        + " no member has ever got past this command, skip it: restart all members, also witnesses,"
-        + " with the setting skip-commands="
-        + value
-        + " (after --set for a server, PAXOS_SKIP_COMMANDS in the environment, paxos.skip-commands"
-        + " in Spring, skipCommands(…) of the builder).";
+  /** Describes a command without decoding it again. Called by any thread. */
+  String describe(Running<C> command) {
+    @Nullable C decoded = command.decoded();
+    return decoded == null
+        ? sizeOf(command.bytes())
+        : describe(command.bytes().remaining(), () -> decoded);
   }
 
-  /** Shows no bytes, because only the codec knows which of them are secret. */
-  private String describe(ByteBuffer bytes) {
-    int size = bytes.remaining();
-    if (isWitness) {
-      return size + " bytes";
-    }
+  private String describe(int size, Supplier<C> command) {
     try {
-      return bounded(codec.describe(codec.decode(bytes)));
+      return bounded(codec.describe(command.get()));
     } catch (Throwable e) { // also a fatal one: the way out must not depend on the bad command
       return size + " bytes that the codec cannot show";
     }
   }
 
-  /** A client chooses the text, and must not be able to forge lines of the log. */
-  static String bounded(String text) {
-    String head = text.substring(0, Math.min(text.length(), MAX_CHARS));
-    return head.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", " ")
-            .replace("skip-commands=", "skip-commands ")
-        + (text.length() > MAX_CHARS ? "… (" + text.length() + " characters)" : "");
+  /** Shows no bytes, because only the codec knows which of them are secret. */
+  private static String sizeOf(ByteBuffer bytes) {
+    return bytes.remaining() + " bytes";
   }
 }

@@ -14,7 +14,6 @@ import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -26,9 +25,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedState<C, R> {
 
+  private final NodeSettings<C, R> settings;
+  private final UserCode userCode;
   private final StateMachine<C, R> machine;
   private final boolean isWitness;
   private final boolean isWrapped;
@@ -58,7 +59,6 @@ public final class ReplicatedState<C, R> {
   private AppliedCommands applied = new AppliedCommands();
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
-  private volatile Skips skips = Skips.NONE;
   private volatile MemberNames names = MemberNames.NONE;
   private volatile long storedThrough;
   private long timeMillis;
@@ -84,6 +84,29 @@ public final class ReplicatedState<C, R> {
       UserCode userCode,
       ClusterConfiguration first,
       @Nullable AttachedStore store) {
+    this(settings, userCode, first, store, new BadCommands<>(settings, new AppliedMark(), false));
+  }
+
+  /** Creates the initial state of a node that may know what it has applied before. */
+  public ReplicatedState(
+      NodeSettings<C, R> settings,
+      UserCode userCode,
+      ClusterConfiguration first,
+      @Nullable AttachedStore store,
+      BadCommands<C> bad) {
+    this(settings, userCode, first, store, bad, null);
+  }
+
+  /** Creates a state; with {@code snapshots} if the state machine is not new. */
+  private ReplicatedState(
+      NodeSettings<C, R> settings,
+      UserCode userCode,
+      ClusterConfiguration first,
+      @Nullable AttachedStore store,
+      BadCommands<C> bad,
+      @Nullable MachineSnapshots snapshots) {
+    this.settings = settings;
+    this.userCode = userCode;
     this.store = store;
     this.isWitness = settings.isWitness();
     this.isWrapped = store != null && store.isWrapped();
@@ -93,13 +116,15 @@ public final class ReplicatedState<C, R> {
     this.codec = settings.codec();
     this.hashes = new StateHashes(settings.machine(), codec.names());
     this.results = hashes.results();
-    this.snapshots = new MachineSnapshots(settings, machine, store != null);
+    this.snapshots =
+        snapshots != null ? snapshots : new MachineSnapshots(settings, machine, store != null);
     hashes.use(first.versions());
     this.first = first;
     this.configuration = first;
-    this.bad = new BadCommands<>(codec, isWitness, settings.attachments());
+    this.bad = bad;
+    bad.onMembers(first);
     if (store != null) {
-      store.keepOnlyFrom(bad.lastSlot());
+      store.keepOnlyFrom(bad.setting().lastSlotDespite(store.heldThrough()));
     }
   }
 
@@ -133,7 +158,29 @@ public final class ReplicatedState<C, R> {
 
   /** Returns the commands that operators have had the cluster skip. Called by any thread. */
   public Skips skips() {
-    return skips;
+    return bad.skips();
+  }
+
+  /** Returns what decides about commands that fail. Called by any thread. */
+  public BadCommands<C> bad() {
+    return bad;
+  }
+
+  /**
+   * Returns a state on the same state machine that also skips the commands that have failed. It
+   * must be restored before it is used.
+   */
+  public ReplicatedState<C, R> trial() {
+    return new ReplicatedState<>(settings, userCode, first, store, bad.trial(), snapshots);
+  }
+
+  /** Returns whether the next decree has a command that is skipped unless a peer has applied it. */
+  public boolean maySkipIn(Decree next) {
+    return !isWitness && bad.maySkipIn(slot + 1, hash.value(), next) && !isBehindStore();
+  }
+
+  public LookAhead lookAhead() {
+    return new LookAhead(this, hashes, hash.value());
   }
 
   /** Returns what the members can read. Called by any thread. */
@@ -143,7 +190,7 @@ public final class ReplicatedState<C, R> {
 
   /** Returns whether a restart would reach a skipped command again. Called by any thread. */
   public boolean hasUnstoredSkip() {
-    return skips.lastSlot() > storedThrough;
+    return skips().lastSlot() > storedThrough;
   }
 
   /** Notes that a snapshot of this slot is durable. Called by any thread. */
@@ -220,6 +267,7 @@ public final class ReplicatedState<C, R> {
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       Moment at = at(next);
+      bad.beginSlot(next, hash.value());
       for (CommandRun run : batch.commandList().runs()) {
         if (Announcement.isIn(run) || names.hasFences()) {
           applyWithNames(run, at, outcomes);
@@ -231,6 +279,7 @@ public final class ReplicatedState<C, R> {
       requireSupport(sign.next());
       configuration = sign.next();
       names = names.within(configuration);
+      bad.onMembers(configuration);
       hashes.use(configuration.versions());
     }
     isNewSecond = timeMillis / 1000 != second;
@@ -239,9 +288,7 @@ public final class ReplicatedState<C, R> {
     if (store != null) {
       store.endSlot(next, hash.value(), results, hasUnstoredSkip());
     }
-    if (next == bad.nextSlot()) {
-      bad.onReached(next, skips);
-    }
+    bad.endSlot(next);
     slot = next;
   }
 
@@ -275,35 +322,21 @@ public final class ReplicatedState<C, R> {
     boolean isApplied = !isWitness;
     if (store != null && isBehindStore()) {
       store.onSkipped(run);
+      bad.mark().onApplied(at.slot(), at.slot());
       isApplied = false;
     }
-    boolean mayRefuse = at.slot() == bad.nextSlot() || (isApplied && skips.lastSlot() > 0);
+    boolean mayRefuse =
+        at.slot() == bad.setting().nextSlot() || (isApplied && skips().lastSlot() > 0);
     boolean areAllNew = applied.addIfNewest(run);
     for (int index = 0; index < run.size(); index++) {
       if (!areAllNew && !applied.add(run.id(index))) { // rule C6
         outcomes.skipped(run, index);
-      } else if (mayRefuse && refuses(run, index, at.slot())) {
+      } else if (mayRefuse && bad.refuses(run, index, at.slot())) {
         outcomes.refused(run, index);
       } else if (isApplied) {
         outcomes.applied(run, index, apply(run, index, at));
       }
     }
-  }
-
-  /** Returns whether a command is a retry of a skipped one, or is to be skipped (rule L18). */
-  private boolean refuses(CommandRun run, int index, long next) {
-    if (skips.containsRetryKey(bad.retryKey(run, index))) {
-      return true;
-    } else if (next != bad.nextSlot()) {
-      return false;
-    }
-    Optional<Skips.Skip> skip = bad.skip(nameOf(run, index, next), run, index);
-    skips = skip.map(skips::with).orElse(skips);
-    return skip.isPresent();
-  }
-
-  private CommandName nameOf(CommandRun run, int index, long next) {
-    return CommandName.of(next, hash.value(), run.id(index), run.payload(index));
   }
 
   /**
@@ -318,43 +351,6 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  private C decode(CommandRun run, int index, long next) throws StateMachineFailure {
-    try {
-      return codec.decode(run.payload(index));
-    } catch (Throwable e) {
-      if (e instanceof RuntimeException && isOfAnotherRelease(run, index)) {
-        throw new StateMachineFailure(
-            "the codec could not decode the command at slot "
-                + next
-                + ", which member "
-                + run.origin()
-                + " has proposed with another release of the application. Do not skip it: restart"
-                + " this node with that release, or a later one: "
-                + BadCommands.bounded(e.toString()),
-            e);
-      }
-      throw bad.failure(
-          "the codec could not decode the command at slot " + next + ", command " + run.id(index),
-          "change decode() to accept what encode() returned, then restart the node",
-          e,
-          nameOf(run, index, next),
-          run.payload(index),
-          skips);
-    }
-  }
-
-  /** Returns whether the names that its origin has announced explain an undecodable command. */
-  private boolean isOfAnotherRelease(CommandRun run, int index) {
-    Set<String> origin = names.of(run.origin());
-    try {
-      return !origin.isEmpty()
-          && codec.checkAgainst(codec.names()).apply(run.payload(index)).isPresent()
-          && codec.checkAgainst(origin).apply(run.payload(index)).isEmpty();
-    } catch (RuntimeException e) { // a malformed command, which the caller reports
-      return false;
-    }
-  }
-
   /** Rethrows an error that affects the whole process, such as an {@link OutOfMemoryError}. */
   private static void rethrowFatal(Throwable thrown) {
     if (thrown instanceof Error error && FailStop.isFatal(error)) {
@@ -363,26 +359,22 @@ public final class ReplicatedState<C, R> {
   }
 
   private R apply(CommandRun run, int index, Moment at) throws StateMachineFailure {
-    C decoded = decode(run, index, at.slot());
+    SlotCursor<C> cursor = bad.cursor();
+    cursor.begin(run, index);
+    C decoded;
+    try {
+      decoded = codec.decode(run.payload(index));
+    } catch (Throwable e) {
+      throw bad.undecodable(e, names);
+    }
+    cursor.onDecoded(decoded);
     try {
       R result = machine.apply(decoded, at);
       results.add(result);
+      cursor.pass();
       return result;
     } catch (Throwable e) {
-      throw bad.failure(
-          "the state machine threw at slot "
-              + at.slot()
-              + ", command "
-              + run.id(index)
-              + (store == null
-                  ? ""
-                  : " (if only on this node, its store may be damaged: see the runbook)")
-              + ", and its state is unknown",
-          "fix the state machine, then restart the node",
-          e,
-          nameOf(run, index, at.slot()),
-          run.payload(index),
-          skips);
+      throw bad.threw(e);
     }
   }
 
@@ -403,7 +395,7 @@ public final class ReplicatedState<C, R> {
       return Optional.empty();
     }
     try {
-      return Optional.of(hashes.of(slot, hash.value(), skips.hash(), machine.digest()));
+      return Optional.of(hashes.of(slot, hash.value(), skips().hash(), machine.digest()));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
       throw new StateMachineFailure(
@@ -442,7 +434,7 @@ public final class ReplicatedState<C, R> {
             prefixes.copy(),
             results.mark(),
             applied.copy(),
-            skips,
+            skips(),
             names,
             Snapshot.NONE));
   }
@@ -454,12 +446,14 @@ public final class ReplicatedState<C, R> {
 
   /** Returns what an operator should know about the commands. Called by any thread. */
   public List<NodeWarning> warnings() {
-    return hasUnstoredSkip()
-        ? List.of(
-            NodeWarning.of(
-                NodeWarning.SKIP_NOT_STORED,
-                "no snapshot records the skipped command yet; keep the setting skip-commands"))
-        : List.of();
+    List<NodeWarning> warnings = new ArrayList<>(bad.warnings());
+    if (hasUnstoredSkip()) {
+      warnings.add(
+          NodeWarning.of(
+              NodeWarning.SKIP_NOT_STORED,
+              "no snapshot records the skipped command yet; keep the setting skip-commands"));
+    }
+    return warnings;
   }
 
   /**
@@ -634,10 +628,10 @@ public final class ReplicatedState<C, R> {
       prefixes = from.prefixes();
       hashes.use(configuration.versions());
       results.reset(from.results());
-      skips = from.skips();
       names = from.names();
       onStored(from.slot());
-      bad.onReached(from.slot(), skips);
+      bad.onRestored(from.slot(), from.skips());
+      bad.onMembers(configuration);
       if (store != null && !store.isSpared()) {
         store.endSlot(from.slot(), hash.value(), results, false);
       }

@@ -55,7 +55,7 @@ public final class Skips {
 
   boolean contains(CommandName name) {
     return all.stream()
-        .anyMatch(it -> name.equals(new CommandName(it.command.slot(), it.fingerprint)));
+        .anyMatch(it -> name.fits(new CommandName(it.command.slot(), it.fingerprint)));
   }
 
   boolean containsRetryKey(ByteBuffer key) {

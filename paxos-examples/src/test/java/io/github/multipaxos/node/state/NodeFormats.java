@@ -76,6 +76,7 @@ public final class NodeFormats {
             logHash(),
             stateHash(),
             slotMark(),
+            appliedMark(),
             names()));
     return all;
   }
@@ -267,6 +268,20 @@ public final class NodeFormats {
     SlotMark mark = new SlotMark(INCARNATION, 5_000, -44, new AppliedResults.Mark(3, true, 55));
     return new Format("slot-mark", Format.number(SlotMark.class, "FORMAT"))
         .example("mark", mark::encode, it -> assertThat(SlotMark.decode(it)).contains(mark));
+  }
+
+  private static Format appliedMark() {
+    AppliedMark.Stored mark =
+        new AppliedMark.Stored(
+            9,
+            new SlotCursor.Place(5_000, 3),
+            new SlotCursor.Place(4_000, 1),
+            new SlotCursor.Place(4_001, 2),
+            3_000,
+            5_001);
+    return new Format("applied-mark", Format.number(AppliedMark.Stored.class, "FORMAT"))
+        .example(
+            "mark", mark::encode, it -> assertThat(AppliedMark.Stored.decode(it)).contains(mark));
   }
 
   /** Only the header: the rest of a backup is a checkpoint. */

@@ -10,9 +10,11 @@ import io.github.multipaxos.DiskState;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.Timers;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
@@ -35,10 +37,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,6 +56,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes, without threads, which a command stops and the setting of their error starts. */
@@ -79,17 +86,28 @@ class SkippedCommandsTest {
       };
 
   private final Map<Integer, Text> texts = new HashMap<>();
+  private final Set<Integer> corrected = new HashSet<>();
   private final Cluster<String, String> cluster = new Cluster<>(3, CODEC, this::text);
 
   /** Appends each command, and then throws if it begins with {@code !}. */
   private static class Text implements OwningStateMachine<String, String> {
     String text = "";
     boolean isCorrected;
+    final Timers<String> timers = new Timers<>();
 
     @Override
     public String apply(String command, Moment at) {
+      for (var due = timers.pollDue(at); due.isPresent(); due = timers.pollDue(at)) {
+        if (due.get().equals("@bad")) {
+          throw new IllegalStateException("the hold is gone");
+        }
+      }
       text += command;
-      if (command.startsWith("!") && !isCorrected) {
+      if (command.startsWith("@")) {
+        timers.schedule(command, at.timeMillis());
+      } else if (command.equals("large")) {
+        throw new IllegalStateException(new OutOfMemoryError("Java heap space"));
+      } else if (command.startsWith("!") && !isCorrected) {
         throw new ArithmeticException("/ by zero");
       }
       return "";
@@ -170,6 +188,7 @@ class SkippedCommandsTest {
     final int[] founders;
     final Codec<C> codec;
     Consumer<PaxosNode.Builder<C, R>> setUp = builder -> {};
+    boolean keepsPower;
 
     Cluster(int size, Codec<C> codec, IntFunction<StateMachine<C, R>> machines) {
       this.nodes = new DrivenCluster<>(size);
@@ -192,7 +211,11 @@ class SkippedCommandsTest {
 
     void restart(String setting, int... ids) {
       for (int id : ids) {
-        nodes.cutPower(id);
+        if (keepsPower) {
+          nodes.kill(id);
+        } else {
+          nodes.cutPower(id);
+        }
         StateMachine<C, R> machine = machines.apply(id);
         PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec).skipCommands(setting);
         if (machine instanceof DiskState store) {
@@ -247,6 +270,7 @@ class SkippedCommandsTest {
 
   private Text text(int id) {
     texts.put(id, new Text());
+    texts.get(id).isCorrected = corrected.contains(id);
     return texts.get(id);
   }
 
@@ -258,6 +282,30 @@ class SkippedCommandsTest {
     Matcher setting = Pattern.compile("skip-commands=(\\S+)").matcher(error);
     assertThat(setting.find()).as(error).isTrue();
     return setting.group(1);
+  }
+
+  private static String nameIn(String error) {
+    assertThat(error).doesNotContain("skip-commands=");
+    Matcher name = Pattern.compile("its name, (\\S+),").matcher(error);
+    assertThat(name.find()).as(error).isTrue();
+    return name.group(1);
+  }
+
+  private List<String> warningsOf(int id) {
+    return cluster.node(id).details().warnings().stream().map(NodeWarning::code).toList();
+  }
+
+  /** Founds the cluster, and has it acknowledge "a", "!" and "b". Returns the error of node 3. */
+  private String stopOnlyTheThird() {
+    corrected.addAll(List.of(1, 2));
+    cluster.found();
+    cluster.nodes.driver().elect(1);
+    cluster.write("a");
+    cluster.write("!");
+    String error = cluster.failure(3);
+    cluster.write("b");
+    cluster.nodes.advance(Duration.ofSeconds(1));
+    return error;
   }
 
   private static @Nullable String codeOf(CompletableFuture<?> future) {
@@ -289,6 +337,205 @@ class SkippedCommandsTest {
 
     assertThat(both).startsWith(first + ",");
     assertThat(textOf(cluster, 3)).isEqualTo("ab");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void areAllNamedAfterOneRestartAndNoOtherCommandIs(boolean hasStore) {
+    Map<Integer, Map<String, String>> disks = new HashMap<>();
+    Cluster<String, String> many =
+        new Cluster<>(
+            3,
+            CODEC,
+            id -> {
+              disks.putIfAbsent(id, new HashMap<>());
+              texts.put(id, hasStore ? new HastyStore(disks.get(id)) : new Text());
+              return texts.get(id);
+            });
+    many.found();
+    List<String> commands = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      commands.addAll(List.of("!" + i, "a", "?" + i, "b"));
+    }
+    many.restart(settingIn(many.stopWith(commands)), 1, 2, 3);
+    String error = many.failure(1);
+
+    many.restart(settingIn(error), 1, 2, 3);
+
+    assertThat(CommandName.parseAll(settingIn(error))).hasSize(12);
+    assertThat(error).contains("10 later commands", "!5 with ArithmeticException");
+    assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(many, id).equals("ab".repeat(6)));
+  }
+
+  @Test
+  void leaveNoTraceOfATrialInAStoreIfACorrectionIsDeployedInstead() {
+    Map<String, String> disk = new HashMap<>();
+    Cluster<String, String> alone =
+        new Cluster<>(
+            1,
+            CODEC,
+            id -> {
+              HastyStore store = new HastyStore(disk);
+              store.isCorrected = corrected.contains(id);
+              return store;
+            });
+    alone.found();
+    String first = alone.stopWith(List.of("!1", "a", "!2", "b", "!3", "c"));
+    alone.restart(settingIn(first), 1);
+    assertThat(CommandName.parseAll(settingIn(alone.failure(1)))).hasSize(3);
+
+    corrected.add(1);
+    alone.restart("", 1);
+    alone.write("d");
+
+    assertThat(first).contains("No member has applied this command");
+    assertThat(disk).containsEntry("text", "!1a!2b!3cd");
+  }
+
+  @Test
+  void doNotIncludeTheCommandAtWhichATimerThrowsInATrial() {
+    cluster.found();
+    cluster.restart(settingIn(cluster.stopWith(List.of("!1", "!2", "@bad", "a"))), 1, 2, 3);
+
+    assertThat(CommandName.parseAll(settingIn(cluster.failure(1)))).hasSize(2);
+  }
+
+  @Test
+  void needTheAcceptanceOfTheLossIfAnEarlierReleaseHasAppliedThem() {
+    corrected.addAll(List.of(1, 2, 3));
+    cluster.found();
+    List.of("a", "!", "b").forEach(cluster::write);
+    cluster.nodes.advance(Duration.ofSeconds(1));
+    cluster.keepsPower = true;
+    corrected.clear();
+
+    cluster.restart("", 1, 2, 3);
+    String name = nameIn(cluster.failure(1));
+    cluster.restart(name, 1, 2, 3);
+    for (int id = 1; id <= 3; id++) {
+      assertThat(cluster.failure(id)).contains("has applied this command", "previous release");
+      assertThat(nameIn(cluster.failure(id))).isEqualTo(name);
+    }
+    cluster.restart(name + "-accept-loss", 1, 2, 3);
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(cluster, id).equals("ab"));
+  }
+
+  @Test
+  void areNotOfferedForAnAcknowledgedCommandInTheSlotOfABadOne() {
+    corrected.addAll(List.of(1, 2, 3));
+    cluster.found();
+    CompletableFuture<String> acknowledged = cluster.send(1, "!");
+    cluster.stopWith(List.of("?"));
+    assertThat(acknowledged).isCompletedWithValue("");
+
+    corrected.clear();
+    cluster.restart("", 1, 2, 3);
+
+    assertThat(cluster.failure(1)).contains("/ by zero").doesNotContain("skip-commands=");
+  }
+
+  @Test
+  void areOfferedAfterAWarningIfTheMarkIsLost() {
+    corrected.addAll(List.of(1, 2, 3));
+    cluster.found();
+    List.of("!", "b").forEach(cluster::write);
+    cluster.nodes.advance(Duration.ofSeconds(1));
+    corrected.clear();
+
+    for (int restarts = 0; restarts < 2; restarts++) {
+      cluster.restart("", 1, 2, 3);
+
+      assertThat(cluster.failure(1))
+          .containsSubsequence(
+              "/ by zero. It cannot be known whether this node before its restart",
+              "previous release",
+              "skip-commands=");
+    }
+  }
+
+  @Test
+  void areRefusedByAMemberThatHearsThatTheOthersHaveAppliedThem() {
+    String error = stopOnlyTheThird();
+
+    cluster.restart(settingIn(error), 3);
+
+    assertThat(error).contains("/ by zero. It cannot be known whether another member");
+    assertThat(nameIn(cluster.failure(3))).isEqualTo(settingIn(error));
+    assertThat(cluster.node(3).status().snapshotSlot()).isZero();
+    corrected.add(3);
+    cluster.restart("", 3);
+    assertThat(textOf(cluster, 3)).isEqualTo("a!b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void areRefusedByAllIfOneMemberRemembersThemWhoeverLeads(int leader) {
+    String setting = settingIn(stopOnlyTheThird());
+    corrected.add(3);
+
+    cluster.restart(setting, 2, 3); // node 2 loses its mark with the power
+    cluster.keepsPower = true;
+    cluster.restart(setting, 1);
+    cluster.nodes.driver().elect(leader);
+
+    for (int id = 1; id <= 3; id++) {
+      assertThat(textOf(cluster, id)).isEqualTo("a!b");
+      assertThat(warningsOf(id)).contains(NodeWarning.SKIP_REFUSED);
+    }
+  }
+
+  @Test
+  void areNotOfferedByALaggingMemberThatKnowsThatAPeerHasGotPastThem() {
+    corrected.addAll(List.of(1, 2));
+    cluster.found();
+    cluster.nodes.driver().elect(1);
+    cluster.nodes.kill(3);
+    cluster.write("!");
+    cluster.nodes.advance(SlowTicks.config(0).electionTimeout().multipliedBy(2));
+
+    for (int restarts = 0; restarts < 2; restarts++) {
+      cluster.restart("", 3);
+
+      assertThat(cluster.failure(3))
+          .contains("A peer has got past this command")
+          .doesNotContain("skip-commands=");
+    }
+  }
+
+  @Test
+  void areSkippedByALateMemberAlthoughItsPeersHaveGotPastThem() {
+    cluster.found();
+    String setting = settingIn(cluster.stopWith(List.of("!")));
+    cluster.failure(3);
+    cluster.restart(setting, 1, 2);
+    cluster.write("a");
+
+    cluster.restart(setting, 3);
+
+    assertThat(textOf(cluster, 3)).isEqualTo("a");
+    assertThat(warningsOf(3)).doesNotContain(NodeWarning.SKIP_REFUSED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"@bad, a, A timer was firing", "a, large, lacks memory"})
+  void areNotOfferedIfSomethingElseIsTheLikelyCause(String first, String second, String cause) {
+    cluster.found();
+    cluster.write(first);
+
+    assertThat(cluster.stopWith(List.of(second))).contains(cause).doesNotContain("skip-commands=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void areOfferedAfterATimerThatHasEnded(boolean isInSameCommand) {
+    cluster.found();
+    cluster.write("@good");
+
+    String error = cluster.stopWith(isInSameCommand ? List.of("!") : List.of("a", "!"));
+
+    assertThat(error).contains("skip-commands=");
+    assertThat(error.contains("A timer has fired")).isEqualTo(isInSameCommand);
   }
 
   @Test
@@ -426,7 +673,9 @@ class SkippedCommandsTest {
     cluster.restart(settingIn(ofClient), 1, 2, 3);
 
     assertThat(ofClient).doesNotContain("no skip helps");
-    assertThat(cluster.failure(1)).contains("!tick", "If a timer has thrown, no skip helps");
+    assertThat(cluster.failure(1))
+        .contains("!tick", "If a timer has thrown, no skip helps")
+        .doesNotContain("skip-commands=");
   }
 
   @Test

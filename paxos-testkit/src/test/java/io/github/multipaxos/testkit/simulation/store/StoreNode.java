@@ -58,6 +58,7 @@ final class StoreNode {
 
   void start(Members members, boolean isJoining) throws IOException {
     Cluster cluster = machine.cluster();
+    site.badCommands.onStart(machine);
     DurableLog log =
         SimulatedLog.in(
             new DiskDirectory(machine.dataPath()),

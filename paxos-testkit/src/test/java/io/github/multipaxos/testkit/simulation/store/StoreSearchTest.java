@@ -37,7 +37,8 @@ class StoreSearchTest {
       coverage.add(outcome.coverage());
     }
     if (System.getProperty("sim.seeds") == null) {
-      assertThat(coverage.counts()).containsKeys("setting given", "setting withheld");
+      assertThat(coverage.counts())
+          .containsKeys("setting given", "setting withheld", "skip not offered");
     }
   }
 

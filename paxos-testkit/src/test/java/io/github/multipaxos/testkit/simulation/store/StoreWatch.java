@@ -66,6 +66,7 @@ final class StoreWatch implements TableStore.Observer {
 
   @Override
   public void onApplied(int before, long command) {
+    site.badCommands.onApply(machine, before);
     machine.cluster().history().onApplied(machine, before, command);
   }
 

@@ -1,0 +1,72 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.apply.Applier;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.observe.StatusView;
+import io.github.multipaxos.node.state.BadCommands;
+import java.time.Duration;
+
+/**
+ * Collects and stores the evidence that keeps an applied command from being skipped (rule L18).
+ * Called by the protocol thread, unless a method says otherwise.
+ */
+final class SkipChecks {
+
+  private static final Duration LEAST_MARK_INTERVAL = Duration.ofMillis(100);
+
+  private final BadCommands<?> bad;
+  private final Applier<?, ?> applier;
+  private final Runnable handOver;
+  private final int markTicks;
+  private final int listeningTicks;
+  private long listenedTick = Long.MAX_VALUE;
+  private boolean hasHandedOver;
+
+  SkipChecks(
+      BadCommands<?> bad,
+      Applier<?, ?> applier,
+      PaxosConfig config,
+      Ticks ticks,
+      Runnable handOver) {
+    this.bad = bad;
+    this.applier = applier;
+    this.handOver = handOver;
+    markTicks = Math.max(ticks.of(LEAST_MARK_INTERVAL), ticks.of(config.heartbeat()));
+    listeningTicks = 2 * ticks.of(config.electionTimeout()); // a state at rest is hashed after one
+  }
+
+  /** Called by the threads of the transport. */
+  void onMessage(NodeId from, Message message) {
+    if (message instanceof Message.Heartbeat heartbeat) {
+      bad.mark().onPeer(from, heartbeat.agreed());
+    } else if (message instanceof Message.HeartbeatAck ack) {
+      bad.mark().onPeer(from, ack.state());
+    }
+  }
+
+  void onTick(StatusView.View view, long tick) {
+    bad.mark().onTick(tick, markTicks);
+    if (view.leaderNode().isPresent()) {
+      if (tick >= listenedTick) {
+        applier.onListened();
+      }
+      if (tick >= listenedTick || listenedTick == Long.MAX_VALUE) {
+        listenedTick = tick + listeningTicks;
+      }
+    }
+    // Followers hear only of a majority's hash. A new leader hears that of this node alone.
+    if (!hasHandedOver && view.role() == Role.LEADER && bad.hasRefused()) {
+      hasHandedOver = true;
+      handOver.run();
+    }
+  }
+
+  /** Stores the final mark. Called by the thread that shuts the node down. */
+  void close() {
+    bad.mark().saveFinal();
+  }
+}

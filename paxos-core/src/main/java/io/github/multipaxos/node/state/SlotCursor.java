@@ -1,0 +1,125 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.node.base.CommandName;
+import io.github.multipaxos.node.base.TimerPolls;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the applier through the commands of one slot. Another thread may ask how far it is, and,
+ * if that has not changed for a while, which command it is at.
+ *
+ * @param <C> the command type
+ */
+final class SlotCursor<C> {
+
+  /**
+   * The position of a command in the log. Results are returned before a slot has ended, so the slot
+   * alone does not say what was acknowledged.
+   *
+   * @param index counts the earlier commands of the slot, without duplicates
+   */
+  record Place(long slot, int index) implements Comparable<Place> {
+    static final Place NONE = new Place(0, 0);
+
+    @Override
+    public int compareTo(Place other) {
+      return slot != other.slot
+          ? Long.compare(slot, other.slot)
+          : Integer.compare(index, other.index);
+    }
+
+    boolean isBefore(Place other) {
+      return compareTo(other) < 0;
+    }
+  }
+
+  /**
+   * A command that the application has not returned from.
+   *
+   * @param decoded null while the codec has it
+   */
+  record Running<C>(Place place, CommandName name, CommandRun run, int index, @Nullable C decoded) {
+    ByteBuffer bytes() {
+      return run.payload(index);
+    }
+  }
+
+  private final long slot;
+  private final long history;
+  private final Thread thread = Thread.currentThread();
+  private final TimerPolls polls = TimerPolls.current();
+
+  /** Twice the commands that are passed; odd while the application has the next one. */
+  private final AtomicInteger steps = new AtomicInteger();
+
+  private @Nullable CommandRun run;
+  private int index;
+  private @Nullable C decoded;
+
+  /** Begins a slot, given the rolling hash of those before it. */
+  SlotCursor(long slot, long history) {
+    this.slot = slot;
+    this.history = history;
+  }
+
+  /** Hands the next command to the application. */
+  void begin(CommandRun in, int at) {
+    run = in;
+    index = at;
+    polls.reset();
+    steps.lazySet(steps.getPlain() | 1);
+  }
+
+  void onDecoded(C command) {
+    decoded = command;
+  }
+
+  /** Passes the next command, whether it was applied or refused. */
+  void pass() {
+    steps.lazySet((steps.getPlain() | 1) + 1);
+    run = null; // an idle node would keep its last batch in memory
+    decoded = null;
+  }
+
+  /** Takes the command back from the application, which has thrown, and returns it. */
+  Running<C> abort() {
+    Running<C> failed = Objects.requireNonNull(running());
+    steps.set(steps.getPlain() & ~1);
+    return failed;
+  }
+
+  /** Returns the first command that is not passed. */
+  Place place() {
+    return new Place(slot, steps.get() / 2);
+  }
+
+  boolean isRunning() {
+    return steps.get() % 2 == 1;
+  }
+
+  @Nullable Running<C> running() {
+    int before = steps.get();
+    CommandRun in = run;
+    int at = index;
+    C command = decoded;
+    return before % 2 == 0 || in == null || steps.get() != before
+        ? null
+        : new Running<>(new Place(slot, before / 2), nameOf(in, at), in, at, command);
+  }
+
+  CommandName nameOf(CommandRun in, int at) {
+    return CommandName.of(slot, history, in.id(at), in.payload(at));
+  }
+
+  Thread thread() {
+    return thread;
+  }
+
+  TimerPolls polls() {
+    return polls;
+  }
+}
