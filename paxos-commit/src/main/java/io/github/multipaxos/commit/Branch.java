@@ -54,13 +54,14 @@ final class Branch {
   private volatile @Nullable Receipt receipt;
   private volatile @Nullable Exception failure;
 
-  private Branch(BranchId id, Resource resource, Link link, Executor threads, long deadlineNanos) {
+  private Branch(
+      BranchId id, Resource resource, Link link, Mode mode, Executor threads, long deadlineNanos) {
     this.id = id;
     this.resource = resource;
     this.link = link;
     this.threads = threads;
     this.deadlineNanos = deadlineNanos;
-    this.handle = link instanceof JdbcLink jdbc ? new Handle(jdbc) : null;
+    this.handle = link instanceof JdbcLink jdbc ? new Handle(jdbc, mode) : null;
   }
 
   /**
@@ -71,6 +72,7 @@ final class Branch {
   static Branch start(
       BranchId id,
       Resource resource,
+      Mode mode,
       Executor threads,
       long deadlineNanos,
       AtomicReference<@Nullable Link> starting)
@@ -81,23 +83,28 @@ final class Branch {
       boolean isInTime = !Threads.hasPassed(deadlineNanos);
       try {
         if (isInTime) {
-          link.start(id, deadlineNanos);
+          if (isFirst && link instanceof JdbcLink jdbc && jdbc.wasPooled()) {
+            long third = (deadlineNanos - System.nanoTime()) / 3; // leaves time for another
+            Duration limit = Duration.ofNanos(Math.min(third, JdbcLink.SILENCE.toNanos()));
+            jdbc.probe(() -> jdbc.start(id, mode, deadlineNanos), limit, threads);
+          } else {
+            link.start(id, mode, deadlineNanos);
+          }
           if (starting.compareAndSet(link, null)) {
-            return new Branch(id, resource, link, threads, deadlineNanos);
+            return new Branch(id, resource, link, mode, threads, deadlineNanos);
           }
         }
         throw new SQLTimeoutException("the time of the transaction is up");
       } catch (SQLException | XAException | RuntimeException | Error e) {
         boolean isGivenUp = !starting.compareAndSet(link, null) || Threads.hasPassed(deadlineNanos);
-        if (isInTime && isGivenUp && link instanceof JdbcLink) {
-          // After an outage all are silent, and each would cost a transaction its whole time.
-          threads.execute(() -> resource.closeIdle(Duration.ZERO));
+        if (isInTime && resource instanceof JdbcResource pool && link instanceof JdbcLink jdbc) {
+          pool.discard(jdbc, threads);
+        } else {
+          link.release(false);
         }
-        link.release(false);
         if (!isFirst || !(link instanceof JdbcLink) || isGivenUp || e instanceof Error) {
           throw e;
         }
-        resource.closeIdle(Duration.ZERO); // a restart of the database has broken them all
       }
     }
   }

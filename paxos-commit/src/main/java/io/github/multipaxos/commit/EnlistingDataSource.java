@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EnlistingDataSource implements DataSource {
 
-  private static final int VALIDATION_SECONDS = 5;
+  private static final Pattern LOGIN =
+      Pattern.compile("(?i)(?<=[?&])(user|password)=[^&]*&?|;(user|password)=[^;]*");
   private static final Pattern SPOILS = Pattern.compile("abort|set(?!AutoCommit|Savepoint).*");
 
   private final JakartaTransactions transactions;
@@ -93,15 +95,30 @@ public final class EnlistingDataSource implements DataSource {
     reserve(maxWaitNanos);
     try {
       JdbcLink link = resource.takeForBranch();
-      if (!link.tryLeaveBranches(VALIDATION_SECONDS)) {
-        link.release(false);
-        resource.closeIdle(Duration.ZERO); // a restart of the database has broken them all
+      if (link.wasPooled() && !answers(link)) {
+        resource.discard(link, transactions.coordinator().threads());
         link = resource.take();
       }
       return Loan.of(link.connection(), new Local(link));
     } catch (Throwable e) {
       free.release();
       throw e;
+    }
+  }
+
+  private boolean answers(JdbcLink link) {
+    try {
+      link.probe(
+          () -> {
+            if (!link.tryLeaveBranches((int) JdbcLink.SILENCE.toSeconds())) {
+              throw new SQLException("the connection has broken while it was idle", "08006");
+            }
+          },
+          JdbcLink.SILENCE,
+          transactions.coordinator().threads());
+      return true;
+    } catch (SQLException | XAException | RuntimeException e) {
+      return false;
     }
   }
 
@@ -165,6 +182,43 @@ public final class EnlistingDataSource implements DataSource {
         free.release();
       }
     }
+  }
+
+  /**
+   * Returns the URL of the {@code XADataSource}, without user and password. From this and the next
+   * two, Spring Boot derives a data source for migrations that have a user of their own.
+   *
+   * @throws IllegalStateException if the {@code XADataSource} does not tell it
+   * @since 0.1.0
+   */
+  public String getUrl() {
+    String url = resource.setting("getUrl", "getURL");
+    if (url == null) {
+      throw new IllegalStateException(
+          "the XADataSource of "
+              + this
+              + " has no getUrl(); give the migrations a URL or a data source of their own, as with"
+              + " spring.flyway.url");
+    }
+    return LOGIN.matcher(url).replaceAll("").replaceFirst("[?&]$", "");
+  }
+
+  /**
+   * Returns the user of the {@code XADataSource}, or null if it tells none.
+   *
+   * @since 0.1.0
+   */
+  public @Nullable String getUsername() {
+    return resource.setting("getUser", "getUsername");
+  }
+
+  /**
+   * Returns the password of the {@code XADataSource}, or null if it tells none.
+   *
+   * @since 0.1.0
+   */
+  public @Nullable String getPassword() {
+    return resource.setting("getPassword");
   }
 
   @Override

@@ -63,6 +63,7 @@ final class Handle {
       };
 
   private final JdbcLink link;
+  private final Mode mode;
   private final Guard guard;
   private final Wrapper root;
   private final Queue<Statement> statements = new ConcurrentLinkedQueue<>();
@@ -70,7 +71,8 @@ final class Handle {
   private volatile boolean isEnded;
   private volatile boolean hasExecuted;
 
-  Handle(JdbcLink link) {
+  Handle(JdbcLink link, Mode mode) {
+    this.mode = mode;
     this.link = link;
     this.guard = new Guard(link);
     this.root = new Wrapper(link.connection(), null, "", Connection.class);
@@ -155,6 +157,9 @@ final class Handle {
       Object first = arguments == null ? null : arguments[0];
       if (name.equals("close") || (name.equals("setAutoCommit") && Objects.equals(first, false))) {
         return null;
+      } else if ((name.equals("setTransactionIsolation") && Objects.equals(first, mode.isolation()))
+          || (name.equals("setReadOnly") && mode.isReadOnly() && Objects.equals(first, true))) {
+        return null; // that is so already, and drivers refuse the call within a transaction
       } else if (name.equals("isClosed") || name.equals("getAutoCommit")) {
         return false;
       } else if (name.equals("commit")
@@ -166,7 +171,8 @@ final class Handle {
       } else if (name.equals("abort")) {
         guard.onFailure(new SQLException("the application has aborted the connection", "08003"));
       } else if (name.equals("setTransactionIsolation") && hasExecuted) { // H2 would commit
-        throw new SQLException("set the isolation level in the data source", "25001");
+        throw new SQLException(
+            "set the isolation level in the data source, or when the transaction begins", "25001");
       } else if (name.startsWith("set") && !name.equals("setSavepoint")) {
         link.spoil();
       }

@@ -73,13 +73,32 @@ public final class JakartaTransactions
 
   @Override
   public void begin() throws NotSupportedException, SystemException {
+    begin(Mode.USUAL);
+  }
+
+  /**
+   * Begins a transaction that has an isolation level in each database, though none across them.
+   *
+   * @param isolation a level of {@link java.sql.Connection}, or {@code TRANSACTION_NONE} for that
+   *     of each data source
+   * @param isReadOnly whether PostgreSQL and MariaDB are to refuse changes
+   * @since 0.1.0
+   */
+  public void begin(int isolation, boolean isReadOnly)
+      throws NotSupportedException, SystemException {
+    begin(new Mode(isolation, isReadOnly));
+  }
+
+  private void begin(Mode mode) throws NotSupportedException, SystemException {
     if (current() != null) {
       throw new NotSupportedException(
           "transactions do not nest; end or suspend " + current() + " first");
     }
     try {
       Duration time = Objects.requireNonNullElse(timeout.get(), defaultTimeout);
-      current.set(new JakartaTransaction(this, commit.begin(time)));
+      Transaction transaction = commit.begin(time);
+      transaction.setMode(mode);
+      current.set(new JakartaTransaction(this, transaction));
     } catch (RuntimeException e) {
       throw JakartaTransaction.because(e, SystemException::new);
     }

@@ -5,10 +5,14 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +22,21 @@ import org.jspecify.annotations.Nullable;
  */
 class JdbcLink implements Link {
 
+  /** How long a connection from the pool may be silent before it is replaced. */
+  static final Duration SILENCE = Duration.ofSeconds(2);
+
   private final XAConnection physical;
   private final XAResource xa;
   private final Connection connection;
   private final Consumer<JdbcLink> pool;
   private final String identity;
   private volatile boolean isSpoiled;
+  private volatile boolean wasPooled;
+
+  /** Calls that wait for the server. */
+  interface Exchange {
+    void run() throws SQLException, XAException;
+  }
 
   /** What every kind of link is made of. */
   record Opened(XAConnection physical, Connection connection, Consumer<JdbcLink> pool) {}
@@ -113,6 +126,51 @@ class JdbcLink implements Link {
     return identity;
   }
 
+  /** JDBC sets the level for good, and its flag for reading only is a hint that may reroute. */
+  @Override
+  public void start(BranchId branch, Mode mode, long deadlineNanos)
+      throws SQLException, XAException {
+    if (mode.hasIsolation() && connection.getTransactionIsolation() != mode.isolation()) {
+      spoil();
+      connection.setTransactionIsolation(mode.isolation());
+    }
+    xa.start(branch, XAResource.TMNOFLAGS);
+  }
+
+  final boolean wasPooled() {
+    return wasPooled;
+  }
+
+  /**
+   * Makes the first calls after a time in the pool, in which a firewall may have forgotten the
+   * connection. If it throws, they may still hang, and the link must be discarded.
+   */
+  void probe(Exchange first, Duration limit, Executor threads) throws SQLException, XAException {
+    CompletableFuture<@Nullable Throwable> failure = new CompletableFuture<>();
+    threads.execute( // not every driver has a timeout that works
+        () -> {
+          try {
+            first.run();
+            failure.complete(null);
+          } catch (SQLException | XAException | RuntimeException | Error e) {
+            failure.complete(e);
+          }
+        });
+    if (!Threads.await(failure, Threads.after(limit))) {
+      throw new SQLTimeoutException("a connection from the pool did not answer", "08006");
+    }
+    Throwable thrown = failure.join();
+    if (thrown instanceof SQLException e) {
+      throw e;
+    } else if (thrown instanceof XAException e) {
+      throw e;
+    } else if (thrown instanceof RuntimeException e) {
+      throw e;
+    } else if (thrown instanceof Error e) {
+      throw e;
+    }
+  }
+
   /** Readies a pooled connection for work outside a branch. */
   void leaveBranches() throws SQLException {
     setAutoCommit(connection, true);
@@ -171,6 +229,7 @@ class JdbcLink implements Link {
   @Override
   public void release(boolean isSound) {
     if (isSound && !isSpoiled) {
+      wasPooled = true;
       pool.accept(this);
     } else {
       close();

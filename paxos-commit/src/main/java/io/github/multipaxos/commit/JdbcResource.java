@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import javax.sql.XADataSource;
+import org.jspecify.annotations.Nullable;
 
 /** A database, with a pool of its connections. It opens as many as there are transactions. */
 final class JdbcResource implements Resource {
@@ -30,6 +32,18 @@ final class JdbcResource implements Resource {
   @Override
   public String name() {
     return name;
+  }
+
+  /** Returns the value of the first of some getters that the driver's data source has. */
+  @Nullable String setting(String... getters) {
+    for (String getter : getters) {
+      try {
+        return (String) source.getClass().getMethod(getter).invoke(source);
+      } catch (ReflectiveOperationException | ClassCastException e) {
+        Threads.LOG.debug("a data source has no {}()", getter);
+      }
+    }
+    return null;
   }
 
   /** Returns a connection in autocommit, without which MariaDB ends no branch of another. */
@@ -84,16 +98,32 @@ final class JdbcResource implements Resource {
     link.release(false);
   }
 
+  /**
+   * Gives up a link that has failed, and the idle ones, which an outage has broken too. Never
+   * blocks, although closing a silent connection may.
+   */
+  void discard(JdbcLink failed, Executor threads) {
+    removeIdle(Duration.ZERO).forEach(it -> threads.execute(() -> it.release(false)));
+    threads.execute(
+        () -> {
+          failed.abort();
+          failed.release(false);
+        });
+  }
+
   @Override
   public boolean closeIdle(Duration time) {
-    List<JdbcLink> old = new ArrayList<>();
-    synchronized (this) {
-      while (!idle.isEmpty() && Threads.hasPassed(idle.getFirst().sinceNanos() + time.toNanos())) {
-        old.add(idle.removeFirst().link());
-      }
-    }
+    List<JdbcLink> old = removeIdle(time);
     old.forEach(it -> it.release(false));
     return !old.isEmpty();
+  }
+
+  private synchronized List<JdbcLink> removeIdle(Duration time) {
+    List<JdbcLink> old = new ArrayList<>();
+    while (!idle.isEmpty() && Threads.hasPassed(idle.getFirst().sinceNanos() + time.toNanos())) {
+      old.add(idle.removeFirst().link());
+    }
+    return old;
   }
 
   @Override

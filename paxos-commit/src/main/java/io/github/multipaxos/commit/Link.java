@@ -40,7 +40,8 @@ interface Link {
     return "";
   }
 
-  default void start(BranchId branch, long deadlineNanos) throws SQLException, XAException {
+  default void start(BranchId branch, Mode mode, long deadlineNanos)
+      throws SQLException, XAException {
     xa().start(branch, XAResource.TMNOFLAGS);
   }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,10 +125,12 @@ final class MariaDbLink extends JdbcLink {
    * which saves two round trips.
    */
   @Override
-  public void start(BranchId branch, long deadlineNanos) throws SQLException, XAException {
+  public void start(BranchId branch, Mode mode, long deadlineNanos)
+      throws SQLException, XAException {
     limitWaits(deadlineNanos);
     setAutoCommit(connection(), false);
-    super.start(branch, deadlineNanos);
+    mode.declare(connection()); // for the next transaction
+    xa().start(branch, XAResource.TMNOFLAGS);
     checkSession();
   }
 

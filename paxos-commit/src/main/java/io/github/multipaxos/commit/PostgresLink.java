@@ -7,13 +7,16 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +47,7 @@ final class PostgresLink extends JdbcLink {
   private final String beforePrepare;
   private final @Nullable Callable<Object> state;
   private String timeline;
-  private boolean beginsLazily;
+  private boolean beginsLazily = true; // until the first start tells
   private boolean hasBegun;
   private @Nullable String owner;
 
@@ -125,7 +128,8 @@ final class PostgresLink extends JdbcLink {
   }
 
   @Override
-  public void start(BranchId branch, long deadlineNanos) throws SQLException, XAException {
+  public void start(BranchId branch, Mode mode, long deadlineNanos)
+      throws SQLException, XAException {
     // Older drivers send nothing for a start, so the application would find the connection stale.
     if (beginsLazily && !connection().isValid(0)) {
       throw new SQLException("the connection has broken while it was idle", "08006");
@@ -133,9 +137,20 @@ final class PostgresLink extends JdbcLink {
     owner = null;
     // Newer drivers leave autocommit on in a branch, and then refuse large objects.
     setAutoCommit(connection(), false);
-    super.start(branch, deadlineNanos);
+    xa().start(branch, XAResource.TMNOFLAGS);
     hasBegun = !isKnown("IDLE");
     beginsLazily = !hasBegun;
+    mode.declare(connection());
+  }
+
+  /** The socket's timeout saves two changes of thread. */
+  @Override
+  void probe(Exchange first, Duration limit, Executor threads) throws SQLException, XAException {
+    int usual = connection().getNetworkTimeout();
+    int millis = (int) Math.max(1, limit.toMillis());
+    connection().setNetworkTimeout(Runnable::run, usual == 0 ? millis : Math.min(usual, millis));
+    first.run();
+    connection().setNetworkTimeout(Runnable::run, usual);
   }
 
   @Override

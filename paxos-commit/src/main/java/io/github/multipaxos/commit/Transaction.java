@@ -50,6 +50,7 @@ public final class Transaction implements AutoCloseable {
   private final AtomicReference<@Nullable Link> starting = new AtomicReference<>();
   private final AtomicReference<@Nullable Alarm> alarm = new AtomicReference<>();
   private final CompletableFuture<Void> expired = new CompletableFuture<>();
+  private Mode mode = Mode.USUAL;
   private boolean isRolledBack;
   private boolean mayBeCommitted;
   private @Nullable String failedStart;
@@ -65,6 +66,11 @@ public final class Transaction implements AutoCloseable {
     this.id = term.nextId();
     this.timeout = timeout;
     this.deadlineNanos = deadlineNanos;
+  }
+
+  /** Must precede the first branch. */
+  void setMode(Mode mode) {
+    this.mode = mode;
   }
 
   /** Returns the id, which is also the global id of its Xids, in ASCII. */
@@ -135,6 +141,7 @@ public final class Transaction implements AutoCloseable {
           Branch.start(
               new BranchId(id, name, seconds),
               resource,
+              mode,
               coordinator.threads(),
               deadlineNanos,
               starting);
@@ -168,7 +175,9 @@ public final class Transaction implements AutoCloseable {
   }
 
   private String late() {
-    return "its timeout of " + timeout.toMillis() + " ms has passed";
+    return "its timeout of "
+        + timeout.toMillis()
+        + " ms has passed; raise it if the work needs longer";
   }
 
   /**

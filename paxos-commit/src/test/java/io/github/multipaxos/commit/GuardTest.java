@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import org.h2.jdbc.JdbcConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -270,11 +271,22 @@ class GuardTest extends TwoDatabases {
 
     try (Transaction transaction = coordinator().commit.begin(LONG)) {
       BranchId id = (BranchId) transaction.enlist("first");
-      assertThatThrownBy(() -> Branch.start(id, pool, Runnable::run, Threads.after(LONG), starting))
+      assertThatThrownBy(
+              () ->
+                  Branch.start(id, pool, Mode.USUAL, Runnable::run, Threads.after(LONG), starting))
           .isInstanceOfAny(SQLException.class, XAException.class);
     }
 
     assertThat(pool.closeIdle(Duration.ZERO)).as("one was left").isFalse();
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource({"first, true", "first, false", "second, true", "second, false"})
+  void aSilentConnectionInThePoolIsReplaced(String resource, boolean isInTransaction)
+      throws Exception {
+    Database server = resource.equals("first") ? databases.first() : databases.second();
+    assertThat(writeAfterSilence(server.url(), isInTransaction)).isOne();
   }
 
   @Test

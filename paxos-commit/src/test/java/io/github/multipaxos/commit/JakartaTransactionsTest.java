@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.transport.netty.Loopback;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.NotSupportedException;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of Jakarta Transactions and of the pool. paxos-frameworks runs them under Spring. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -380,6 +383,38 @@ class JakartaTransactionsTest {
                   + " WHERE SESSION_ID <> SESSION_ID()");
 
       assertThat(rows(a)).containsExactly(1);
+    }
+  }
+
+  @Test
+  void hasAnIsolationLevelForOneTransaction() throws Exception {
+    assertThatThrownBy(() -> manager.begin(3, false)).hasMessageContaining("java.sql.Connection");
+
+    manager.begin(Connection.TRANSACTION_SERIALIZABLE, false);
+    try (Connection inside = b.getConnection()) {
+      assertThat(inside.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+    }
+    manager.commit();
+
+    try (Connection next = b.getConnection()) {
+      assertThat(next.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:h2:mem:shop;USER=app;MODE=MySQL;PASSWORD=secret, jdbc:h2:mem:shop;MODE=MySQL",
+    "jdbc:mysql://127.0.0.1:PORT/shop?user=app&password=secret, jdbc:mysql://127.0.0.1:PORT/shop",
+    "jdbc:mariadb://127.0.0.1:PORT/shop?user=app&password=secret&connectTimeout=7,"
+        + " jdbc:mariadb://127.0.0.1:PORT/shop?connectTimeout=7"
+  })
+  void tellsItsUrlWithoutTheLogin(String url, String told) {
+    String port = String.valueOf(Loopback.freePort());
+    XADataSource driver = Database.source(url.replace("PORT", port));
+    try (AtomicCommit own = AtomicCommit.builder(coordination).resource("c", driver).start()) {
+      var source = new EnlistingDataSource(new JakartaTransactions(own, LONG), "c", 1, LONG);
+
+      assertThat(source.getUrl()).isEqualTo(told.replace("PORT", port));
     }
   }
 

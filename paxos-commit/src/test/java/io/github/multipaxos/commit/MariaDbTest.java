@@ -7,13 +7,16 @@ import static io.github.multipaxos.commit.LockCluster.LONG;
 import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.testkit.process.ProcessSuspension;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
@@ -174,6 +177,40 @@ class MariaDbTest extends TwoDatabases {
       assertThat(CompletableFuture.runAsync(() -> closed.release(false))).succeedsWithin(LONG);
     }
     checked.release(false);
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aSilentConnectionInThePoolIsReplaced(String driver) throws Exception {
+    assertThat(writeAfterSilence(server().url(driver), true)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aModeLastsForOneTransaction(String driver) throws Exception {
+    AtomicCommit commit = coordinator(driver).commit;
+    int row = newRow();
+    for (Mode mode : List.of(new Mode(Connection.TRANSACTION_READ_COMMITTED, true), Mode.USUAL)) {
+      try (Transaction transaction = commit.begin(LONG)) {
+        transaction.setMode(mode);
+        Connection connection = transaction.connection("second");
+        String before = JdbcLink.ask(connection, "SELECT count(*) FROM t");
+        server().execute("INSERT INTO t VALUES (" + newRow() + ")");
+        String after = JdbcLink.ask(connection, "SELECT count(*) FROM t");
+        Throwable refusal =
+            catchThrowable(
+                () ->
+                    Application.execute(
+                        transaction, "second", "INSERT INTO t VALUES (" + row + ")"));
+        Application.execute(transaction, "first", "SELECT 1");
+        transaction.commit();
+
+        assertThat(after.equals(before)).as("repeats a read").isEqualTo(!mode.hasIsolation());
+        assertThat(refusal != null).as("refuses a change").isEqualTo(mode.isReadOnly());
+      }
+    }
+    assertThat(count(server(), row)).isOne();
   }
 
   @Test

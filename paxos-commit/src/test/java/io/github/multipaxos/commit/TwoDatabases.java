@@ -8,6 +8,8 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
+import io.github.multipaxos.testkit.proxy.TcpProxy;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,8 +19,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import javax.sql.XADataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -173,6 +180,40 @@ abstract class TwoDatabases {
             Application.Told.UNKNOWN,
             first == 1 ? Application.Told.COMMITTED : Application.Told.ROLLED_BACK);
     return first == 1;
+  }
+
+  /** Lets the pooled connections to a database fall silent, and returns the rows of a write. */
+  long writeAfterSilence(String url, boolean isInTransaction) throws Exception {
+    Matcher port = Pattern.compile("(?<=127\\.0\\.0\\.1:)[0-9]+").matcher(url);
+    assertThat(port.find()).isTrue();
+    try (TcpProxy firewall = TcpProxy.to(Integer.parseInt(port.group()))) {
+      var route = new AtomicReference<>(Database.source(port.replaceFirst("" + firewall.port())));
+      XADataSource source =
+          Proxies.of(XADataSource.class, (method, all) -> Proxies.call(route.get(), method, all));
+      Application application =
+          start(
+              1, PATIENT, Application.NO_RESOLVER, new Faults(), it -> it.resource("far", source));
+      var manager = new JakartaTransactions(application.commit, LockCluster.LONG);
+      DataSource pool = new EnlistingDataSource(manager, "far", 2, Duration.ZERO);
+      try (Connection one = pool.getConnection();
+          Connection other = pool.getConnection()) {
+        assertThat(one.isValid(0) && other.isValid(0)).isTrue();
+      }
+      firewall.drop(true, true);
+      route.set(Database.source(url));
+
+      int row = newRow();
+      if (isInTransaction) {
+        manager.begin();
+      }
+      try (Connection connection = pool.getConnection()) {
+        connection.createStatement().execute("INSERT INTO t VALUES (" + row + ")");
+      }
+      if (isInTransaction) {
+        manager.commit();
+      }
+      return both().stream().mapToLong(it -> count(it, row)).sum();
+    }
   }
 
   static long count(Database database, int row) {
