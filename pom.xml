@@ -90,6 +90,7 @@
     <shedlock.version>6.6.1</shedlock.version>
     <!-- The module of 2.0.1 requires those of CDI. -->
     <jakarta-transaction.version>2.0.0</jakarta-transaction.version>
+    <jakarta-persistence.version>3.1.0</jakarta-persistence.version>
     <jakarta-jms.version>3.1.0</jakarta-jms.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -234,6 +235,11 @@
         <groupId>jakarta.transaction</groupId>
         <artifactId>jakarta.transaction-api</artifactId>
         <version>${jakarta-transaction.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.persistence</groupId>
+        <artifactId>jakarta.persistence-api</artifactId>
+        <version>${jakarta-persistence.version}</version>
       </dependency>
       <dependency>
         <groupId>jakarta.jms</groupId>

@@ -95,6 +95,21 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.transaction</groupId>
       <artifactId>jakarta.transaction-api</artifactId>
       <scope>provided</scope>
@@ -198,6 +213,10 @@
         <configuration>
           <classpathDependencyExcludes>
             <exclude>org.springframework.boot:spring-boot-health</exclude>
+            <!-- The starter must work without these. paxos-frameworks tests it with them. -->
+            <exclude>org.springframework:spring-jdbc</exclude>
+            <exclude>org.springframework:spring-orm</exclude>
+            <exclude>jakarta.persistence:jakarta.persistence-api</exclude>
           </classpathDependencyExcludes>
         </configuration>
       </plugin>

@@ -65,6 +65,11 @@
       <version>2.3.232</version>
     </dependency>
     <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
       <version>0.1.0</version>

@@ -8,6 +8,7 @@ module io.github.multipaxos.spring {
   requires io.github.multipaxos.transport.netty;
   requires org.slf4j;
   requires static jakarta.messaging;
+  requires static jakarta.persistence;
   requires static jakarta.transaction;
   requires static micrometer.core;
   requires static net.javacrumbs.shedlock.core;
@@ -20,6 +21,8 @@ module io.github.multipaxos.spring {
   requires static spring.context;
   requires static spring.core;
   requires static spring.integration.core;
+  requires static spring.jdbc;
+  requires static spring.orm;
   requires static spring.tx;
   requires static spring.web;
 

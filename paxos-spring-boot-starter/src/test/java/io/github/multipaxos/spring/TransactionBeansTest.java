@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.commit.EnlistingDataSource;
+import io.github.multipaxos.commit.JakartaTransactions;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.nio.file.Path;
@@ -25,8 +26,13 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Primary;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.support.SimpleTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The wiring. paxos-frameworks runs whole applications with JPA and JMS. */
@@ -135,6 +141,79 @@ class TransactionBeansTest {
               assertThat(context.getBean(PaxosHost.class).groups())
                   .containsOnlyKeys("main", "coordination");
             });
+  }
+
+  private ApplicationContextRunner shop() {
+    return member("paxos.transactions.enabled=true")
+        .withClassLoader(new FilteredClassLoader("jakarta.jms"))
+        .withUserConfiguration(Databases.class);
+  }
+
+  /** A manager of something else than the databases. */
+  private static final class Foreign implements PlatformTransactionManager {
+    @Override
+    public TransactionStatus getTransaction(TransactionDefinition definition) {
+      return new SimpleTransactionStatus();
+    }
+
+    @Override
+    public void commit(TransactionStatus status) {}
+
+    @Override
+    public void rollback(TransactionStatus status) {}
+  }
+
+  @Test
+  void refusesAnotherManagerThatWouldRunTheTransactions() {
+    assertFails(
+        shop().withBean("former", Foreign.class, Foreign::new, it -> it.setPrimary(true)),
+        "the transaction manager 'former' would run");
+    assertFails(
+        shop().withBean("transactionManager", Foreign.class, Foreign::new),
+        "the transaction manager 'transactionManager' would run");
+  }
+
+  @Configuration
+  static class OwnManagers {
+    @Bean
+    JtaTransactionManager transactionManager(JakartaTransactions transactions) {
+      JtaTransactionManager manager = new JtaTransactionManager(transactions, transactions);
+      manager.setAllowCustomIsolationLevels(true);
+      manager.setDefaultTimeout(77);
+      return manager;
+    }
+
+    @Bean
+    @Fallback
+    PlatformTransactionManager documents() {
+      return new Foreign();
+    }
+  }
+
+  @Test
+  void givesTheApplicationsManagerForJtaTheIsolationLevels() {
+    shop()
+        .withUserConfiguration(OwnManagers.class)
+        .run(
+            context -> {
+              var template =
+                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+              template.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+              Integer level =
+                  template.execute(status -> isolationOf(context.getBean(Shop.class).stock()));
+
+              assertThat(level).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+              assertThat(context.getBean(JtaTransactionManager.class).getDefaultTimeout())
+                  .isEqualTo(77);
+            });
+  }
+
+  private static int isolationOf(DataSource source) {
+    try (Connection connection = source.getConnection()) {
+      return connection.getTransactionIsolation();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static int update(DataSource source, String sql) {

@@ -1,85 +1,72 @@
 package io.github.multipaxos.spring.boot;
 
-import io.github.multipaxos.commit.EnlistingDataSource;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.sql.SQLException;
-import java.util.Map;
-import javax.sql.DataSource;
+import io.github.multipaxos.commit.JakartaTransactions;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.SynchronizationType;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.util.ClassUtils;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
 
-/**
- * Refuses a persistence unit of JPA that knows nothing of the transactions. Spring would let it
- * accept changes, never flush them, and report a commit.
- */
-final class PersistenceUnits {
+/** The persistence units of JPA that take part. Is loaded only if the application has JPA. */
+final class PersistenceUnits implements AtomicTransactionManager.Units {
 
-  private static final String FACTORY_BEAN =
-      "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
   private static final String PLATFORM = "hibernate.transaction.jta.platform";
 
-  private PersistenceUnits() {}
+  private final List<EntityManagers.Unit> units = new ArrayList<>();
 
-  static void check(ListableBeanFactory beans) {
-    ClassLoader loader = ClassUtils.getDefaultClassLoader();
-    if (!ClassUtils.isPresent(FACTORY_BEAN, loader)
-        || !ClassUtils.isPresent("jakarta.persistence.EntityManagerFactory", loader)
-        || !beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
-            .allMatch(JtaTransactionManager.class::isInstance)) { // another may serve the unit
-      return;
-    }
-    Class<?> type = ClassUtils.resolveClassName(FACTORY_BEAN, loader);
-    for (String name : beans.getBeanNamesForType(type, false, false)) {
-      Object unit = beans.getBean(name);
-      try {
-        if (type.getMethod("getDataSource").invoke(unit) instanceof DataSource source
-            && enlists(source)
-            && !isJta(type.getMethod("getNativeEntityManagerFactory"), unit)) {
-          throw new IllegalStateException(
-              "the EntityManagerFactory '"
-                  + name.replace("&", "")
-                  + "' takes no part in transactions, so its changes would be lost; build it with"
-                  + " Spring Boot's EntityManagerFactoryBuilder and jta(true)");
-        }
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("could not examine the bean '" + name + "'", e);
+  /**
+   * Refuses a unit that knows nothing of the transactions of its data source. Spring would let it
+   * accept changes, never flush them, and report a commit.
+   */
+  PersistenceUnits(ListableBeanFactory beans) {
+    for (String id :
+        beans.getBeanNamesForType(AbstractEntityManagerFactoryBean.class, false, false)) {
+      var unit = beans.getBean(id, AbstractEntityManagerFactoryBean.class);
+      String name = BeanFactoryUtils.transformedBeanName(id);
+      if (isJta(unit.getNativeEntityManagerFactory())) {
+        var factory = beans.getBean(name, EntityManagerFactory.class);
+        units.add(
+            new EntityManagers.Unit(
+                factory, SharedEntityManagerCreator.createSharedEntityManager(factory), unit));
+      } else if (OtherManagers.enlists(unit.getDataSource())) {
+        throw new IllegalStateException(
+            "the EntityManagerFactory '"
+                + name
+                + "' takes no part in transactions, so its changes would be lost; build it with"
+                + " Spring Boot's EntityManagerFactoryBuilder and jta(true), and remove its"
+                + " JpaTransactionManager if it has one");
       }
     }
   }
 
-  private static boolean enlists(DataSource source) {
-    try {
-      return source.isWrapperFor(EnlistingDataSource.class);
-    } catch (SQLException | RuntimeException e) {
-      return false; // such as a router that has no target outside of a request
-    }
-  }
-
-  private static boolean isJta(Method getter, Object unit) throws ReflectiveOperationException {
-    Class<?> api = getter.getReturnType();
-    Object factory = getter.invoke(unit);
+  private static boolean isJta(EntityManagerFactory factory) {
     if (factory.getClass().getName().startsWith("org.hibernate.")
-        && api.getMethod("getProperties").invoke(factory) instanceof Map<?, ?> properties
-        && properties.keySet().stream().noneMatch(it -> String.valueOf(it).startsWith(PLATFORM))) {
+        && factory.getProperties().keySet().stream().noneMatch(it -> it.startsWith(PLATFORM))) {
       return false; // it cannot find the transaction manager
     }
-    // By the specification, only a factory for JTA accepts a type of synchronization.
-    Class<?> type =
-        Class.forName("jakarta.persistence.SynchronizationType", true, api.getClassLoader());
     try {
-      Object manager =
-          api.getMethod("createEntityManager", type)
-              .invoke(factory, type.getField("SYNCHRONIZED").get(null));
-      api.getMethod("createEntityManager").getReturnType().getMethod("close").invoke(manager);
+      // By the specification, only a factory for JTA accepts a type of synchronization.
+      factory.createEntityManager(SynchronizationType.SYNCHRONIZED).close();
       return true;
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IllegalStateException) {
-        return false;
-      }
-      throw e;
+    } catch (RuntimeException e) {
+      return !(e instanceof IllegalStateException); // others come later, as for lack of a tenant
     }
+  }
+
+  boolean isEmpty() {
+    return units.isEmpty();
+  }
+
+  /** Returns whether an object is the factory of one of them. */
+  boolean has(Object factory) {
+    return units.stream().anyMatch(it -> it.factory().equals(factory));
+  }
+
+  @Override
+  public AtomicTransactionManager.Entities forTransaction(JakartaTransactions transactions) {
+    return new EntityManagers(units, transactions);
   }
 }

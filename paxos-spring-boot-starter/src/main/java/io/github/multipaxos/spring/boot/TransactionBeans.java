@@ -3,7 +3,6 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.commit.JakartaTransactions;
 import io.github.multipaxos.coordination.Coordination;
-import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.jta.JtaTransactionManager;
-import org.springframework.transaction.jta.JtaTransactionObject;
 
 /** Runs {@code @Transactional} by atomic commit, if the properties ask for it. */
 @Configuration(proxyBeanMethods = false)
@@ -66,12 +64,12 @@ final class TransactionBeans {
       }
     }
 
+    /** Where it gives way to a bean that is no substitute, the check names that bean. */
     @Bean
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean(value = JtaTransactionManager.class, name = OtherManagers.USUAL_NAME)
     JtaTransactionManager transactionManager(
         JakartaTransactions transactions, ObjectProvider<TransactionExecutionListener> listeners) {
-      JtaTransactionManager manager = new Manager(transactions);
-      manager.setTransactionSynchronizationRegistry(transactions);
+      JtaTransactionManager manager = new AtomicTransactionManager(transactions);
       listeners.orderedStream().forEach(manager::addListener);
       return manager;
     }
@@ -79,25 +77,12 @@ final class TransactionBeans {
     @Bean
     @Lazy(false)
     SmartInitializingSingleton paxosPersistenceUnitCheck(ListableBeanFactory beans) {
-      return () -> PersistenceUnits.check(beans);
+      return () -> OtherManagers.check(beans);
     }
 
-    /**
-     * Jakarta's timeout belongs to the thread. Spring would leave it there for an inner
-     * transaction, and after a failed begin for all later ones.
-     */
-    private static final class Manager extends JtaTransactionManager {
-      private static final long serialVersionUID = 1;
-
-      Manager(JakartaTransactions transactions) {
-        super(transactions, transactions);
-      }
-
-      @Override
-      protected void applyTimeout(JtaTransactionObject transaction, int seconds)
-          throws SystemException {
-        super.applyTimeout(transaction, Math.max(0, seconds)); // 0 is the default
-      }
+    @Bean
+    static OtherManagers paxosOtherManagers() {
+      return new OtherManagers();
     }
   }
 }

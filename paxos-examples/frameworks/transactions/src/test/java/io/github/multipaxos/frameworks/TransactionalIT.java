@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.Status;
 import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
@@ -37,15 +38,21 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.HeuristicCompletionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@code @Transactional} over JPA, JdbcTemplate and JMS, as Spring Boot configures them. */
@@ -286,9 +293,9 @@ class TransactionalIT {
   }
 
   @Test
-  void reportsAFailedFlushAsARollbackWithItsSqlException() throws Exception {
+  void reportsAFailedFlushAsItsConflict() throws Exception {
     assertThatThrownBy(() -> shop.buy("first", () -> {}))
-        .isInstanceOf(UnexpectedRollbackException.class)
+        .isInstanceOf(DataIntegrityViolationException.class)
         .rootCause()
         .isInstanceOf(SQLException.class);
 
@@ -296,15 +303,65 @@ class TransactionalIT {
   }
 
   @Test
-  void reportsAVoteAgainstAsARollbackWithItsSqlException() throws Exception {
+  void reportsAVoteAgainstAsItsConflict() throws Exception {
     failAt("stock.prepare.before", XAException.XA_RBINTEGRITY);
 
     assertThatThrownBy(() -> shop.buy("refused", () -> {}))
-        .isInstanceOf(UnexpectedRollbackException.class)
+        .isInstanceOf(DuplicateKeyException.class)
         .rootCause()
         .isInstanceOf(SQLException.class);
 
     assertThat(traces("refused")).isEqualTo(NOWHERE);
+  }
+
+  @Test
+  void reportsAFailedResourceAsARollback() throws Exception {
+    failAt("stock.prepare.before", XAException.XAER_RMFAIL);
+
+    assertThatThrownBy(() -> shop.buy("failed", () -> {}))
+        .isInstanceOf(UnexpectedRollbackException.class);
+
+    assertThat(traces("failed")).isEqualTo(NOWHERE);
+  }
+
+  @Test
+  void sendsAfterTheCommitAlthoughALateCallbackHasSent() throws Exception {
+    JmsTemplate jms = context.getBean(JmsTemplate.class);
+    TransactionSynchronization sender =
+        new TransactionSynchronization() {
+          @Override
+          public void beforeCompletion() {
+            jms.convertAndSend("news", "before");
+          }
+
+          @Override
+          public void afterCommit() {
+            jms.convertAndSend("news", "after");
+          }
+        };
+
+    shop.buy("told", () -> TransactionSynchronizationManager.registerSynchronization(sender));
+
+    assertThat(List.of(jms.receiveAndConvert("news"), jms.receiveAndConvert("news")))
+        .containsExactlyInAnyOrder("before", "after");
+  }
+
+  @Test
+  void refusesAManagerThatWouldLoseEntities() {
+    var beans = (DefaultListableBeanFactory) context.getBeanFactory();
+    var check = beans.getBean("paxosPersistenceUnitCheck", SmartInitializingSingleton.class);
+    for (Object leftover :
+        List.of(
+            new DataSourceTransactionManager(stock.getDataSource()),
+            new JpaTransactionManager(context.getBean(EntityManagerFactory.class)))) {
+      beans.registerSingleton("leftover", leftover);
+      try {
+        assertThatThrownBy(check::afterSingletonsInstantiated)
+            .hasMessageContainingAll("'leftover'", "remove that bean");
+      } finally {
+        beans.destroySingleton("leftover");
+      }
+    }
   }
 
   @Test

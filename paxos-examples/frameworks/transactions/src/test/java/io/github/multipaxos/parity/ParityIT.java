@@ -1,0 +1,284 @@
+package io.github.multipaxos.parity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.multipaxos.parity.Cases.Case;
+import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.transport.netty.Loopback;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.sql.XADataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.xa.PGXADataSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Runs all {@link Cases} under Spring Boot's own manager with one database, and under ours with
+ * two. Each must end alike, or be refused with the next step. {@code -Dcommit.database=h2} chooses
+ * H2 where there is PostgreSQL.
+ */
+@Tag("full")
+class ParityIT {
+
+  private static final List<AutoCloseable> STARTED = new ArrayList<>();
+
+  @TempDir static Path directory;
+  private static PostgresProcess postgres;
+  private static ConfigurableApplicationContext boots;
+  private static ConfigurableApplicationContext ours;
+
+  @EnableAutoConfiguration
+  @EnableAsync
+  @Import(Work.class)
+  static class Application {}
+
+  static class TwoDatabases {
+    @Bean
+    @Primary
+    XADataSource orders() {
+      return source("orders");
+    }
+
+    @Bean
+    XADataSource stock() {
+      return source("stock");
+    }
+  }
+
+  /** How a case has ended: what it threw, what it saw on its way, and what is committed. */
+  private record Outcome(Throwable failure, List<Object> seen, List<Object> rows) {
+    Class<?> type() {
+      return failure == null ? void.class : failure.getClass();
+    }
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    Optional<Path> programs = PostgresProcess.programs();
+    if (programs.isEmpty() || "h2".equals(System.getProperty("commit.database"))) {
+      System.out.println("These tests run on H2, and leave out the cases that need PostgreSQL.");
+    } else {
+      startPostgres(programs.get());
+    }
+    for (String name : List.of("single", "orders", "stock")) {
+      if (postgres != null) {
+        direct("postgres").execute("CREATE DATABASE " + name);
+        direct(name).execute("CREATE TABLE deferred (id INT UNIQUE INITIALLY DEFERRED)");
+      } else {
+        direct(name).execute("CREATE USER migrator PASSWORD 'secret' ADMIN");
+      }
+      direct(name).execute("CREATE TABLE reserved (id BIGINT PRIMARY KEY)");
+    }
+    boots =
+        start(
+            new SpringApplicationBuilder(Application.class)
+                .properties(
+                    "spring.datasource.url=" + url("single"), "spring.datasource.username=test"));
+    ours =
+        start(
+            new SpringApplicationBuilder(Application.class, TwoDatabases.class)
+                .properties(
+                    "paxos.transactions.enabled=true",
+                    "paxos.id=1",
+                    "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
+                    "paxos.data=" + directory.resolve("node").toUri().getPath(),
+                    "paxos.segment-bytes=1m",
+                    "paxos.client.ttl=1m",
+                    "paxos.client.timeout=1m"));
+    ours.getBean(Invoices.class).count(); // so that no case with a timeout waits for the cluster
+  }
+
+  private static void startPostgres(Path programs) throws Exception {
+    // The server's user must be able to reach it, which a private java.io.tmpdir prevents.
+    Path files =
+        Files.createTempDirectory(
+            PostgresProcess.isRoot() ? Path.of("/tmp") : directory, "database");
+    STARTED.add(() -> TemporaryDirectory.remove(files));
+    postgres =
+        new PostgresProcess(
+            programs,
+            files,
+            "--shared_buffers=16MB",
+            "--fsync=off",
+            "--deadlock_timeout=20ms",
+            "--lock_timeout=30s");
+    STARTED.add(postgres);
+    postgres.initialize("test", "unused", "trust");
+    postgres.start();
+    direct("postgres").execute("CREATE ROLE migrator LOGIN SUPERUSER");
+  }
+
+  private static ConfigurableApplicationContext start(SpringApplicationBuilder builder)
+      throws Exception {
+    Path script = directory.resolve("schema.sql");
+    Files.writeString(script, "CREATE TABLE migration AS SELECT lower(CURRENT_USER) AS who");
+    ConfigurableApplicationContext context =
+        builder
+            .registerShutdownHook(false)
+            .properties(
+                "spring.jpa.hibernate.ddl-auto=create",
+                "spring.sql.init.mode=always",
+                "spring.sql.init.schema-locations=" + script.toUri(),
+                "spring.sql.init.username=migrator",
+                "spring.sql.init.password=secret")
+            .run();
+    STARTED.add(context);
+    return context;
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    while (!STARTED.isEmpty()) {
+      STARTED.remove(STARTED.size() - 1).close();
+    }
+  }
+
+  private static String url(String database) {
+    return postgres == null
+        ? "jdbc:h2:mem:parity-" + database + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000"
+        : postgres.url().replaceFirst("postgres$", database) + "?sslmode=disable";
+  }
+
+  private static JdbcTemplate direct(String database) {
+    return new JdbcTemplate(new DriverManagerDataSource(url(database), "test", ""));
+  }
+
+  private static XADataSource source(String database) {
+    if (postgres == null) {
+      JdbcDataSource source = new JdbcDataSource();
+      source.setURL(url(database) + ";USER=test");
+      return source;
+    }
+    PGXADataSource source = new PGXADataSource();
+    source.setUrl(url(database) + "&user=test");
+    return source;
+  }
+
+  static Stream<Arguments> cases() {
+    return Stream.of(Cases.class.getDeclaredMethods())
+        .filter(it -> it.isAnnotationPresent(Case.class))
+        .sorted(Comparator.comparing(Method::getName))
+        .flatMap(
+            it ->
+                (it.getAnnotation(Case.class).isSlow() ? Stream.of(false) : Stream.of(false, true))
+                    .map(isInView -> Arguments.of(Named.of(it.getName(), it), isInView)));
+  }
+
+  @ParameterizedTest(name = "{0}, open-in-view {1}")
+  @MethodSource("cases")
+  void endsAlikeOrIsRefused(Method method, boolean isInView) throws Exception {
+    Case expected = method.getAnnotation(Case.class);
+    assumeTrue(postgres != null || !expected.needsPostgres(), "needs PostgreSQL");
+
+    Outcome usual = run(boots, method, isInView);
+    Outcome actual = run(ours, method, isInView);
+
+    assertThat(usual.type()).as("under Spring Boot's: %s", usual).isEqualTo(expected.value());
+    if (expected.refused().isEmpty()) {
+      assertThat(actual.type()).as("%s", actual).isEqualTo(usual.type());
+      assertThat(actual.seen()).isEqualTo(usual.seen());
+      assertThat(actual.rows()).isEqualTo(usual.rows());
+    } else {
+      assertThat(actual.failure()).hasStackTraceContaining(expected.refused());
+      Cases untouched = reset(ours);
+      assertThat(actual.rows()).isEqualTo(rows(untouched));
+    }
+  }
+
+  private static Cases reset(ConfigurableApplicationContext context) {
+    Invoice.onUpdate = () -> {};
+    Cases cases = new Cases(context);
+    cases.stock.execute("DELETE FROM reserved");
+    cases.orders.execute(
+        """
+        DELETE FROM line; DELETE FROM invoice;
+        DELETE FROM by_identity; DELETE FROM by_sequence; DELETE FROM by_table;
+        INSERT INTO invoice (id, paid, version) VALUES (1, false, 0), (2, false, 0);
+        INSERT INTO line (invoice, item) VALUES (1, 'tea'), (2, 'tea')
+        """);
+    return cases;
+  }
+
+  private static List<Object> rows(Cases cases) {
+    return List.of(
+        cases.stock.queryForList("SELECT id FROM reserved ORDER BY id"),
+        cases.orders.queryForList("SELECT id, paid, version FROM invoice ORDER BY id"),
+        cases.orders.queryForList("SELECT invoice, item FROM line ORDER BY invoice, item"),
+        cases.orders.queryForList(
+            "SELECT count(*) FROM by_identity UNION ALL SELECT count(*) FROM by_sequence"
+                + " UNION ALL SELECT count(*) FROM by_table"));
+  }
+
+  private static Outcome run(
+      ConfigurableApplicationContext context, Method method, boolean isInView) throws Exception {
+    Cases cases = reset(context);
+    EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
+    Throwable failure = null;
+    try (EntityManager ofRequest = factory.createEntityManager()) {
+      if (isInView) { // as OpenEntityManagerInViewInterceptor does
+        TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(ofRequest));
+      }
+      try {
+        method.invoke(cases);
+      } catch (InvocationTargetException e) {
+        failure = e.getCause();
+      }
+      if (isInView) {
+        TransactionSynchronizationManager.unbindResource(factory);
+      }
+    }
+    assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    // Another thread cannot be in a transaction that the case has left open.
+    return new Outcome(
+        failure, cases.seen, CompletableFuture.supplyAsync(() -> rows(cases)).join());
+  }
+
+  @Test
+  void leavesNoTransactionOnTheThread() throws Exception {
+    Cases cases = reset(ours);
+
+    cases.goesOnAfterATransactionExceptionBeforeTheCommit();
+
+    assertThat(direct("stock").queryForList("SELECT id FROM reserved", Long.class))
+        .containsExactly(2L);
+  }
+
+  /** Spring Boot derives the data sources of Flyway and Liquibase in the same way. */
+  @Test
+  void runsScriptsAsTheirOwnUser() {
+    assertThat(Stream.of(boots, ours))
+        .map(it -> new Cases(it).orders.queryForObject("SELECT who FROM migration", String.class))
+        .containsExactly("migrator", "migrator");
+  }
+}
