@@ -11,6 +11,7 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
@@ -221,8 +222,8 @@ class SkippedCommandsTest {
         if (machine instanceof DiskState store) {
           builder.diskState(store);
         }
-        setUp.accept(builder);
-        nodes.start(id, builder.config(SlowTicks.config(0)));
+        setUp.accept(builder.config(SlowTicks.config(0)));
+        nodes.start(id, builder);
       }
     }
 
@@ -474,10 +475,15 @@ class SkippedCommandsTest {
     String setting = settingIn(stopOnlyTheThird());
     corrected.add(3);
 
-    cluster.restart(setting, 2, 3); // node 2 loses its mark with the power
+    cluster.nodes.kill(1);
+    cluster.nodes.cutPower(2); // which loses its mark
     cluster.keepsPower = true;
-    cluster.restart(setting, 1);
-    cluster.nodes.driver().elect(leader);
+    cluster.restart(setting, leader);
+    PaxosConfig usual = SlowTicks.config(0);
+    Settings patient =
+        Settings.of(Map.of("election-timeout", usual.electionTimeout().toMillis() * 3 + "ms"));
+    cluster.setUp = builder -> builder.config(usual.with(patient));
+    cluster.restart(setting, IntStream.of(1, 2, 3).filter(id -> id != leader).toArray());
 
     for (int id = 1; id <= 3; id++) {
       assertThat(textOf(cluster, id)).isEqualTo("a!b");
