@@ -177,7 +177,8 @@ class ParityIT {
   private static XADataSource source(String database) {
     if (postgres == null) {
       JdbcDataSource source = new JdbcDataSource();
-      source.setURL(url(database) + ";USER=test");
+      source.setURL(url(database));
+      source.setUser("test");
       return source;
     }
     PGXADataSource source = new PGXADataSource();
