@@ -114,8 +114,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
    * applied. The future fails with no other exception, and completes within a tick of the timeout;
    * while the protocol thread is stuck, within three ticks and 0.2 seconds. A codec exception is
-   * thrown directly by this method. The library retries until the timeout, across leader changes,
-   * and applies the command at most once.
+   * thrown directly by this method, a refusal as an {@link InvalidCommandException}. The library
+   * retries until the timeout, across leader changes, and applies the command at most once.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
