@@ -110,7 +110,8 @@ public final class CborSnapshots<T> {
   /**
    * Returns a hash for {@link StateMachine#digest}. Equal values have the same hash in every
    * process and in every release, also in one with a new component while that is empty, null or at
-   * its default. It is never {@link StateMachine#NO_DIGEST}.
+   * its default. It is never {@link StateMachine#NO_DIGEST}. A release that removes a component
+   * needs a higher {@link StateMachine#digestVersion}.
    *
    * <p>It takes time in proportion to the value. For a large state, create an instance for the
    * record of one entry, and keep the sum of the hashes of all entries: add one in {@code apply}

@@ -21,7 +21,12 @@ class FailingCodecTest {
   private static final Moment AT = new Moment(1, 1);
   private static final SessionCommand<String> EXEC =
       new SessionCommand.Exec<>(new SessionId(1, 0), 1, 0, "a");
-  private static final Codec<String> NO_ENCODING = Codec.of(FailingCodecTest::fail, bytes -> "");
+  private static final Codec<String> NO_ENCODING =
+      Codec.of(
+          it -> {
+            throw broken();
+          },
+          bytes -> "");
 
   private final Tally tally = new Tally();
 
@@ -46,8 +51,8 @@ class FailingCodecTest {
     }
   }
 
-  private static <T> T fail(Object unused) {
-    throw new IllegalStateException("a broken codec");
+  private static RuntimeException broken() {
+    return new IllegalStateException("a broken codec");
   }
 
   private static SessionMachine<String, String> opened(
@@ -92,7 +97,14 @@ class FailingCodecTest {
 
   @Test
   void dropAStoredResultThatCannotBeDecoded() {
-    var machine = opened(tally, Codec.of(Codec.strings()::encode, FailingCodecTest::fail));
+    var machine =
+        opened(
+            tally,
+            Codec.of(
+                Codec.strings()::encode,
+                it -> {
+                  throw broken();
+                }));
     machine.apply(EXEC, AT);
 
     SessionReply<String> retried = machine.apply(EXEC, AT);

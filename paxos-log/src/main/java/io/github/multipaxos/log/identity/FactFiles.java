@@ -125,7 +125,7 @@ public final class FactFiles implements LocalFacts {
 
   private static int checksum(ByteBuffer sector) {
     CRC32C crc = new CRC32C();
-    crc.update(sector.array(), 0, CHECKSUM_AT);
+    crc.update(sector.slice(0, CHECKSUM_AT));
     return (int) crc.getValue();
   }
 }

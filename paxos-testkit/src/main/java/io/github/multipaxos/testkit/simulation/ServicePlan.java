@@ -40,7 +40,8 @@ final class ServicePlan {
             wakeUps(own.wakeUps()),
             watched(own.watched(), sample),
             (response, what) -> {
-              if (((SessionResponse<?>) response).reply() instanceof SessionReply.Applied<?> it) {
+              if (response instanceof SessionResponse<?> answer
+                  && answer.reply() instanceof SessionReply.Applied<?> it) {
                 own.checkResult().check(it.result(), what);
               }
             },
