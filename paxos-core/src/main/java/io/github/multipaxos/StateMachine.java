@@ -78,7 +78,8 @@ public interface StateMachine<C, R> {
    *
    * <p>Increase this version whenever a release changes how an existing digest is computed, or
    * makes {@link #apply} return a different result for the same command and state. Otherwise the
-   * first upgraded node computes a different hash, is treated as diverged, and stops.
+   * first upgraded node computes a different hash, is treated as diverged, and stops. A release
+   * that changes the effect of a command needs a new {@link #newestCommandVersion} instead.
    */
   default int digestVersion() {
     return 0;

@@ -135,7 +135,7 @@ final class RecordType implements StoredType {
           throw path.error(
               "the stored value has no "
                   + field.place()
-                  + "; if the component is new, add @DefaultValue or declare it as Optional");
+                  + "; if this node was rolled back, run the newer release; if the component is new, add @DefaultValue or declare it as Optional");
         }
         values[field.index()] = field.missing();
       } else if (RecordField.NULL.equals(values[field.index()])) {
@@ -179,6 +179,8 @@ final class RecordType implements StoredType {
             names.add(kind, label, field.type().describe(names), field.name());
             if (field.whenMissing() != null) {
               names.addNullable(label, field.element(), field.name());
+            } else if (field.isOptional()) {
+              names.add("omitted", label, field.type().describe(names), field.name());
             }
           }
           positionByName.forEach(

@@ -20,13 +20,14 @@ import java.util.function.Consumer;
  * enum TYPE      constant TYPE - NAME
  * list TYPE ELEMENT
  * map TYPE KEY VALUE
- * nullable TYPE - NAME
+ * nullable TYPE - NAME    omitted TYPE ITS-TYPE NAME
  * removed TYPE - NAME
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
- * of a collection, may be a stored null. Most nullable components are just optional. {@code
- * removed} names a variant or constant that was given up on purpose.
+ * of a collection, may be a stored null. Most nullable components are optional and {@code omitted}:
+ * their null is not stored. {@code removed} names a variant or constant that was given up on
+ * purpose.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these

@@ -34,7 +34,8 @@ public record StateHash(long slot, long basis, long hash) {
 
   /**
    * Returns whether the two hashes prove that replicas have diverged: they have the same slot and
-   * basis, but different values.
+   * basis, but different values. From level 7 on, replicas also compare the parts of hashes with
+   * different bases.
    */
   public boolean contradicts(StateHash other) {
     return slot == other.slot && basis == other.basis && hash != other.hash;

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.Founding;
@@ -240,6 +241,11 @@ public final class ProtocolCore {
   /** Returns whether the cluster is new, and serves no caller before its upgrade (rule M12). */
   public boolean isFounding() {
     return founding.isUnderWay();
+  }
+
+  /** Returns the latest hash on which a majority agrees (rule L10). */
+  public StateHash agreed() {
+    return roles.states().agreed();
   }
 
   /** Returns the parts of this node's state that are not compared with a majority (rule L10). */

@@ -7,6 +7,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.retry.LostResults;
+import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.session.SessionCommand.Close;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionCommand.KeepAlive;
@@ -134,6 +135,7 @@ public final class SessionMachine<C, R>
     }
     int earlier = session.results().indexOf(sequence);
     if (earlier >= 0) {
+      StoredResults.current().setRepeated(true);
       return repeated(session.results().bytes(earlier));
     }
     if (sequence - session.acknowledgedThrough() > limits.maxInFlightCommands()) {

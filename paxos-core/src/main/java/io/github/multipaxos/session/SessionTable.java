@@ -1,5 +1,6 @@
 package io.github.multipaxos.session;
 
+import io.github.multipaxos.retry.StoredResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -154,7 +155,7 @@ final class SessionTable {
     return new HashMixer()
         .add(lastSlot)
         .add(openedInSlot)
-        .add(cache.lastNumber())
+        .add(StoredResults.current().areCounted() ? cache.lastNumber() : 0)
         .add(sessions.size())
         .value();
   }

@@ -153,6 +153,8 @@ public final class Feed<E> {
     /** Reports that the calling thread is about to apply a slot. */
     public void beforeSlot() {
       feed.applying = Thread.currentThread();
+      feed.published.clear(); // of a slot that has failed
+      feed.publishedBytes = 0;
     }
 
     /** Reports that a slot has been applied, which releases its events. */

@@ -32,6 +32,7 @@ enum Layer {
       "node",
       "watch",
       "task",
+      "retry",
       "collection",
       "model",
       "message",

@@ -12,6 +12,7 @@ import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.Scheduler;
@@ -79,6 +80,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final SnapshotSchedule schedule;
   private final SnapshotStart snapshotStart;
   private final SkipGate gate;
+  private final ReplayCheck replayCheck;
   private final FailureSurvey<C, R> survey;
   private final ApplyQueue queue;
   private final Scheduler scheduler;
@@ -110,8 +112,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.scheduler = scheduler;
     this.ticks = ticks;
     this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
-    this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart);
-    this.survey = new FailureSurvey<>(state, snapshots, readable, this::readChosen);
+    this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart, inbox);
+    this.replayCheck = new ReplayCheck(log.facts().orElse(null));
+    this.survey = new FailureSurvey<>(state, snapshots, observers, readable, this::readChosen);
     this.inbox = inbox;
     this.state = state;
     this.history = history;
@@ -157,6 +160,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
         && !gate.isHolding()
+        && !gate.isInBacklog() // a failure there begins long trials
         && !schedule.isDue()
         && !snapshotStart.isAwaited();
   }
@@ -201,6 +205,15 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   public void hashSoon() {
     isHashDue = true;
     scheduler.applyReady();
+  }
+
+  public ReplayCheck replayCheck() {
+    return replayCheck;
+  }
+
+  /** Returns whether the node waits for its peers to learn that a command must not be skipped. */
+  public boolean isObjecting() {
+    return gate.isObjecting();
   }
 
   /** Reports that the peers have had time to say what they have applied (rule L18). */
@@ -280,7 +293,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       isHashDue = false;
       hash(true);
     }
-    if (gate.isHolding() && !isClosed && tryToOpenGate()) {
+    if (gate.hasWork() && !isClosed && tryToOpenGate()) {
       return true;
     }
     ApplyQueue.Item next = queue.peek();
@@ -487,7 +500,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     }
     boolean isEarly = earlyHashes < EARLY_HASHES && slot >= chosenThrough;
     earlyHashes += isEarly ? 1 : 0;
-    hash(isEarly);
+    hash(isEarly || slot == replayCheck.slot());
     schedule.onApplied(slot, decree.bytes());
     if (state.skips().lastSlot() == slot) {
       snapshotStart.onSkip();
@@ -495,7 +508,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private void hash(boolean isWanted) throws StateMachineFailure {
-    state.hashed(isWanted).ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
+    StateHash hash = state.hashed(isWanted).orElse(null);
+    if (hash != null) {
+      if (hash.slot() == replayCheck.slot()) {
+        replayCheck.check(hash, state.configuration().membership().leaders().size() > 1);
+      }
+      inbox.accept(new Event.StateHashed(hash));
+    }
   }
 
   /** Passes a slot that the store on disk has already. Its events are missing from the feeds. */

@@ -30,11 +30,12 @@ final class FailureSurvey<C, R> implements ReplicatedState.Outcomes<R> {
   /** Keeps the setting far below the size of an argument or an environment variable. */
   private static final int MAX_TRIALS = 1000;
 
-  /** How many checks of the watchdog, about 30 seconds, one trial may take. */
-  private static final int MAX_CHECKS = 300;
+  /** How many checks of the watchdog, about a minute, all trials may take. */
+  private static final int MAX_CHECKS = 600;
 
   private final ReplicatedState<C, R> state;
   private final Snapshots snapshots;
+  private final SlotObservers observers;
   private final ReadablePrefix readable;
   private final LookAhead.Decrees log;
   private final AtomicInteger checks = new AtomicInteger();
@@ -44,10 +45,12 @@ final class FailureSurvey<C, R> implements ReplicatedState.Outcomes<R> {
   FailureSurvey(
       ReplicatedState<C, R> state,
       Snapshots snapshots,
+      SlotObservers observers,
       ReadablePrefix readable,
       LookAhead.Decrees log) {
     this.state = state;
     this.snapshots = snapshots;
+    this.observers = observers;
     this.readable = readable;
     this.log = log;
   }
@@ -60,8 +63,9 @@ final class FailureSurvey<C, R> implements ReplicatedState.Outcomes<R> {
     LOG.warn("another command has failed, tries the later ones slot={}", state.slot() + 1);
     isRunning = true;
     try {
-      for (int trial = 0; trial < MAX_TRIALS && !isClosed && findsAnother(); trial++) {
-        checks.set(0);
+      int trials = 0;
+      while (trials < MAX_TRIALS && !isClosed && findsAnother()) {
+        trials++;
       }
     } catch (IOException | RuntimeException | Error e) { // must not replace the first failure
       LOG.warn("cannot try the later commands cause={}", e.toString());
@@ -79,6 +83,7 @@ final class FailureSurvey<C, R> implements ReplicatedState.Outcomes<R> {
       while (trial.slot() < through && !isClosed) {
         List<Decree> decrees = log.read(trial.slot() + 1, through);
         for (int i = 0; i < decrees.size() && !isClosed; i++) {
+          observers.beforeSlot(); // drops the events of the previous one
           trial.apply(trial.slot() + 1, decrees.get(i), this);
         }
       }
@@ -88,9 +93,10 @@ final class FailureSurvey<C, R> implements ReplicatedState.Outcomes<R> {
     }
   }
 
-  /** Stops the node with what is found if a trial does not end. Called by the watchdog. */
+  /** Stops the node with what is found if the trials take too long. Called by the watchdog. */
   void check(FailStop failStop) {
     if (isRunning && checks.incrementAndGet() > MAX_CHECKS) {
+      isClosed = true;
       failStop.fail(state.bad().failure());
     }
   }

@@ -7,18 +7,23 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.state.LookAhead;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.ReadablePrefix;
+import io.github.multipaxos.protocol.step.Event;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
  * Holds the applier before a command that the setting names, until the peers have had time to show
  * whether they have applied it (rule L18). The slot of a peer's hash does not tell, because the
- * peer may have got the same setting; its value does. Used by the applier.
+ * peer may have got the same setting; its value does. A node that knows better sends such a hash
+ * itself, and waits for it to spread before it applies the command, which may stop it. Used by the
+ * applier.
  */
 final class SkipGate {
 
@@ -28,10 +33,15 @@ final class SkipGate {
   private final ReadablePrefix readable;
   private final LookAhead.Decrees log;
   private final SnapshotStart snapshotStart;
+  private final Consumer<Event> inbox;
   private final Map<NodeId, StateHash> unchecked = new TreeMap<>();
   private final Set<NodeId> seen = new HashSet<>();
   private long heldSlot;
   private long openedSlot;
+  private long toldSlot;
+  private long toldRound;
+  private boolean isHeard;
+  private volatile boolean isObjecting;
   private long heardThrough;
   private long progressSlot;
   private long progressRound;
@@ -41,10 +51,12 @@ final class SkipGate {
       ReplicatedState<?, ?> state,
       ReadablePrefix readable,
       LookAhead.Decrees log,
-      SnapshotStart snapshotStart) {
+      SnapshotStart snapshotStart,
+      Consumer<Event> inbox) {
     this.state = state;
     this.readable = readable;
     this.log = log;
+    this.inbox = inbox;
     this.snapshotStart = snapshotStart;
   }
 
@@ -73,8 +85,41 @@ final class SkipGate {
     return heldSlot > state.slot();
   }
 
+  /** Called by any thread. */
+  boolean isObjecting() {
+    return isObjecting;
+  }
+
+  boolean hasWork() {
+    return isHolding() || hasNews();
+  }
+
+  private boolean hasNews() {
+    long slot = state.bad().nextNamedSlot();
+    return slot > toldSlot
+        && slot <= readable.throughSlot()
+        && !state.isWitness()
+        && state.bad().mark().hasApplied(slot);
+  }
+
+  /** Does not wait for the replay to get there, which may take longer than the peers listen. */
+  private void tellNews() throws IOException {
+    if (hasNews()) {
+      long slot = state.bad().nextNamedSlot();
+      Optional<StateHash> hash = state.lookAhead().withoutSkips(slot, log);
+      hash.ifPresent(it -> inbox.accept(new Event.StateHashed(it)));
+      isHeard = hash.isPresent();
+      toldSlot = slot;
+      toldRound = rounds.get();
+    }
+  }
+
   /** Opens the gate if the peers have been heard, and returns whether it has. */
   boolean tryToOpen() throws IOException {
+    tellNews();
+    if (!isHolding()) {
+      return false;
+    }
     long round = rounds.get(); // first, so that no hash from before is missed
     state.bad().mark().peerHashes().forEach(this::onPeer);
     for (NodeId peer : Set.copyOf(unchecked.keySet())) {
@@ -86,13 +131,20 @@ final class SkipGate {
         unchecked.remove(peer);
       }
     }
-    if (!state.bad().mark().hasApplied(heldSlot)) {
-      if (round == 0 || awaitsLog(round)) {
+    if (state.bad().mark().hasApplied(heldSlot)) {
+      tellNews();
+      isObjecting =
+          isHeard
+              && state.configuration().membership().leaders().size() > 1
+              && round < toldRound + 2;
+      if (isObjecting) {
         return false;
-      } else if (heardThrough == 0) {
-        heardThrough = readable.throughSlot();
-        snapshotStart.onSkip(); // a FailureSurvey needs a state to return to
       }
+    } else if (round == 0 || awaitsLog(round)) {
+      return false;
+    } else if (heardThrough == 0) {
+      heardThrough = readable.throughSlot();
+      snapshotStart.onSkip(); // a FailureSurvey needs a state to return to
     }
     openedSlot = heldSlot;
     heldSlot = 0;

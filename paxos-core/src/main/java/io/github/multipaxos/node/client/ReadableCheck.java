@@ -26,7 +26,10 @@ public final class ReadableCheck implements ProposalScreen.Check {
   /** The members that have the same names. */
   private record Release(String members, Function<ByteBuffer, Optional<String>> check) {}
 
-  /** Creates the check against the members whose names differ from those of the codec. */
+  /**
+   * Creates the check against the members whose names differ from those of the codec. {@link
+   * NodeId#NOBODY} stands for a member that goes back to a release of the library below level 7.
+   */
   public ReadableCheck(Codec<?> codec, SortedMap<NodeId, Set<String>> differing) {
     Map<Set<String>, List<NodeId>> byNames = new LinkedHashMap<>();
     differing.forEach(
@@ -36,7 +39,9 @@ public final class ReadableCheck implements ProposalScreen.Check {
   }
 
   private static String text(List<NodeId> nodes) {
-    return nodes.stream().map(it -> "member " + it).collect(Collectors.joining(" and "));
+    return nodes.stream()
+        .map(it -> it.equals(NodeId.NOBODY) ? "a cluster below level 7" : "member " + it)
+        .collect(Collectors.joining(" and "));
   }
 
   @Override

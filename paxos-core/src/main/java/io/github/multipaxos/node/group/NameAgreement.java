@@ -20,6 +20,7 @@ import io.github.multipaxos.node.state.Announcement;
 import io.github.multipaxos.node.state.MemberNames;
 import io.github.multipaxos.node.state.ReleaseNames;
 import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.TypeGraph;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +140,7 @@ final class NameAgreement {
             && members.members().containsKey(self.node())
             && (fence > 0 || !names.releaseOf(self.node()).equals(release.in(members)));
     if (!isDue && (hasCaughtUp || own.isEmpty())) {
-      release(names.all());
+      release(names.all(), members.versions().hasStateChecks());
       return;
     }
     isSettled = false;
@@ -155,7 +157,7 @@ final class NameAgreement {
       Optional<String> refusal =
           names.releaseOf(self.node()).equals(said)
               ? Optional.empty()
-              : said.refusal(self.node(), names, members);
+              : said.refusal(self.node(), names, members, state.snapshots().converts());
       if (refusal.isPresent()) {
         failStop.fail(refusal.get());
       } else {
@@ -174,15 +176,19 @@ final class NameAgreement {
     return catchUp != null && catchUp.isDone() && !catchUp.isCompletedExceptionally();
   }
 
-  private void release(SortedMap<NodeId, Set<String>> others) {
+  private void release(SortedMap<NodeId, Set<String>> others, boolean hasNulls) {
     others.values().removeIf(names -> own.isEmpty() || names.equals(own));
     if (!others.keySet().equals(differing)) {
-      differing = others.keySet();
+      differing = new TreeSet<>(others.keySet());
       if (others.isEmpty()) {
         LOG.info("all members can read the commands of this node");
       } else {
         LOG.info("accepts only commands that the codecs of members={} can read", differing);
       }
+    }
+    Set<String> earlier = hasNulls ? own : TypeGraph.withoutNulls(own);
+    if (!earlier.equals(own)) {
+      others.put(NodeId.NOBODY, earlier);
     }
     screen.release(others.isEmpty() ? null : new ReadableCheck(codec, others));
     announcedTo = Ballot.NONE;

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.state.BadCommands;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Collects and stores the evidence that keeps an applied command from being skipped (rule L18).
@@ -24,6 +25,7 @@ final class SkipChecks {
   private final int markTicks;
   private final int listeningTicks;
   private long listenedTick = Long.MAX_VALUE;
+  private Optional<NodeId> leader = Optional.empty();
   private boolean hasHandedOver;
 
   SkipChecks(
@@ -50,7 +52,11 @@ final class SkipChecks {
 
   void onTick(StatusView.View view, long tick) {
     bad.mark().onTick(tick, markTicks);
-    if (view.leaderNode().isPresent()) {
+    if (!view.leaderNode().equals(leader)) {
+      leader = view.leaderNode();
+      listenedTick = Long.MAX_VALUE;
+    }
+    if (leader.isPresent()) {
       if (tick >= listenedTick) {
         applier.onListened();
       }
@@ -59,7 +65,9 @@ final class SkipChecks {
       }
     }
     // Followers hear only of a majority's hash. A new leader hears that of this node alone.
-    if (!hasHandedOver && view.role() == Role.LEADER && bad.hasRefused()) {
+    if (!hasHandedOver
+        && view.role() == Role.LEADER
+        && (applier.isObjecting() || bad.hasRefused())) {
       hasHandedOver = true;
       handOver.run();
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Has a state that rests compared with those of the other replicas, and reports what is not
- * compared (rule L10). Called by the protocol thread.
+ * Has a state that rests compared with those of the other replicas, stores their hash, and reports
+ * what is not compared (rule L10). Called by the protocol thread.
  */
 final class StateChecks {
 
@@ -20,6 +20,7 @@ final class StateChecks {
   private long restingTick;
   private boolean isHashed;
   private long comparedTick;
+  private long rememberTick;
   private volatile Set<HashPart> uncompared = Set.of();
 
   StateChecks(Applier<?, ?> applier, int patienceTicks) {
@@ -37,6 +38,9 @@ final class StateChecks {
       if (core.configuration().versions().hasStateChecks()) {
         applier.hashSoon();
       }
+    }
+    if (tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
+      rememberTick = tick + patienceTicks;
     }
     Set<HashPart> parts = core.uncompared();
     if (parts.isEmpty()) {
@@ -58,6 +62,6 @@ final class StateChecks {
             "this node cannot compare "
                 + parts.stream().map(HashPart::text).collect(Collectors.joining(" and "))
                 + " with a majority, because the releases differ in digestVersion() or in their"
-                + " types. That ends some commands after all members run the same release"));
+                + " types. The warning ends within 64 slots once all members run the same release"));
   }
 }

@@ -84,6 +84,11 @@ public final class BadCommands<C> {
     return mark;
   }
 
+  /** Returns the next slot that the setting names; 0 if there is none. */
+  public long nextNamedSlot() {
+    return setting.nextSlot();
+  }
+
   /** Returns whether the setting names a command that stays. Called by any thread. */
   public boolean hasRefused() {
     return setting.hasRefused();
@@ -124,6 +129,7 @@ public final class BadCommands<C> {
   }
 
   void endSlot(long slot) {
+    cursor.end();
     if (slot == setting.nextSlot()) {
       setting.onReached(slot, skips);
     }
@@ -133,11 +139,12 @@ public final class BadCommands<C> {
     hasPeers = configuration.members().size() != 1;
   }
 
-  /** Returns whether the next decree has a command that is skipped unless a peer has applied it. */
+  /**
+   * Returns whether the next decree has a command that is skipped unless a member has applied it.
+   */
   boolean maySkipIn(long slot, long history, Decree decree) {
     return slot == setting.nextSlot()
-        && setting.namesPlainly(decree, new SlotCursor<C>(slot, history))
-        && !mark.hasApplied(slot);
+        && setting.namesPlainly(decree, new SlotCursor<C>(slot, history));
   }
 
   /** Passes the next command if it is a retry of a skipped one, or is to be skipped. */

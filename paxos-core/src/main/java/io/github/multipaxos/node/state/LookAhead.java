@@ -1,12 +1,12 @@
 package io.github.multipaxos.node.state;
 
-import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Follows the log beyond a state, without a state machine, to see what a peer has skipped. */
 public final class LookAhead {
@@ -18,13 +18,11 @@ public final class LookAhead {
   }
 
   private final ReplicatedState<?, ?> state;
-  private final StateHashes hashes;
   private final long history;
 
   /** Begins at a state, whose decrees have the rolling hash {@code history}. */
-  LookAhead(ReplicatedState<?, ?> state, StateHashes hashes, long history) {
+  LookAhead(ReplicatedState<?, ?> state, long history) {
     this.state = state;
-    this.hashes = hashes;
     this.history = history;
   }
 
@@ -33,19 +31,25 @@ public final class LookAhead {
    * hash does not tell, and the result is false.
    */
   public boolean leadsWithoutSkipsTo(StateHash later, Decrees log) throws IOException {
+    return HashPart.COMMANDS.isIn(later)
+        && withoutSkips(later.slot(), log)
+            .filter(it -> HashPart.differing(it, later).isEmpty())
+            .isPresent();
+  }
+
+  /** Returns the hash of the commands through a later slot, if none is skipped; from level 7 on. */
+  public Optional<StateHash> withoutSkips(long slot, Decrees log) throws IOException {
     RollingHash decrees = new RollingHash();
     decrees.reset(history);
     Versions used = state.configuration().versions();
-    for (long at = state.slot(); at < later.slot(); ) {
-      for (Decree decree : log.read(at + 1, later.slot())) {
+    for (long at = state.slot(); at < slot; ) {
+      for (Decree decree : log.read(at + 1, slot)) {
         used = decree instanceof Decree.StopSign sign ? sign.next().versions() : used;
         decrees.add(++at, decree, used);
       }
     }
-    StateHash own =
-        hashes.of(later.slot(), decrees.value(), state.skips().hash(), StateMachine.NO_DIGEST);
-    long hasCommands = HashPart.COMMANDS.addTo(StateHash.NONE, 0, 0).basis();
-    return (own.basis() & later.basis() & hasCommands) != 0
-        && !HashPart.differing(own, later).contains(HashPart.COMMANDS);
+    return used.hasStateChecks()
+        ? Optional.of(StateHashes.ofCommands(slot, decrees.value(), state.skips().hash()))
+        : Optional.empty();
   }
 }

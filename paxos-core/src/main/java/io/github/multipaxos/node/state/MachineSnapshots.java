@@ -11,7 +11,6 @@ import io.github.multipaxos.node.state.TypeGaps.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +30,7 @@ public final class MachineSnapshots {
   private final boolean hasStore;
   private final ReleaseNames own;
   private volatile boolean needsRoom;
+  private volatile boolean converts;
 
   /** What a member cannot read of the newest snapshot, so that waiting no longer helps. */
   private volatile @Nullable String overruled;
@@ -93,6 +93,14 @@ public final class MachineSnapshots {
     return own;
   }
 
+  /**
+   * Returns whether a restore has shown that the application chooses among several types of the
+   * state, of which the names have only that of an empty one. Called by any thread.
+   */
+  public boolean converts() {
+    return converts;
+  }
+
   /** Says whether the next snapshot must free the log, even if a member cannot read it. */
   public void setNeedsRoom(boolean needsRoom) {
     this.needsRoom = needsRoom;
@@ -145,7 +153,7 @@ public final class MachineSnapshots {
       Checkpoint library, Checkpoint.Written written, SnapshotContext context) {
     Optional<String> problem =
         obstacle(library.names(), written, context)
-            .or(() -> own.refusal(self, library.names(), library.configuration()));
+            .or(() -> own.refusal(self, library.names(), library.configuration(), converts));
     if (problem.isPresent() && !problem.get().equals(overruled)) {
       if (!needsRoom) {
         throw new PutOff(problem.get());
@@ -199,8 +207,13 @@ public final class MachineSnapshots {
               machine.restore(in);
               return in;
             });
-    List<Gap> gaps = StateNames.gaps(written.names(), namesOf(context, StateMachine.NO_DIGEST));
-    for (Gap gap : gaps) {
+    Set<String> read = namesOf(context, StateMachine.NO_DIGEST);
+    var members = library.names().releases().values();
+    converts =
+        !own.state().containsAll(read)
+            || (!written.names().isEmpty()
+                && members.stream().noneMatch(it -> it.state().equals(written.names())));
+    for (Gap gap : StateNames.gaps(written.names(), read)) {
       if (gap.kind() == Kind.EMPTIED) {
         throw new IOException(
             "the release that wrote the snapshot has removed "

@@ -28,8 +28,11 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
   /**
    * Returns why a node must not announce this release, if it would keep the members from writing
    * what they write now (rule C7).
+   *
+   * @param converts whether the release reads more types of the state than its names show
    */
-  public Optional<String> refusal(NodeId self, MemberNames known, ClusterConfiguration members) {
+  public Optional<String> refusal(
+      NodeId self, MemberNames known, ClusterConfiguration members, boolean converts) {
     Check check = new Check(this, self, known, members);
     // A command that is in the log fails in the replay, but a state may lose a part unnoticed.
     boolean isAlone = Set.of(self).containsAll(known.all().keySet());
@@ -40,7 +43,14 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
                 "commands",
                 ReleaseNames::commands,
                 (writer, reader) -> TypeGaps.between(new TypeGraph(writer), new TypeGraph(reader)));
-    return ofCommands.or(() -> check.of("state", ReleaseNames::state, StateNames::gaps));
+    return converts || ofCommands.isPresent()
+        ? ofCommands
+        : check
+            .of("state", ReleaseNames::state, StateNames::gaps)
+            .map(
+                it ->
+                    it
+                        + ". If restore() converts that state, first take a snapshot on this node with the previous release");
   }
 
   private record Check(

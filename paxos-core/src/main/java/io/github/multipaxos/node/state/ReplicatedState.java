@@ -18,6 +18,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.spi.ShortageException;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -180,7 +181,7 @@ public final class ReplicatedState<C, R> {
   }
 
   public LookAhead lookAhead() {
-    return new LookAhead(this, hashes, hash.value());
+    return new LookAhead(this, hash.value());
   }
 
   /** Returns what the members can read. Called by any thread. */
@@ -370,7 +371,7 @@ public final class ReplicatedState<C, R> {
     cursor.onDecoded(decoded);
     try {
       R result = machine.apply(decoded, at);
-      results.add(result);
+      results.add(cursor.isRepeated() && results.isSparse() ? null : result);
       cursor.pass();
       return result;
     } catch (Throwable e) {
@@ -395,7 +396,11 @@ public final class ReplicatedState<C, R> {
       return Optional.empty();
     }
     try {
-      return Optional.of(hashes.of(slot, hash.value(), skips().hash(), machine.digest()));
+      long digest =
+          results.isSparse()
+              ? StoredResults.current().uncounted(machine::digest)
+              : machine.digest();
+      return Optional.of(hashes.of(slot, hash.value(), skips().hash(), digest));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
       throw new StateMachineFailure(

@@ -100,7 +100,7 @@ record SkipAdvice(Past past, boolean hasPeers, Suspect suspect, String command, 
     }
     return start
         + note
-        + "After a rollback, run the newer release again. If no member has ever got past this"
+        + "If this node has been rolled back, run the newer release again. If no member has ever got past this"
         + " command, restart all, also witnesses, with the setting skip-commands="
         + setting.stream().map(CommandName::toString).collect(Collectors.joining(","))
         + " (after --set for a server, PAXOS_SKIP_COMMANDS in the environment, paxos.skip-commands"

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.TimerPolls;
+import io.github.multipaxos.retry.StoredResults;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,10 +49,13 @@ final class SlotCursor<C> {
     }
   }
 
+  private static final int ENDED = -2;
+
   private final long slot;
   private final long history;
   private final Thread thread = Thread.currentThread();
   private final TimerPolls polls = TimerPolls.current();
+  private final StoredResults replies = StoredResults.current();
 
   /** Twice the commands that are passed; odd while the application has the next one. */
   private final AtomicInteger steps = new AtomicInteger();
@@ -71,6 +75,7 @@ final class SlotCursor<C> {
     run = in;
     index = at;
     polls.reset();
+    replies.setRepeated(false);
     steps.lazySet(steps.getPlain() | 1);
   }
 
@@ -94,7 +99,13 @@ final class SlotCursor<C> {
 
   /** Returns the first command that is not passed. */
   Place place() {
-    return new Place(slot, steps.get() / 2);
+    int now = steps.get();
+    return now == ENDED ? new Place(slot + 1, 0) : new Place(slot, now / 2);
+  }
+
+  /** Notes that all commands of the slot are passed. */
+  void end() {
+    steps.lazySet(ENDED);
   }
 
   boolean isRunning() {
@@ -113,6 +124,11 @@ final class SlotCursor<C> {
 
   CommandName nameOf(CommandRun in, int at) {
     return CommandName.of(slot, history, in.id(at), in.payload(at));
+  }
+
+  /** Returns whether the last command was answered with a stored result. */
+  boolean isRepeated() {
+    return replies.isRepeated();
   }
 
   Thread thread() {

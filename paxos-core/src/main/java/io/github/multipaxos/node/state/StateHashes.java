@@ -46,6 +46,11 @@ final class StateHashes {
     }
   }
 
+  /** Returns the part of a hash that needs no state machine. */
+  static StateHash ofCommands(long slot, long decrees, long skips) {
+    return HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, RollingHash.mix(decrees ^ skips));
+  }
+
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
   StateHash of(long slot, long decrees, long skips, long digest) {
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
@@ -56,8 +61,7 @@ final class StateHashes {
     }
     // A part has few bits. With the slot in it, a difference that it misses shows the next time.
     long salt = RollingHash.mix(slot);
-    StateHash hash = new StateHash(slot, 0, 0);
-    hash = HashPart.COMMANDS.addTo(hash, 0, RollingHash.mix(decrees ^ skips));
+    StateHash hash = ofCommands(slot, decrees, skips);
     if (hasDigest) {
       hash =
           HashPart.DIGEST.addTo(

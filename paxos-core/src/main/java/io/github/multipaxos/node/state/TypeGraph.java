@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,14 @@ public final class TypeGraph {
         default -> {} // a fact of a later release, or the name of another codec
       }
     }
+  }
+
+  /** Returns the names that the same types have in a release of the library without nulls. */
+  public static Set<String> withoutNulls(Set<String> names) {
+    return names.stream()
+        .filter(it -> !it.startsWith("nullable "))
+        .map(it -> it.startsWith("omitted ") ? it.replaceFirst("omitted", "required") : it)
+        .collect(Collectors.toSet());
   }
 
   private Composite declare(String label) {

@@ -11,6 +11,7 @@ import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ public final class DivergenceDetector {
 
   /** Records the hash of this node's own state, and compares it with the hash of the majority. */
   public void onHashed(StateHash hash) {
-    newest = hash;
+    newest = hash.slot() >= newest.slot() ? hash : newest; // rule L18 may have one ahead
     own.put(hash.slot(), hash);
     trim(own);
     compare();
@@ -99,11 +100,16 @@ public final class DivergenceDetector {
     }
     StateHash common = commonParts(hash.slot(), hashes);
     Set<HashPart> open = EnumSet.noneOf(HashPart.class);
-    hashes.values().forEach(a -> hashes.values().forEach(b -> open.addAll(differing(a, b))));
+    // A replica that is outvoted in one part will stop, and has no say in the others.
+    List<StateHash> sound =
+        hashes.values().stream()
+            .filter(it -> HashPart.WHOLE.isIn(it) || differing(it, common).isEmpty())
+            .toList();
+    sound.forEach(a -> sound.forEach(b -> open.addAll(differing(a, b))));
     open.removeIf(part -> hasMajority(part, common));
     if (open.isEmpty()) {
       if (hasMajority(HashPart.COMMANDS, common)
-          && disputed.stream().allMatch(part -> part.isIn(common))) {
+          && (disputed.isEmpty() || disputed.stream().anyMatch(part -> part.isIn(common)))) {
         announce(common);
       }
       return;
@@ -232,8 +238,9 @@ public final class DivergenceDetector {
               + Long.toHexString(agreed.hash())
               + ". If it has just got a new release of the application, go back to the previous"
               + " one: a release may change what an existing command does only from a new command"
-              + " version on, and results or digest() only with a higher"
-              + " StateMachine.digestVersion(). Or its state machine is not deterministic, or its"
+              + " version on, and digest() or the form of results only with a higher"
+              + " StateMachine.digestVersion(). If the others have got a new release, this node may"
+              + " be the correct one: keep its directory, and see the runbook. Or its state machine is not deterministic, or its"
               + " memory or disk is faulty: fix that. If it stops again, delete the snapshots in"
               + " its data directory and the files of a store on disk; it then learns the state"
               + " again from its peers. Or a member was started with an older copy of its data directory: then"

@@ -33,13 +33,13 @@ public enum HashPart {
         to.slot(), to.basis() | present | (basis & basisBits), to.hash() | (hash & hashBits));
   }
 
-  boolean isIn(StateHash hash) {
+  public boolean isIn(StateHash hash) {
     boolean hasParts = (hash.basis() & COMMANDS.basisBits) != 0;
     return this == WHOLE ? !hasParts : hasParts && (hash.basis() & basisBits) != 0;
   }
 
   /** Returns whether both have this part, computed in the same way. */
-  boolean isComparable(StateHash one, StateHash other) {
+  public boolean isComparable(StateHash one, StateHash other) {
     return one.slot() == other.slot()
         && isIn(one)
         && isIn(other)

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -109,7 +110,7 @@ class ChangedTypesTest {
   private static final Shape<Trimmed> TRIMMED =
       new Shape<>(Trimmed.class, Trimmed::new, Trimmed::count);
 
-  private final class Counter<S> implements StateMachine<Object, Long> {
+  private class Counter<S> implements StateMachine<Object, Long> {
     private final Shape<S> shape;
     private final CborSnapshots<S> snapshots;
     private long count;
@@ -151,10 +152,13 @@ class ChangedTypesTest {
   private boolean isBroken;
   private int failures;
 
-  @SuppressWarnings("unchecked") // each node gets only the commands of its release
   private void start(int id, Class<?> commands, Shape<?> state) {
+    start(id, commands, new Counter<>(state));
+  }
+
+  @SuppressWarnings("unchecked") // each node gets only the commands of its release
+  private void start(int id, Class<?> commands, Counter<?> counter) {
     cluster.kill(id);
-    Counter<?> counter = new Counter<>(state);
     counters.put(id, counter);
     cluster.start(
         id,
@@ -379,6 +383,43 @@ class ChangedTypesTest {
 
     assertThat(snapshotWarnings(1)).isEmpty();
     assertThat(cluster.node(1).status().snapshotSlot()).isPositive();
+  }
+
+  record Totals(Map<String, Long> totals) {}
+
+  @Test
+  void admitsAReleaseThatConvertsTheStateInRestore() {
+    found(Command.class, STATE);
+    propose(1, new Cancel());
+    cluster.node(3).snapshot().join();
+    Counter<Totals> converting =
+        new Counter<>(new Shape<>(Totals.class, it -> new Totals(Map.of("all", it)), null)) {
+          @Override
+          public void restore(InputStream in) throws IOException {
+            super.count = CborSnapshots.of(State.class).restore(in).count();
+          }
+        };
+
+    start(3, Command.class, converting);
+    cluster.advance(SETTLING);
+
+    assertThat(propose(3, new Cancel())).isEqualTo(2);
+  }
+
+  record Noted(@Nullable String note) {}
+
+  @Test
+  void takesANullInACommandFromLevel7On() {
+    config.upgradeDelay(Duration.ZERO);
+    found(Noted.class, STATE);
+    propose(1, new Noted("fragile"));
+    assertThatThrownBy(() -> propose(1, new Noted(null)))
+        .hasMessageContaining("a cluster below level 7 cannot read");
+
+    cluster.node(1).changeMembers(to -> to.upgrade()).join();
+    cluster.advance(SETTLING);
+
+    assertThat(propose(1, new Noted(null))).isEqualTo(2);
   }
 
   @Test

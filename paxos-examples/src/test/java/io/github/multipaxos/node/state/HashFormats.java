@@ -1,5 +1,7 @@
 package io.github.multipaxos.node.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
@@ -7,6 +9,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.examples.formats.Format;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.apply.ReplayCheck;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -49,10 +52,16 @@ public final class HashFormats {
   public static List<Format> all() {
     Line empty = new Line("", 0, false, Optional.empty(), List.of());
     Line full = new Line("tea", 2, true, Optional.of(Size.SMALL), List.of(empty));
+    StateHash agreed = new StateHash(70, 1L << 62, -44);
     return List.of(
         new Format("state-parts", ResultHash.SPARSE_VERSION)
             .computed("empty-record", () -> Codec.longs().encode(ResultHash.sparse(empty)))
-            .computed("state", () -> hashAfter(full)));
+            .computed("state", () -> hashAfter(full)),
+        new Format("agreed-hash", Format.number(ReplayCheck.class, "FORMAT"))
+            .example(
+                "hash",
+                () -> ReplayCheck.encode(agreed),
+                it -> assertThat(ReplayCheck.decode(it)).contains(agreed)));
   }
 
   private static byte[] hashAfter(Line result) {

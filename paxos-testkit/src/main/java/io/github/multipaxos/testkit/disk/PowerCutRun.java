@@ -4,6 +4,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.IOException;
@@ -295,7 +296,11 @@ final class PowerCutRun<C, R> {
   }
 
   private void tick() throws IOException {
-    nodes.advance(SlowTicks.TICK);
+    try {
+      nodes.advance(SlowTicks.TICK);
+    } catch (SafetyViolation e) {
+      // The node has stopped, and the checks below know more about the cause.
+    }
     for (int id = 1; id <= 2; id++) {
       Exception thrown = healthy.get(id - 1).thrown();
       Optional<String> failure = nodes.node(id).status().failure();

@@ -8,6 +8,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
@@ -179,6 +180,11 @@ final class WatchedLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return new WatchedSnapshots(log.snapshots(), isReadable, world.coverage()).proxy();
+  }
+
+  @Override
+  public Optional<LocalFacts> facts() {
+    return log.facts();
   }
 
   @Override

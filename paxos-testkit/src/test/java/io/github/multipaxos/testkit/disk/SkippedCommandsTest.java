@@ -469,6 +469,39 @@ class SkippedCommandsTest {
     assertThat(textOf(cluster, 3)).isEqualTo("a!b");
   }
 
+  private void restartAllUnder(int leader, String setting) {
+    cluster.keepsPower = true;
+    cluster.restart(setting, leader);
+    PaxosConfig usual = SlowTicks.config(0);
+    Settings patient =
+        Settings.of(Map.of("election-timeout", usual.electionTimeout().toMillis() * 3 + "ms"));
+    cluster.setUp = builder -> builder.config(usual.with(patient));
+    cluster.restart(setting, IntStream.of(1, 2, 3).filter(id -> id != leader).toArray());
+  }
+
+  /** The member that knows of the command now has a release that stops at it. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void areRefusedByAllIfTheOnlyMemberThatHasAppliedThemThrowsNow(int leader) {
+    corrected.add(1);
+    cluster.found();
+    cluster.nodes.driver().elect(1);
+    cluster.write("!");
+    String setting = settingIn(cluster.failure(2));
+    cluster.failure(3);
+    cluster.nodes.advance(Duration.ofSeconds(1));
+    corrected.clear();
+
+    restartAllUnder(leader, setting);
+
+    for (int id = 1; id <= 3; id++) {
+      assertThat(nameIn(cluster.failure(id))).isEqualTo(setting);
+    }
+    corrected.addAll(List.of(1, 2, 3));
+    cluster.restart("", 1, 2, 3);
+    assertThat(textOf(cluster, 2)).isEqualTo("!");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void areRefusedByAllIfOneMemberRemembersThemWhoeverLeads(int leader) {
@@ -477,13 +510,7 @@ class SkippedCommandsTest {
 
     cluster.nodes.kill(1);
     cluster.nodes.cutPower(2); // which loses its mark
-    cluster.keepsPower = true;
-    cluster.restart(setting, leader);
-    PaxosConfig usual = SlowTicks.config(0);
-    Settings patient =
-        Settings.of(Map.of("election-timeout", usual.electionTimeout().toMillis() * 3 + "ms"));
-    cluster.setUp = builder -> builder.config(usual.with(patient));
-    cluster.restart(setting, IntStream.of(1, 2, 3).filter(id -> id != leader).toArray());
+    restartAllUnder(leader, setting);
 
     for (int id = 1; id <= 3; id++) {
       assertThat(textOf(cluster, id)).isEqualTo("a!b");
@@ -694,7 +721,7 @@ class SkippedCommandsTest {
         .doesNotContain("hunter2");
     assertThat(cluster.stopWith(List.of("!\r\n skip-commands=1-" + "0".repeat(100_000))))
         .hasSizeLessThan(1300)
-        .containsSubsequence("After a rollback, run the newer release", "skip-commands=")
+        .containsSubsequence("rolled back, run the newer release", "skip-commands=")
         .containsOnlyOnce("skip-commands=")
         .doesNotContain("\n", "\r");
   }

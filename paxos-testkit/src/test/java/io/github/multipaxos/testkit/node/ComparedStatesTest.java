@@ -94,7 +94,7 @@ class ComparedStatesTest {
     return new Till<NotedReceipt>(total -> new NotedReceipt(total, Optional.of("thanks"))) {};
   }
 
-  @SuppressWarnings("unchecked") // the releases differ in their results, which no test reads
+  @SuppressWarnings("unchecked") // the releases differ in their results
   private void start(int id, Till<?> till, String... names) {
     cluster.kill(id);
     cluster.start(id, PaxosNode.builder((Till<Object>) till, new Named(Set.of(names))));
@@ -133,8 +133,26 @@ class ComparedStatesTest {
   }
 
   @Test
+  void stopsAReleaseThatRewritesThePastOnAllMembersAtOnce() {
+    found(true);
+    List.of(1, 2, 3).forEach(cluster::kill);
+
+    for (int id = 1; id <= 3; id++) {
+      Till<?> till = first();
+      till.fee = 1;
+      deploy(id, till);
+    }
+    cluster.advance(QUIET);
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> failure(id).contains("gives another state"));
+    List.of(1, 2, 3).forEach(id -> deploy(id, first()));
+    assertThat(cluster.node(1).propose(1L).join()).isEqualTo(new Receipt(51));
+  }
+
+  @Test
   void stopsACanaryThatReplaysDifferentlyBeforeItIsReady() {
     found(true);
+    cluster.cutPower(3); // which loses the hash that it has stored
     Till<?> canary = noted();
     canary.fee = 1;
 
@@ -191,6 +209,30 @@ class ComparedStatesTest {
         .isInstanceOf(SafetyViolation.class);
 
     assertThat(failure(3)).contains("differs from that of the majority");
+  }
+
+  @Test
+  void stopsOnlyTheCanaryIfAnotherMemberCannotCompareResults() {
+    found(true);
+    deploy(3, noted());
+    cluster.advance(QUIET);
+    cluster.node(3).snapshot().join();
+    deploy(3, first());
+    cluster.node(2).snapshot().join();
+    Till<?> canary = first();
+    canary.fee = 1;
+    deploy(2, canary);
+    cluster.advance(QUIET);
+
+    assertThatThrownBy(
+            () -> {
+              pay(1);
+              cluster.advance(QUIET);
+            })
+        .hasMessageContaining("the state of node 2");
+
+    cluster.advance(QUIET);
+    assertThat(failure(1) + failure(3)).isEmpty();
   }
 
   @Test

@@ -28,6 +28,8 @@ class OverlappedBatchesTest {
    */
   private List<Integer> resultsAfterSteps(Runnable caller) {
     cluster.advance(TIMEOUT);
+    node.propose(0L).join(); // the first slot of a second is hashed, which is an event
+    cluster.driver().settle();
     cluster.process(1).pause(); // the test takes the steps
     SteppedNode<?, ?> steps = cluster.process(1).stepped();
     for (long command = 0; command < 3 * BATCH; command++) {

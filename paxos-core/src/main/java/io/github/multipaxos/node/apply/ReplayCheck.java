@@ -1,0 +1,94 @@
+package io.github.multipaxos.node.apply;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.spi.LocalFacts;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Compares the replay of the log with a hash on which a majority agreed before the restart (rule
+ * L10). If all members get a new release at once, nothing else shows that it rewrites the past.
+ */
+public final class ReplayCheck {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+  private static final String FACT = "agreed";
+  private static final byte FORMAT = 1;
+  private static final int BYTES = 1 + 3 * Long.BYTES;
+
+  private final @Nullable LocalFacts facts;
+  private final StateHash expected;
+  private StateHash stored; // used by the protocol thread only
+
+  ReplayCheck(@Nullable LocalFacts facts) {
+    this.facts = facts;
+    expected =
+        facts == null
+            ? StateHash.NONE
+            : facts.get(FACT).flatMap(ReplayCheck::decode).orElse(StateHash.NONE);
+    stored = expected;
+  }
+
+  public static byte[] encode(StateHash hash) {
+    ByteBuffer to = ByteBuffer.allocate(BYTES).put(FORMAT);
+    return to.putLong(hash.slot()).putLong(hash.basis()).putLong(hash.hash()).array();
+  }
+
+  /** Returns empty if the bytes have another format. */
+  public static Optional<StateHash> decode(byte[] bytes) {
+    ByteBuffer from = ByteBuffer.wrap(bytes);
+    return bytes.length == BYTES && from.get() == FORMAT
+        ? Optional.of(new StateHash(from.getLong(), from.getLong(), from.getLong()))
+        : Optional.empty();
+  }
+
+  /** Stores the hash of the majority for the next start, and returns whether it was new. */
+  public boolean remember(StateHash agreed) {
+    boolean isNew = agreed.slot() >= stored.slot() && !agreed.equals(stored);
+    if (facts == null || !isNew || !HashPart.COMMANDS.isIn(agreed)) {
+      return false;
+    }
+    stored = agreed;
+    facts.put(FACT, encode(agreed));
+    return true;
+  }
+
+  /** Returns the slot whose hash is to be checked. */
+  long slot() {
+    return expected.slot();
+  }
+
+  /**
+   * Checks a hash of this node.
+   *
+   * @param hasPeers false if no other replica could have shown whether the hash is the same in
+   *     every process, so that a difference proves nothing
+   */
+  void check(StateHash own, boolean hasPeers) throws StateMachineFailure {
+    Set<HashPart> differing = HashPart.differing(own, expected);
+    if (HashPart.DIGEST.isComparable(own, expected)) {
+      differing.remove(HashPart.RESULTS);
+    }
+    if (differing.isEmpty() || differing.contains(HashPart.COMMANDS)) { // an accepted skip
+      return;
+    }
+    String problem =
+        "the replay of the log gives another state at slot "
+            + own.slot()
+            + " than the cluster had, so acknowledged commands have another effect now. Go back to"
+            + " the previous release: an existing command may change only from a new command"
+            + " version on. If only digest() or the form of results has changed, raise"
+            + " digestVersion(). To accept the new state, delete the file fact-agreed in the data"
+            + " directory of every member";
+    if (hasPeers) {
+      throw new StateMachineFailure(problem, null);
+    }
+    LOG.warn("unless the digest or the results differ between processes, {}", problem);
+  }
+}
