@@ -46,6 +46,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.SHORTAGE,
           NodeWarning.SILENT_PEER,
           NodeWarning.SKIP_NOT_STORED,
+          NodeWarning.SKIP_REFUSED,
           NodeWarning.SNAPSHOT_FAILED);
 
   private final PaxosNode<?, ?> node;

@@ -228,7 +228,7 @@ public final class Group<C, R> {
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
     stepper.everyTick(() -> retry.onTick(stepper.tick()));
     skips = new SkipChecks(state.bad(), applier, config, host.ticks(), this::handOverLeadership);
-    stepper.everyTick(() -> skips.onTick(statusView.view(), stepper.tick()));
+    stepper.everyTick(() -> skips.onTick(statusView, stepper.tick()));
     status =
         new GroupStatus(
             host,

@@ -19,13 +19,18 @@ final class SkipChecks {
 
   private static final Duration LEAST_MARK_INTERVAL = Duration.ofMillis(100);
 
+  /** For how many election timeouts a skip waits for members that are still being restarted. */
+  private static final int PATIENCE = 30;
+
   private final BadCommands<?> bad;
   private final Applier<?, ?> applier;
   private final Runnable handOver;
   private final int markTicks;
   private final int listeningTicks;
+  private final long patienceTicks;
   private long listenedTick = Long.MAX_VALUE;
   private Optional<NodeId> leader = Optional.empty();
+  private boolean hasMet;
   private boolean hasHandedOver;
 
   SkipChecks(
@@ -38,6 +43,7 @@ final class SkipChecks {
     this.applier = applier;
     this.handOver = handOver;
     markTicks = Math.max(ticks.of(LEAST_MARK_INTERVAL), ticks.of(config.heartbeat()));
+    patienceTicks = (long) PATIENCE * ticks.of(config.electionTimeout());
     listeningTicks = 2 * ticks.of(config.electionTimeout()); // a state at rest is hashed after one
   }
 
@@ -50,13 +56,20 @@ final class SkipChecks {
     }
   }
 
-  void onTick(StatusView.View view, long tick) {
+  void onTick(StatusView status, long tick) {
+    StatusView.View view = status.view();
     bad.mark().onTick(tick, markTicks);
-    if (!view.leaderNode().equals(leader)) {
-      leader = view.leaderNode();
+    boolean awaitsMember =
+        tick < patienceTicks && bad.nextNamedSlot() > 0 && !status.absent().isEmpty();
+    boolean isNewLeader = !view.leaderNode().equals(leader);
+    leader = view.leaderNode();
+    hasMet |= tick >= patienceTicks || (!awaitsMember && leader.isPresent());
+    // Peers that have heard an objection may stop at the command, and leave no quorum.
+    boolean hasObjected = hasMet && applier.isObjecting();
+    if (!hasObjected && (awaitsMember || isNewLeader)) {
       listenedTick = Long.MAX_VALUE;
     }
-    if (leader.isPresent()) {
+    if (hasObjected || leader.isPresent()) {
       if (tick >= listenedTick) {
         applier.onListened();
       }

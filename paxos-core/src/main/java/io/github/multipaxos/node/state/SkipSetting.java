@@ -25,7 +25,7 @@ final class SkipSetting {
   private final List<CommandName> found = new CopyOnWriteArrayList<>();
   private final List<CommandName> refused = new CopyOnWriteArrayList<>();
   private int passed;
-  private long nextSlot;
+  private volatile long nextSlot;
 
   /**
    * Creates the setting.

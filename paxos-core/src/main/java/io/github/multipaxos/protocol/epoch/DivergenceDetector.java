@@ -123,7 +123,8 @@ public final class DivergenceDetector {
               + hash.slot()
               + " no majority of the replicas has the same state: "
               + hashes
-              + "; the state machine is not deterministic: its results or digests differ. Stop"
+              + "; if a member has just got a new release, stop it, and start all with the previous"
+              + " one. Otherwise the state machine is not deterministic: its results or digests differ. Stop"
               + " all nodes and fix it. Then choose the node whose state is to be kept, replace the"
               + " snapshot files in the data directories of the other nodes by copies of its own,"
               + " and start all nodes again");

@@ -228,7 +228,7 @@ class SkippedCommandsTest {
     }
 
     void await(BooleanSupplier condition) {
-      for (int tick = 0; tick < 1000 && !condition.getAsBoolean(); tick++) {
+      for (int tick = 0; tick < 2000 && !condition.getAsBoolean(); tick++) {
         nodes.advance(SlowTicks.TICK);
       }
       assertThat(condition.getAsBoolean()).as("the awaited condition").isTrue();
@@ -467,6 +467,27 @@ class SkippedCommandsTest {
     corrected.add(3);
     cluster.restart("", 3);
     assertThat(textOf(cluster, 3)).isEqualTo("a!b");
+  }
+
+  @Test
+  void waitForAMemberThatIsRestartedLate() {
+    corrected.add(1);
+    cluster.found();
+    cluster.nodes.driver().elect(1);
+    cluster.write("!");
+    String setting = settingIn(cluster.failure(2));
+    cluster.failure(3);
+    cluster.nodes.advance(Duration.ofSeconds(1));
+    cluster.nodes.kill(1);
+    corrected.clear();
+    cluster.keepsPower = true;
+
+    cluster.restart(setting, 2, 3);
+    cluster.nodes.advance(SlowTicks.config(0).electionTimeout().multipliedBy(20));
+    cluster.restart(setting, 1);
+
+    assertThat(nameIn(cluster.failure(2))).isEqualTo(setting);
+    assertThat(nameIn(cluster.failure(3))).isEqualTo(setting);
   }
 
   private void restartAllUnder(int leader, String setting) {
