@@ -122,7 +122,9 @@ final class SettingKeys {
         alike.stream()
             .filter(it -> plain(it).equals(spelt) && (spelt.contains("-") || name.contains(it)))
             .toList();
-    if (exact.size() != 1) {
+    // Groups that differ only in the kind of separator share all keys that can do no harm.
+    boolean isOfOne = Values.letters(name).matches(".*(data|cluster|newin)");
+    if (exact.isEmpty() || (exact.size() > 1 && isOfOne)) {
       throw new IllegalArgumentException(
           "%s may mean any of the groups %s; %s"
               .formatted(

@@ -63,7 +63,9 @@ class SettingsTest {
     "PAXOS_GROUPS_ORDERBOOK_TICK, orderbook, order-book, with the exact name",
     "paxos.groups.orderBook.tick, order-book, orderbook, with the exact name",
     "PAXOS_GROUPS_T111_TICK, t1-11, t11-1, with the exact name",
-    "paxos.groups.a-b.tick, a-b, a_b, set it for all groups"
+    "paxos.groups.a-b.tick, a_b, a-b, yes",
+    "paxos.groups.a-b.new-in, a-b, a_b, set it for all groups",
+    "paxos.groups.a-b.data, a-b, a_b, set it for all groups"
   })
   void givesAKeyToTheOneGroupThatItCanMean(String key, String group, String other, String outcome) {
     Settings settings = Settings.of(Map.of(key, "1s"), "paxos");
