@@ -104,15 +104,16 @@ final class Founding {
     if (path.equals(usual) || !HostDirectory.hasLog(usual)) {
       return;
     }
-    if (!hasLog || lastStartIn(usual).compareTo(lastStartIn(path)) > 0) {
+    String setting = options.own(group).nameOf("data");
+    if (!hasLog) {
       throw new IOException(
-          "the log of the group '%s' is in %s, but %s names %s%s; move it there, or remove the setting"
-              .formatted(
-                  group,
-                  usual,
-                  options.own(group).nameOf("data"),
-                  path,
-                  hasLog ? ", whose log was last started earlier" : ""));
+          "the log of the group '%s' is in %s, but %s names %s; move it there, or remove the setting"
+              .formatted(group, usual, setting, path));
+    } else if (lastStartIn(usual).compareTo(lastStartIn(path)) > 0) { // else a copy was left behind
+      throw new IOException(
+          ("the group '%s' has a log both in %s and in %s, which %s names. Keep both, and move the"
+                  + " unwanted one away. If that is the second, also remove the setting")
+              .formatted(group, usual, path, setting));
     }
   }
 
@@ -137,12 +138,23 @@ final class Founding {
     }
     if (isRestored) {
       throw new IOException(
-          ("this host has no group '%1$s', and does not found it unasked, because it has groups that"
-                  + " were restored or recovered. If '%1$s' had data, stop the host, and add it with"
+          ("this host has no group '%1$s', and does not found it unasked, because it has a group that"
+                  + " was restored or recovered, or whose first replicas were all replaced."
+                  + " If '%1$s' had data, stop the host, and add it with"
                   + " 'paxos restore FILE --group %1$s'. If it is new, or you accept its loss, set"
                   + " %2$s=%3$s on every host")
               .formatted(group, options.own(group).nameOf("new-in"), options.cluster()));
     }
+  }
+
+  /** A host that still has a replica from its first start has kept its notes. */
+  private boolean hasFounded() {
+    return directory.notes().entrySet().stream()
+        .anyMatch(
+            it ->
+                !it.getValue().isAdded()
+                    && ReplicaIds.generationOf(it.getValue().replica()) == 0
+                    && !options.of(it.getKey()).has("new-in"));
   }
 
   private static boolean hasOrigin(Path directory) {
@@ -158,7 +170,7 @@ final class Founding {
     GroupNote note = directory.notes().get(group);
     if (note == null
         ? !HostDirectory.isRestored(path)
-        : ReplicaIds.generationOf(note.replica()) == 0) {
+        : ReplicaIds.generationOf(note.replica()) == 0 || (note.isAdded() && hasFounded())) {
       return false;
     }
     Optional<ClusterConfiguration> members;

@@ -42,7 +42,8 @@ class GroupSettingsTest {
       hosts.found("a");
 
       assertThatThrownBy(() -> hosts.start(1, "a", setting))
-          .hasMessageContaining("started earlier");
+          .hasMessageContainingAll("has a log both in", "Keep both")
+          .hasMessageNotContaining("move it there");
 
       Files.setLastModifiedTime(hosts.data(1).resolve("groups/a/identity"), FileTime.fromMillis(0));
       hosts.add(1, "a");
@@ -66,6 +67,15 @@ class GroupSettingsTest {
           .hasMessageContaining("may mean any of the groups [a-b, ab]");
       assertThatThrownBy(() -> hosts.start(1, "c-d cd", both[0], both[1], "groups.cd.tick=20ms"))
           .hasMessageContaining("were taken for 'c-d'");
+    }
+  }
+
+  @Test
+  void groupsThatDifferInTheKindOfSeparatorShareASetting() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("a-b a_b")) {
+      hosts.start(1, "a-b a_b", "groups.a-b.operation-timeout=20s");
+
+      assertThat(hosts.plus(1, "a_b", 1)).isOne();
     }
   }
 }

@@ -176,6 +176,30 @@ class RestoredHostTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {GROUPS, "stock orders"})
+  void foundsAGroupUnaskedIfTheReplicasOfAnotherWereOnlyReplaced(String groups) throws IOException {
+    hosts = new VirtualHosts(root, 3).found(groups);
+    hosts.plus(1, "orders", 1);
+    for (int id : List.of(1, 2, 3)) {
+      hosts.lose(id, "groups/orders");
+      hosts.start(id, groups, "groups.orders.generation=1");
+      var change =
+          hosts
+              .node(id % 3 + 1, "orders")
+              .changeMembers(to -> to.replace(id, 10_000 + id, hosts.address(id)));
+      hosts.until(change::isDone);
+      change.join();
+      hosts.plus(id, "orders", 1);
+    }
+
+    for (int id : List.of(1, 2, 3)) {
+      hosts.add(id, "late");
+    }
+
+    assertThat(hosts.plus(1, "late", 1)).isOne();
+  }
+
   @Test
   void continuesAnInterruptedRestoreOnlyFromTheSameBackup() throws IOException {
     found();
