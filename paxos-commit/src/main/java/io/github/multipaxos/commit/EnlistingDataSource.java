@@ -193,14 +193,16 @@ public final class EnlistingDataSource implements DataSource {
    */
   public String getUrl() {
     String url = resource.setting("getUrl", "getURL");
-    if (url == null) {
+    String told = url == null ? null : LOGIN.matcher(url).replaceAll("").replaceFirst("[?&]$", "");
+    if (told == null || told.contains("=***")) { // MariaDB's mask for the password of a key store
       throw new IllegalStateException(
           "the XADataSource of "
               + this
-              + " has no getUrl(); give the migrations a URL or a data source of their own, as with"
+              + (told == null ? " has no getUrl()" : " hides a password in its URL")
+              + "; give the migrations a URL or a data source of their own, as with"
               + " spring.flyway.url");
     }
-    return LOGIN.matcher(url).replaceAll("").replaceFirst("[?&]$", "");
+    return told;
   }
 
   /**

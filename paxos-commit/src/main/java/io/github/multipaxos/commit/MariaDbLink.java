@@ -129,7 +129,8 @@ final class MariaDbLink extends JdbcLink {
       throws SQLException, XAException {
     limitWaits(deadlineNanos);
     setAutoCommit(connection(), false);
-    mode.declare(connection()); // for the next transaction
+    // For the next transaction. Of the two drivers, only MySQL's passes setReadOnly to the server.
+    new Mode(mode.isolation(), mode.isReadOnly() && !isOwnDriver).declare(connection());
     xa().start(branch, XAResource.TMNOFLAGS);
     checkSession();
   }

@@ -419,6 +419,20 @@ class JakartaTransactionsTest {
   }
 
   @Test
+  void tellsNoUrlWithAMaskedPassword() {
+    XADataSource driver =
+        Database.source(
+            "jdbc:mariadb://127.0.0.1:" + Loopback.freePort() + "/shop?keyStorePassword=secret");
+    // The driver masks its URL from its first attempt on.
+    assertThatThrownBy(driver::getXAConnection).isInstanceOf(SQLException.class);
+    try (AtomicCommit own = AtomicCommit.builder(coordination).resource("c", driver).start()) {
+      var source = new EnlistingDataSource(new JakartaTransactions(own, LONG), "c", 1, LONG);
+
+      assertThatThrownBy(source::getUrl).hasMessageContaining("give the migrations a URL");
+    }
+  }
+
+  @Test
   void saysThatItIsClosed() {
     commit.close();
 

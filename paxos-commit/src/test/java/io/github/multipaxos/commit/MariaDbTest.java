@@ -190,8 +190,8 @@ class MariaDbTest extends TwoDatabases {
   @ValueSource(strings = {"mariadb", "mysql"})
   void aModeLastsForOneTransaction(String driver) throws Exception {
     AtomicCommit commit = coordinator(driver).commit;
-    int row = newRow();
     for (Mode mode : List.of(new Mode(Connection.TRANSACTION_READ_COMMITTED, true), Mode.USUAL)) {
+      int row = newRow();
       try (Transaction transaction = commit.begin(LONG)) {
         transaction.setMode(mode);
         Connection connection = transaction.connection("second");
@@ -207,10 +207,12 @@ class MariaDbTest extends TwoDatabases {
         transaction.commit();
 
         assertThat(after.equals(before)).as("repeats a read").isEqualTo(!mode.hasIsolation());
-        assertThat(refusal != null).as("refuses a change").isEqualTo(mode.isReadOnly());
+        assertThat(refusal != null)
+            .as("refuses a change")
+            .isEqualTo(mode.isReadOnly() && driver.equals("mysql"));
+        assertThat(count(server(), row)).isEqualTo(refusal == null ? 1 : 0);
       }
     }
-    assertThat(count(server(), row)).isOne();
   }
 
   @Test
