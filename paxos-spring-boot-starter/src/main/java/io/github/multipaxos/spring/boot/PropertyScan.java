@@ -2,6 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,14 +15,16 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the properties {@code paxos.*} that are in effect. Spring's binder does not serve: bound to
@@ -49,6 +52,8 @@ final class PropertyScan {
   /** For each source, the keys of groups that look overridden, but may be of another group. */
   private final List<Map<String, Object>> hidden = new ArrayList<>();
 
+  private final List<Prefixed> prefixed = new ArrayList<>();
+
   /** The keys that a source of higher precedence has set. */
   private final Set<String> taken = new HashSet<>();
 
@@ -75,7 +80,29 @@ final class PropertyScan {
     for (Map<String, Object> values : scan.hidden) {
       settings = settings.or(none.with(values, "paxos"));
     }
+    for (Prefixed each : scan.prefixed) {
+      each.requireHarmless(none, settings);
+    }
     return settings;
+  }
+
+  /** Spring would bind such a variable. To obey it now could move a member's data. */
+  private record Prefixed(String name, String own, String value) {
+    void requireHarmless(Settings none, Settings all) {
+      Settings given;
+      try {
+        given = none.with(Map.of(own, value), "paxos");
+      } catch (IllegalArgumentException e) {
+        return; // not a setting
+      }
+      for (String key : given.givenKeys()) { // a placeholder may have passed it on
+        if (!given.get(key, it -> it).equals(all.get(key, it -> it))) {
+          throw new IllegalArgumentException(
+              "%s is not read, because the starter's variables take no environment prefix; call it %s"
+                  .formatted(name, own));
+        }
+      }
+    }
   }
 
   private void add(PropertySource<?> source) {
@@ -85,7 +112,7 @@ final class PropertyScan {
       Set<String> keys = new HashSet<>();
       hidden.add(new LinkedHashMap<>());
       for (String name : namesIn(source)) {
-        refusePrefix(name, source);
+        notePrefix(name, source);
         if (OWN.matcher(name).matches()
             && isWanted.test(keyOf(name))
             && !isPassedOver(name, source)) {
@@ -96,15 +123,25 @@ final class PropertyScan {
     }
   }
 
-  /** Spring would bind such a variable. To obey it now could move a member's data. */
-  private static void refusePrefix(String name, PropertySource<?> source) {
-    String prefix = source instanceof OriginLookup<?> lookup ? lookup.getPrefix() : null;
+  /** Spring Boot 4 has moved the method to another interface. */
+  private static @Nullable String prefixOf(PropertySource<?> source) {
+    for (Class<?> type : ClassUtils.getAllInterfacesForClassAsSet(source.getClass())) {
+      if (type.getName().startsWith("org.springframework.boot.")) {
+        Method getter = ClassUtils.getMethodIfAvailable(type, "getPrefix");
+        if (getter != null) {
+          return (String) ReflectionUtils.invokeMethod(getter, source);
+        }
+      }
+    }
+    return null;
+  }
+
+  private void notePrefix(String name, PropertySource<?> source) {
+    String prefix = prefixOf(source);
     if (prefix != null && name.matches("(?i)" + Pattern.quote(prefix) + "_paxos_.+")) {
       String own = name.substring(prefix.length() + 1);
-      if (!source.containsProperty(own)) {
-        throw new IllegalArgumentException(
-            "%s is not read, because the starter's variables take no environment prefix; call it %s"
-                .formatted(name, own));
+      if (isWanted.test(keyOf(own)) && !source.containsProperty(own)) {
+        prefixed.add(new Prefixed(name, own, String.valueOf(source.getProperty(name))));
       }
     }
   }

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.env.SystemEnvironmentPropertySourceEnvironmentPostProcessor;
 import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
@@ -71,20 +72,38 @@ class PaxosPropertiesTest {
     assertThat(own.get("members", Members::parse)).contains(Members.parse("1=a:1,2=x:1"));
   }
 
-  @Test
-  void refusesAVariableWithThePrefixOfTheApplication() {
+  private Settings readWithPrefix(Map<String, Object> variables, Map<String, Object> file) {
     StandardEnvironment environment = new StandardEnvironment();
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     environment
         .getPropertySources()
-        .replace(name, new SystemEnvironmentPropertySource(name, Map.of("SHOP_PAXOS_DATA", "/x")));
+        .replace(name, new SystemEnvironmentPropertySource(name, variables));
+    environment.getPropertySources().addLast(new MapPropertySource("file", file));
     SpringApplication application = new SpringApplication();
     application.setEnvironmentPrefix("shop");
     new SystemEnvironmentPropertySourceEnvironmentPostProcessor()
         .postProcessEnvironment(environment, application);
+    return PaxosProperties.of(environment, warnings::add).settings();
+  }
 
-    assertThatThrownBy(() -> PaxosProperties.of(environment, warnings::add))
-        .hasMessageContainingAll("SHOP_PAXOS_DATA", "call it PAXOS_DATA");
+  @Test
+  void refusesAVariableWithThePrefixOfTheApplication() {
+    for (var file : List.<Map<String, Object>>of(Map.of(), Map.of("paxos.data", "/y"))) {
+      assertThatThrownBy(() -> readWithPrefix(Map.of("SHOP_PAXOS_DATA", "/x"), file))
+          .hasMessageContainingAll("SHOP_PAXOS_DATA", "call it PAXOS_DATA");
+    }
+  }
+
+  @Test
+  void admitsAVariableWithThePrefixThatIsPassedOnOrMeansNothing() {
+    Map<String, Object> data = Map.of("SHOP_PAXOS_DATA", "/x");
+    Map<String, Object> links =
+        Map.of("SHOP_PAXOS_SERVICE_HOST", "a", "SHOP_PAXOS_PORT", "tcp://a:1");
+
+    assertThat(readWithPrefix(data, Map.of("paxos.data", "${SHOP_PAXOS_DATA}")).path("data"))
+        .contains(Path.of("/x"));
+    assertThat(readWithPrefix(data, Map.of("paxos.enabled", "false")).has("data")).isFalse();
+    assertThat(readWithPrefix(links, Map.of()).givenKeys()).isEmpty();
   }
 
   @Test
