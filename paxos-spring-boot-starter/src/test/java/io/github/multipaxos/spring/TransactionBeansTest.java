@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -206,6 +207,33 @@ class TransactionBeansTest {
               assertThat(context.getBean(JtaTransactionManager.class).getDefaultTimeout())
                   .isEqualTo(77);
             });
+  }
+
+  @Configuration
+  static class Subclass {
+    @Bean
+    JtaTransactionManager transactionManager(
+        JakartaTransactions transactions, Environment environment) {
+      JtaTransactionManager manager = new JtaTransactionManager(transactions, transactions) {};
+      manager.setAllowCustomIsolationLevels(environment.containsProperty("any-level"));
+      return manager;
+    }
+  }
+
+  @Test
+  void admitsASubclassOfTheManagerForJtaUnlessItIgnoresIsolationLevels() {
+    shop()
+        .withUserConfiguration(Subclass.class)
+        .run(
+            context -> {
+              String inside =
+                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                      .execute(status -> describe(context.getBean(Shop.class).usual()));
+              assertThat(inside).isEqualTo("ORDERS, auto-commit false");
+            });
+    assertFails(
+        shop().withUserConfiguration(Subclass.class).withPropertyValues("any-level=true"),
+        "'transactionManager' would ignore isolation levels");
   }
 
   private static int isolationOf(DataSource source) {

@@ -115,7 +115,17 @@ final class AtomicTransactionManager extends JtaTransactionManager {
     try {
       entities.begin(status.isNewTransaction(), definition.isReadOnly());
     } catch (RuntimeException e) {
-      rollback(status);
+      // Without what was suspended, which Spring resumes when this method throws.
+      rollback(
+          new DefaultTransactionStatus(
+              status.getTransactionName(),
+              scope,
+              status.isNewTransaction(),
+              true,
+              status.isNested(),
+              status.isReadOnly(),
+              status.isDebug(),
+              null));
       throw new CannotCreateTransactionException("an EntityManager could not join", e);
     }
   }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -208,12 +209,25 @@ final class EntityManagers
     return manager.getDelegate().getClass().getName().startsWith("org.hibernate.");
   }
 
+  /** Returns whether it has changes to flush, which only Hibernate tells. */
+  static Optional<Boolean> isDirty(EntityManager manager) {
+    return isHibernate(manager)
+        ? Optional.ofNullable(
+            (Boolean)
+                ReflectionUtils.invokeMethod(
+                    ClassUtils.getMethod(apiOf(manager), "isDirty"), manager.getDelegate()))
+        : Optional.empty();
+  }
+
   /** Calls a method of Hibernate's session, whose type this module cannot name. */
   private static void call(EntityManager manager, String name, Class<?> type, Object argument) {
-    Object session = manager.getDelegate();
-    Class<?> api =
-        ClassUtils.resolveClassName("org.hibernate.Session", session.getClass().getClassLoader());
-    ReflectionUtils.invokeMethod(ClassUtils.getMethod(api, name, type), session, argument);
+    ReflectionUtils.invokeMethod(
+        ClassUtils.getMethod(apiOf(manager), name, type), manager.getDelegate(), argument);
+  }
+
+  private static Class<?> apiOf(EntityManager manager) {
+    return ClassUtils.resolveClassName(
+        "org.hibernate.Session", manager.getDelegate().getClass().getClassLoader());
   }
 
   /** Opens its entity manager at the first use, for which a method may choose a tenant. */

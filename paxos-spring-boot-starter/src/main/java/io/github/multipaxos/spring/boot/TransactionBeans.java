@@ -76,8 +76,9 @@ final class TransactionBeans {
 
     @Bean
     @Lazy(false)
-    SmartInitializingSingleton paxosPersistenceUnitCheck(ListableBeanFactory beans) {
-      return () -> OtherManagers.check(beans);
+    SmartInitializingSingleton paxosPersistenceUnitCheck(
+        ListableBeanFactory beans, OtherManagers others) {
+      return () -> others.check(beans);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package io.github.multipaxos.parity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.parity.Cases.Case;
@@ -16,9 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import javax.sql.XADataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -37,11 +41,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Runs all {@link Cases} under Spring Boot's own manager with one database, and under ours with
@@ -281,5 +295,153 @@ class ParityIT {
     assertThat(Stream.of(boots, ours))
         .map(it -> new Cases(it).orders.queryForObject("SELECT who FROM migration", String.class))
         .containsExactly("migrator", "migrator");
+  }
+
+  /** Returns Spring's proxy, as a method does that declares a plain factory as its bean. */
+  private static EntityManagerFactory factory(String database, boolean isJta) {
+    var bean = new LocalContainerEntityManagerFactoryBean();
+    bean.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+    bean.setPackagesToScan(Invoice.class.getPackageName());
+    if (isJta) {
+      String key = "hibernate.transaction.jta.platform";
+      bean.setJtaDataSource(ours.getBean(database, DataSource.class));
+      bean.getJpaPropertyMap()
+          .put(key, ours.getBean(EntityManagerFactory.class).getProperties().get(key));
+    } else {
+      bean.setDataSource(ours.getBean(database, DataSource.class));
+    }
+    bean.afterPropertiesSet();
+    return bean.getObject();
+  }
+
+  private static EntityManagerFactory unwrap(EntityManagerFactory proxy) {
+    return ((EntityManagerFactoryInfo) proxy).getNativeEntityManagerFactory();
+  }
+
+  private static GenericApplicationContext child(Map<String, Object> beans) {
+    GenericApplicationContext child = new GenericApplicationContext(ours);
+    beans.forEach(child.getBeanFactory()::registerSingleton);
+    child.refresh();
+    return child;
+  }
+
+  private static TransactionTemplate atomic() {
+    return new TransactionTemplate(ours.getBean(PlatformTransactionManager.class));
+  }
+
+  private static void inView(EntityManagerFactory factory, Consumer<EntityManager> request) {
+    try (EntityManager manager = factory.createEntityManager()) {
+      TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(manager));
+      request.accept(manager);
+    } finally {
+      TransactionSynchronizationManager.unbindResourceIfPossible(factory);
+    }
+  }
+
+  private static List<Long> paid() {
+    return direct("orders").queryForList("SELECT id FROM invoice WHERE paid", Long.class);
+  }
+
+  @Test
+  void servesAPlainFactoryOfSpringOrOfTheProvider() {
+    try (EntityManagerFactory proxy = factory("orders", true)) {
+      for (EntityManagerFactory factory : List.of(proxy, unwrap(proxy))) {
+        reset(ours);
+        GenericApplicationContext child = child(Map.of("plain", factory));
+        try (child) {
+          inView(
+              factory,
+              manager -> {
+                Invoice invoice = manager.find(Invoice.class, 1L);
+                atomic().executeWithoutResult(status -> invoice.paid = true);
+              });
+        }
+
+        assertThat(paid()).containsExactly(1L);
+      }
+    }
+  }
+
+  @Test
+  void admitsALocalUnitOnlyWithItsManagerAndLosesNoneOfItsEntities() {
+    reset(ours);
+    try (EntityManagerFactory factory = factory("orders", false)) {
+      for (EntityManagerFactory each : List.of(factory, unwrap(factory))) {
+        assertThatThrownBy(() -> child(Map.of("local", each)))
+            .hasMessageContaining("'local' takes no part in transactions");
+      }
+      var own = new JpaTransactionManager(factory);
+      EntityManager shared = SharedEntityManagerCreator.createSharedEntityManager(factory);
+      GenericApplicationContext child = child(Map.of("local", factory, "own", own));
+      try (child) {
+        new TransactionTemplate(own)
+            .executeWithoutResult(
+                status -> {
+                  shared.find(Invoice.class, 1L).paid = true;
+                  atomic().executeWithoutResult(inner -> {});
+                });
+        assertThatThrownBy(
+                () -> atomic().executeWithoutResult(status -> shared.persist(new Invoice(3))))
+            .hasMessageContaining("'transactionManager' cannot save");
+      }
+
+      assertThat(paid()).containsExactly(1L);
+    }
+  }
+
+  @Test
+  void admitsALocalManagerOfADatabaseWithoutEntitiesAndLosesNone() {
+    Cases cases = reset(ours);
+    var ofOrders = new DataSourceTransactionManager(ours.getBean("orders", DataSource.class));
+    assertThatThrownBy(() -> child(Map.of("left", ofOrders)))
+        .hasMessageContainingAll("'left'", "would lose changes");
+    var ofStock = new DataSourceTransactionManager(ours.getBean("stock", DataSource.class));
+    EntityManagerFactory factory = ours.getBean(EntityManagerFactory.class);
+    EntityManager shared = SharedEntityManagerCreator.createSharedEntityManager(factory);
+    Consumer<Boolean> reserve =
+        pays ->
+            new TransactionTemplate(ofStock)
+                .executeWithoutResult(
+                    status -> {
+                      cases.stock.update("INSERT INTO reserved VALUES (?)", pays ? 2 : 1);
+                      shared.find(Invoice.class, 1L).paid = pays;
+                    });
+
+    GenericApplicationContext child = child(Map.of("local", ofStock));
+    try (child) {
+      reserve.accept(false);
+      assertThatThrownBy(() -> reserve.accept(true)).hasMessageContaining("'local' cannot save");
+      assertThatThrownBy(() -> inView(factory, any -> reserve.accept(true)))
+          .hasMessageContaining("'local' cannot save");
+    }
+
+    assertThat(direct("stock").queryForList("SELECT id FROM reserved", Long.class))
+        .containsExactly(1L);
+  }
+
+  @Test
+  void goesOnWithTheOuterTransactionIfAnEntityManagerCannotJoinTheInner() {
+    Cases cases = reset(ours);
+    EntityManagerFactory factory = ours.getBean(EntityManagerFactory.class);
+    EntityManager closed = factory.createEntityManager();
+    closed.close();
+    TransactionTemplate inner = atomic();
+    inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+    atomic()
+        .executeWithoutResult(
+            status -> {
+              Object own = TransactionSynchronizationManager.unbindResource(factory);
+              TransactionSynchronizationManager.bindResource(
+                  factory, new EntityManagerHolder(closed));
+              assertThatThrownBy(() -> inner.executeWithoutResult(any -> {}))
+                  .hasMessageContaining("could not join");
+              TransactionSynchronizationManager.unbindResource(factory);
+              TransactionSynchronizationManager.bindResource(factory, own);
+              cases.stock.update("INSERT INTO reserved VALUES (1)");
+            });
+
+    assertThat(direct("stock").queryForList("SELECT id FROM reserved", Long.class))
+        .containsExactly(1L);
   }
 }
