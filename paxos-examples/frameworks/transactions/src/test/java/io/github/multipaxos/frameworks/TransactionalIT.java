@@ -352,7 +352,7 @@ class TransactionalIT {
     var check = beans.getBean("paxosPersistenceUnitCheck", SmartInitializingSingleton.class);
     for (Object leftover :
         List.of(
-            new DataSourceTransactionManager(stock.getDataSource()),
+            new DataSourceTransactionManager(context.getBean(DataSource.class)),
             new JpaTransactionManager(context.getBean(EntityManagerFactory.class)))) {
       beans.registerSingleton("leftover", leftover);
       try {
