@@ -283,6 +283,7 @@ class TransactionalIT {
     var beans = (DefaultListableBeanFactory) context.getBeanFactory();
     var check = beans.getBean("paxosPersistenceUnitCheck", SmartInitializingSingleton.class);
     beans.registerSingleton("local", unit);
+    beans.clearMetadataCache(); // Spring remembers the names of the factories from its start
     try {
       assertThatThrownBy(check::afterSingletonsInstantiated)
           .hasMessageContainingAll("'local'", "jta(true)");
