@@ -114,6 +114,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
     this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart, inbox);
     this.replayCheck = new ReplayCheck(log.facts().orElse(null));
+    schedule.awaitCheckOf(replayCheck.slot());
     this.survey = new FailureSurvey<>(state, snapshots, observers, readable, this::readChosen);
     this.inbox = inbox;
     this.state = state;

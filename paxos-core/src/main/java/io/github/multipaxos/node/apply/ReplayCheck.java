@@ -51,7 +51,8 @@ public final class ReplayCheck {
   /** Stores the hash of the majority for the next start, and returns whether it was new. */
   public boolean remember(StateHash agreed) {
     boolean isNew = agreed.slot() >= stored.slot() && !agreed.equals(stored);
-    if (facts == null || !isNew || !HashPart.COMMANDS.isIn(agreed)) {
+    boolean showsState = HashPart.DIGEST.isIn(agreed) || HashPart.RESULTS.isIn(agreed);
+    if (facts == null || !isNew || !showsState) {
       return false;
     }
     stored = agreed;
@@ -84,7 +85,8 @@ public final class ReplayCheck {
             + " than the cluster had, so acknowledged commands have another effect now. Go back to"
             + " the previous release: an existing command may change only from a new command"
             + " version on. If only digest() or the form of results has changed, raise"
-            + " digestVersion(). To accept the new state, delete the file fact-agreed in the data"
+            + " digestVersion(). If the release is the same, apply() or restore() is not deterministic."
+            + " To accept the new state, delete the file fact-agreed in the data"
             + " directory of every member";
     if (hasPeers) {
       throw new StateMachineFailure(problem, null);

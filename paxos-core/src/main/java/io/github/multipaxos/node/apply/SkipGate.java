@@ -42,6 +42,7 @@ final class SkipGate {
   private long toldRound;
   private boolean isHeard;
   private volatile boolean isObjecting;
+  private volatile long objectedSlot;
   private long heardThrough;
   private long progressSlot;
   private long progressRound;
@@ -87,7 +88,7 @@ final class SkipGate {
 
   /** Called by any thread. */
   boolean isObjecting() {
-    return isObjecting;
+    return isObjecting && state.slot() < objectedSlot; // a fetched snapshot may have passed it
   }
 
   boolean hasWork() {
@@ -106,7 +107,10 @@ final class SkipGate {
   private void tellNews() throws IOException {
     if (hasNews()) {
       long slot = state.bad().nextNamedSlot();
-      Optional<StateHash> hash = state.lookAhead().withoutSkips(slot, log);
+      Optional<StateHash> hash =
+          state.bad().acceptsLossIn(slot) // this node will not have that hash
+              ? Optional.empty()
+              : state.lookAhead().withoutSkips(slot, log);
       hash.ifPresent(it -> inbox.accept(new Event.StateHashed(it)));
       isHeard = hash.isPresent();
       toldSlot = slot;
@@ -133,6 +137,7 @@ final class SkipGate {
     }
     if (state.bad().mark().hasApplied(heldSlot)) {
       tellNews();
+      objectedSlot = heldSlot;
       isObjecting =
           isHeard
               && state.configuration().membership().leaders().size() > 1

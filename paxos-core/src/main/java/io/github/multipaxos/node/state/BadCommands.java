@@ -89,6 +89,11 @@ public final class BadCommands<C> {
     return setting.nextSlot();
   }
 
+  /** Returns whether a command of this slot may be skipped although it has been applied. */
+  public boolean acceptsLossIn(long slot) {
+    return setting.acceptsLossIn(slot);
+  }
+
   /** Returns whether the setting names a command that stays. Called by any thread. */
   public boolean hasRefused() {
     return setting.hasRefused();

@@ -43,6 +43,11 @@ final class SkipSetting {
     return nextSlot;
   }
 
+  /** Returns whether a command of this slot may be skipped although it has been applied. */
+  boolean acceptsLossIn(long slot) {
+    return named.stream().anyMatch(it -> it.slot() == slot && it.acceptsLoss());
+  }
+
   /** Returns the last slot that may be skipped if a store has applied those through this one. */
   long lastSlotDespite(long heldThrough) {
     return named.stream()

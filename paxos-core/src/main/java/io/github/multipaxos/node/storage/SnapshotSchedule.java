@@ -50,6 +50,8 @@ public final class SnapshotSchedule {
   private static final long REQUESTED_INTERVAL_BYTES = 256L << 20;
 
   private final long everyBytes;
+  private long checkedSlot;
+  private boolean isUnchecked;
   private final long leastDueBytes; // spares most slots the question of the snapshot's size
   private final LongBinaryOperator storedBytes;
   private final LongSupplier newestBytes;
@@ -127,6 +129,7 @@ public final class SnapshotSchedule {
       onFailed();
     }
     bytes += decreeBytes;
+    isUnchecked = slot < checkedSlot;
     if (everyBytes > 0
         && slot - sizeCheckSlot >= sizeCheckInterval(leastDueBytes)
         && slot - sizeCheckSlot >= sizeCheckInterval(dueBytes())) {
@@ -196,6 +199,14 @@ public final class SnapshotSchedule {
     drawAdvance();
   }
 
+  /**
+   * Lets the growth of the log make no snapshot due before the slot at which the replay is checked
+   * (rule L10). A snapshot of a wrong replay would outlast the return to the previous release.
+   */
+  public void awaitCheckOf(long slot) {
+    checkedSlot = slot;
+  }
+
   /** Makes a snapshot due. Unlike a request, it stays due until it can begin. */
   public void force() {
     isForced = true;
@@ -223,7 +234,10 @@ public final class SnapshotSchedule {
         && (requested != null
             || isForced
             || isRetryDue
-            || (everyBytes > 0 && bytes >= leastDueBytes && bytes >= dueBytes()));
+            || (everyBytes > 0
+                && bytes >= leastDueBytes
+                && bytes >= dueBytes()
+                && (!isUnchecked || isShort)));
   }
 
   /**

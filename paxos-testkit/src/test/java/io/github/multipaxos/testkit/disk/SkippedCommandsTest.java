@@ -94,6 +94,7 @@ class SkippedCommandsTest {
   private static class Text implements OwningStateMachine<String, String> {
     String text = "";
     boolean isCorrected;
+    Runnable onLong = () -> {};
     final Timers<String> timers = new Timers<>();
 
     @Override
@@ -102,6 +103,10 @@ class SkippedCommandsTest {
         if (due.get().equals("@bad")) {
           throw new IllegalStateException("the hold is gone");
         }
+      }
+      if (command.startsWith("~")) {
+        onLong.run();
+        return "";
       }
       text += command;
       if (command.startsWith("@")) {
@@ -418,6 +423,37 @@ class SkippedCommandsTest {
       assertThat(nameIn(cluster.failure(id))).isEqualTo(name);
     }
     cluster.restart(name + "-accept-loss", 1, 2, 3);
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(cluster, id).equals("ab"));
+  }
+
+  @Test
+  void acceptALossAlsoIfTheReplayOutlastsTheElection() {
+    corrected.addAll(List.of(1, 2, 3));
+    cluster.found();
+    for (int i = 0; i < 12; i++) {
+      cluster.write("~".repeat(500_000));
+    }
+    for (String command : List.of("a", "!", "b")) {
+      cluster.write(command);
+      cluster.nodes.advance(Duration.ofSeconds(2));
+    }
+    cluster.keepsPower = true;
+    corrected.clear();
+    cluster.restart("", 1, 2, 3);
+    String name = nameIn(cluster.failure(1));
+    List.of(2, 3).forEach(cluster::failure);
+
+    cluster.restart(name + "-accept-loss", 1, 2, 3);
+    for (int id : cluster.founders) {
+      texts.get(id).onLong = () -> cluster.nodes.process(id).holdStateMachine(true);
+    }
+    cluster.nodes.advance(SlowTicks.config(0).electionTimeout().multipliedBy(4));
+    for (int id : cluster.founders) {
+      assertThat(texts.get(id).text).as("the replay is under way").isEmpty();
+      texts.get(id).onLong = () -> {};
+      cluster.nodes.process(id).holdStateMachine(false);
+    }
 
     assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(cluster, id).equals("ab"));
   }

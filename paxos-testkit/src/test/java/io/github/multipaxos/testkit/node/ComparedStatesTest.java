@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,12 +38,12 @@ class ComparedStatesTest {
   private record Named(Set<String> names) implements Codec<Long> {
     @Override
     public byte[] encode(Long command) {
-      return Codec.longs().encode(command);
+      return Arrays.copyOf(Codec.longs().encode(command), command == 0 ? 500_000 : Long.BYTES);
     }
 
     @Override
     public Long decode(ByteBuffer bytes) {
-      return Codec.longs().decode(bytes);
+      return Codec.longs().decode(bytes.slice(bytes.position(), Long.BYTES));
     }
   }
 
@@ -146,6 +148,34 @@ class ComparedStatesTest {
 
     assertThat(List.of(1, 2, 3)).allMatch(id -> failure(id).contains("gives another state"));
     List.of(1, 2, 3).forEach(id -> deploy(id, first()));
+    assertThat(cluster.node(1).propose(1L).join()).isEqualTo(new Receipt(51));
+  }
+
+  /** Each start draws anew how early its snapshot comes, so one may be due in the replay. */
+  @Test
+  @SuppressWarnings("unchecked") // as in start
+  void takesNoSnapshotOfAReplayThatIsNotCheckedYet() {
+    found(true);
+    for (int i = 0; i < 12; i++) {
+      cluster.node(1).propose(0L).join(); // large, so that the log is read in several parts
+    }
+    cluster.advance(QUIET);
+    List.of(1, 2, 3).forEach(cluster::kill);
+
+    for (int id = 1; id <= 3; id++) {
+      Till<?> till = first();
+      till.fee = 1;
+      cluster.start(
+          id,
+          PaxosNode.builder((Till<Object>) till, new Named(Set.of("pay")))
+              .config(PaxosConfig.builder().snapshotBytes(1 << 19).build()));
+    }
+    cluster.advance(QUIET);
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> failure(id).contains("gives another state"));
+    List.of(1, 2, 3).forEach(id -> deploy(id, first()));
+    cluster.advance(QUIET);
+    assertThat(failure(1) + failure(2) + failure(3)).isEmpty();
     assertThat(cluster.node(1).propose(1L).join()).isEqualTo(new Receipt(51));
   }
 
