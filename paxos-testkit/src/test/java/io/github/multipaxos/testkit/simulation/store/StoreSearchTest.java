@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 class StoreSearchTest {
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 40 : 4);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 40 : 6);
 
   @Test
   void findsNothingAlthoughPowerFailsAndDisksAreDamagedOrFull() {
