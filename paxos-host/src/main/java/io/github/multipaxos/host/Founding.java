@@ -256,8 +256,8 @@ final class Founding {
     if (!isMeant || next.compareTo(lost.replica()) <= 0) {
       int generation = ReplicaIds.generationOf(lost.replica()) + 1;
       throw new IOException(
-          ("%s has no identity file, but this host has run the group '%s' before. Check the path, and that"
-                  + " the volume is mounted. If the directory is lost, set groups.%s.generation=%d, and"
+          ("%s has no identity file, but this host has run the group '%s' before. Check the path, the"
+                  + " group's setting data, and that the volume is mounted. If the directory is lost, set groups.%s.generation=%d, and"
                   + " then, in that group, replace member %s by %s. Only if the group is to begin"
                   + " anew, delete its directory and %s on every host")
               .formatted(

@@ -80,9 +80,10 @@ public final class ReplayCheck {
       return;
     }
     String problem =
-        "the replay of the log gives another state at slot "
+        "the replay of the log gives another state: at slot "
             + own.slot()
-            + " than the cluster had, so acknowledged commands have another effect now. Go back to"
+            + " it differs from what the cluster had, so acknowledged commands have another effect now."
+            + " Go back to"
             + " the previous release: an existing command may change only from a new command"
             + " version on. If only digest() or the form of results has changed, raise"
             + " digestVersion(). If the release is the same, apply() or restore() is not deterministic."
