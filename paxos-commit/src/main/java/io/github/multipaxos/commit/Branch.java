@@ -86,7 +86,7 @@ final class Branch {
           if (isFirst && link instanceof JdbcLink jdbc && jdbc.wasPooled()) {
             long third = (deadlineNanos - System.nanoTime()) / 3; // leaves time for another
             Duration limit = Duration.ofNanos(Math.min(third, JdbcLink.SILENCE.toNanos()));
-            jdbc.probe(() -> jdbc.start(id, mode, deadlineNanos), limit, threads);
+            jdbc.startPooled(() -> jdbc.start(id, mode, deadlineNanos), limit, threads);
           } else {
             link.start(id, mode, deadlineNanos);
           }

@@ -142,6 +142,23 @@ class JdbcLink implements Link {
   }
 
   /**
+   * Starts a branch if the connection answers in time. The start stays on the caller's thread, as
+   * wrappers of a data source may expect.
+   */
+  void startPooled(Exchange start, Duration limit, Executor threads)
+      throws SQLException, XAException {
+    probe(
+        () -> {
+          if (!connection.isValid(0)) {
+            throw new SQLException("the connection has broken while it was idle", "08006");
+          }
+        },
+        limit,
+        threads);
+    start.run();
+  }
+
+  /**
    * Makes the first calls after a time in the pool, in which a firewall may have forgotten the
    * connection. If it throws, they may still hang, and the link must be discarded.
    */

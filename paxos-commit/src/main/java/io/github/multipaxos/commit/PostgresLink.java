@@ -143,6 +143,13 @@ final class PostgresLink extends JdbcLink {
     mode.declare(connection());
   }
 
+  /** The start is its own probe, which saves a round trip. */
+  @Override
+  void startPooled(Exchange start, Duration limit, Executor threads)
+      throws SQLException, XAException {
+    probe(start, limit, threads);
+  }
+
   /** The socket's timeout saves two changes of thread. */
   @Override
   void probe(Exchange first, Duration limit, Executor threads) throws SQLException, XAException {
