@@ -114,14 +114,17 @@ class SnapshotIT {
   private static void fill(KvProcess node, int values, int keys) {
     String filler = "x".repeat(FILLER_BYTES);
     AtomicInteger written = new AtomicInteger();
-    JedisConnections.retrying(
-        node,
-        jedis -> {
-          for (int i = written.get(); i < values; i = written.incrementAndGet()) {
-            jedis.set("filler-" + i % keys, filler);
-          }
-          return written;
-        });
+    while (written.get() < values) { // in parts, because each call has a limit of time
+      int end = Math.min(values, written.get() + 250);
+      JedisConnections.retrying(
+          node,
+          jedis -> {
+            for (int i = written.get(); i < end; i = written.incrementAndGet()) {
+              jedis.set("filler-" + i % keys, filler);
+            }
+            return written;
+          });
+    }
   }
 
   private static long diskBytes(KvProcess node) {
