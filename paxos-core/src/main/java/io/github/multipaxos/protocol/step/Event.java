@@ -211,6 +211,14 @@ public sealed interface Event {
   record PeerDisconnected(NodeId peer) implements Event {}
 
   /**
+   * The transport has evidence that a peer's process has ended. This is only a hint, and may be
+   * false.
+   *
+   * @param peer the peer
+   */
+  record PeerGone(NodeId peer) implements Event {}
+
+  /**
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.
    *
    * @param to the candidate that requested the promise
