@@ -176,6 +176,11 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
+  public void gone(NodeId peer) {
+    receiver().gone(peer);
+  }
+
+  @Override
   public void confirmed(NodeId peer) {
     receiver().confirmed(peer);
   }

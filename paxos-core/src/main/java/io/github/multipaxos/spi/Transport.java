@@ -300,6 +300,20 @@ public interface Transport extends AutoCloseable {
     void disconnected(NodeId peer, String reason);
 
     /**
+     * Called after {@link #disconnected} if there is evidence that the peer's process has ended:
+     * all connections with it have closed, and an immediate attempt to connect again was refused,
+     * or closed without an answer. A timeout, a name that does not resolve and a failed handshake
+     * are no such evidence.
+     *
+     * <p>This is an optional hint. If the peer is the leader, and the links to the rest of a quorum
+     * have stayed open, the node does not wait for the election timeout. A false hint can cost an
+     * election, but no data.
+     *
+     * @since 0.1.0
+     */
+    default void gone(NodeId peer) {}
+
+    /**
      * Called when {@code peer} confirms this node's data directory: the peer has durably recorded
      * its identity and boot count, and has never seen another directory under this node's id.
      * Called before {@link #connected}, possibly several times.

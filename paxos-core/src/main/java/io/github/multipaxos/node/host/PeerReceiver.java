@@ -114,6 +114,11 @@ final class PeerReceiver implements Transport.Receiver {
   }
 
   @Override
+  public void gone(NodeId peer) {
+    group.put(new Event.PeerGone(peer));
+  }
+
+  @Override
   public void confirmed(NodeId peer) {
     votingAdmission.confirmed(peer, () -> founding.put(new Event.Admitted()));
   }

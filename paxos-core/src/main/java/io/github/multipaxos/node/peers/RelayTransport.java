@@ -32,6 +32,7 @@ public final class RelayTransport extends ForwardingTransport {
   private final PeerMemory peers;
   private final KnownPeers known;
   private final BrokenLinks brokenLinks;
+  private final GonePeers gonePeers;
   private final int heartbeatTicks;
   private final int electionTicks;
 
@@ -70,6 +71,7 @@ public final class RelayTransport extends ForwardingTransport {
     this.heartbeatTicks = heartbeatTicks;
     this.electionTicks = electionTicks;
     this.brokenLinks = new BrokenLinks(2 * electionTicks);
+    this.gonePeers = new GonePeers(self.node(), heartbeatTicks, electionTicks);
     this.routes = routes(members.majority());
   }
 
@@ -92,6 +94,9 @@ public final class RelayTransport extends ForwardingTransport {
       return;
     }
     tick = now;
+    for (NodeId peer : gonePeers.takeCredible(now, routes.membership())) {
+      super.gone(peer);
+    }
     Reachability reached = routes.update(now);
     boolean hasChanged = !Objects.equals(reached, reported);
     if (hasChanged || now - reportedTick >= heartbeatTicks) {
@@ -227,12 +232,20 @@ public final class RelayTransport extends ForwardingTransport {
   @Override
   public void connected(NodeId peer) {
     peers.of(peer).ifPresent(recorded -> bootIds.put(peer, recorded.bootId()));
+    gonePeers.onConnected(peer);
     super.connected(peer);
   }
 
   @Override
   public void disconnected(NodeId peer, String reason) {
     routes.onLost(peer);
+    gonePeers.onDisconnected(peer);
     super.disconnected(peer, reason);
+  }
+
+  /** Holds the hint back until {@link GonePeers} has judged it. */
+  @Override
+  public void gone(NodeId peer) {
+    gonePeers.onHint(peer);
   }
 }

@@ -103,6 +103,10 @@ final class Routes {
     }
   }
 
+  Membership membership() {
+    return membership;
+  }
+
   /** Returns all other members. */
   Set<NodeId> members() {
     return neighbours.keySet();

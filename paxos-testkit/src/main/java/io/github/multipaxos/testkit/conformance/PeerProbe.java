@@ -149,6 +149,11 @@ final class PeerProbe implements Transport.Receiver, AutoCloseable {
   }
 
   @Override
+  public synchronized void gone(NodeId peer) {
+    noteCall("gone");
+  }
+
+  @Override
   public synchronized void confirmed(NodeId peer) {
     noteCall("confirmed");
     confirmers.add(peer);

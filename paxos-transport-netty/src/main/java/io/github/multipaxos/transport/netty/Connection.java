@@ -23,6 +23,8 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,6 +67,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private TrafficCounter traffic = new TrafficCounter(); // replaced by the peer's once established
   private @Nullable TlsSession tls;
   private @Nullable CloseReason closeReason;
+  private boolean hasRead;
   private long receivedNanos;
   private long idleSinceNanos; // like receivedNanos, but reset while reads are paused
   private long frameNanos; // when the last frame was completed; reset while reads are paused
@@ -102,6 +105,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** Returns the address of the peer's socket, for log lines. */
   String remote() {
     return channel == null ? "unknown" : String.valueOf(channel.remoteAddress());
+  }
+
+  /** Returns the IP address of the peer's socket; null if there is none. */
+  @Nullable InetAddress remoteAddress() {
+    return channel != null && channel.remoteAddress() instanceof InetSocketAddress socket
+        ? socket.getAddress()
+        : null;
+  }
+
+  /** Returns whether the peer has sent a byte of a frame, or has completed the TLS handshake. */
+  boolean isAnswered() {
+    return hasRead || tls != null;
   }
 
   /** Returns whether the peer has sent anything in the last {@code withinNanos} nanoseconds. */
@@ -146,6 +161,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object bytes) {
     ByteBuf buffer = (ByteBuf) bytes;
     try {
+      hasRead = true;
       receivedNanos = idleSinceNanos = nanos.getAsLong();
       traffic.received(buffer.readableBytes());
       read(buffer.nioBuffer());

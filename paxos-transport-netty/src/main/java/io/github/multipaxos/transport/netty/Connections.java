@@ -13,11 +13,12 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.Future;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -85,34 +86,41 @@ final class Connections {
    * have changed. If the name has several addresses, the attempts use them in turn.
    *
    * @param attempt counts the attempts to connect to this member; selects the address to try
+   * @param known the address to try without a lookup; null to resolve the name
    * @param whenFailed receives the cause, on the event loop, if no connection is established. Later
    *     failures are reported to {@code handler}
    * @return the connection, which is not open yet; closing it aborts the attempt
    */
   Connection connect(
-      Member member, int attempt, ConnectionEvents handler, Consumer<Throwable> whenFailed) {
+      Member member,
+      int attempt,
+      @Nullable InetAddress known,
+      ConnectionEvents handler,
+      Consumer<Throwable> whenFailed) {
     Connection connection = connection(member.id(), handler);
-    resolver
-        .resolve(member.host())
-        .whenComplete(
-            (addresses, failure) ->
-                loops.execute(
-                    () -> {
-                      if (seat != null && seat.isClosed()) {
-                        return;
-                      }
-                      if (failure != null) {
-                        whenFailed.accept(failure);
-                      } else {
-                        InetAddress address = addresses[attempt % addresses.length];
-                        ChannelFuture socket =
-                            connect(
-                                new InetSocketAddress(address, member.port()),
-                                pipeline -> begin(pipeline, member, connection, whenFailed));
-                        socket.addListener(done -> report(done, whenFailed));
-                        abandonIfMoved(member.host(), address, socket, connection);
-                      }
-                    }));
+    CompletableFuture<InetAddress[]> lookup =
+        known == null
+            ? resolver.resolve(member.host())
+            : CompletableFuture.completedFuture(new InetAddress[] {known});
+    lookup.whenComplete(
+        (addresses, failure) ->
+            loops.execute(
+                () -> {
+                  if (seat != null && seat.isClosed()) {
+                    return;
+                  }
+                  if (failure != null) {
+                    whenFailed.accept(failure);
+                  } else {
+                    InetAddress address = addresses[attempt % addresses.length];
+                    ChannelFuture socket =
+                        connect(
+                            new InetSocketAddress(address, member.port()),
+                            pipeline -> begin(pipeline, member, connection, whenFailed));
+                    socket.addListener(done -> report(done, whenFailed));
+                    abandonIfMoved(member.host(), address, socket, connection);
+                  }
+                }));
     return connection;
   }
 
@@ -136,10 +144,10 @@ final class Connections {
           String reason = "the name has lost the address " + address.getHostAddress();
           connection.close(CloseReason.Kind.FAILED, reason);
           if (socket instanceof ChannelPromise connecting) {
-            connecting.tryFailure(new ConnectException(reason));
+            connecting.tryFailure(new NoRouteToHostException(reason));
           }
           if (socket.isSuccess() && socket.channel().pipeline().get(CALL) != null) {
-            socket.channel().pipeline().fireExceptionCaught(new ConnectException(reason));
+            socket.channel().pipeline().fireExceptionCaught(new NoRouteToHostException(reason));
           }
           socket.channel().close();
         };

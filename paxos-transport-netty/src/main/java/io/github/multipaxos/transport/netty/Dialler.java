@@ -9,10 +9,15 @@ import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -23,6 +28,10 @@ import org.slf4j.event.Level;
  * before its certificates expire, it opens a second connection. It switches to the second
  * connection as soon as the peer has read everything that was sent on the first. The switch
  * therefore does not lose or reorder messages.
+ *
+ * <p>The first attempt after a connected peer was lost is the <em>redial</em>. It tells whether the
+ * peer's process has ended, so it starts at once, and goes to the IP address of the lost
+ * connection: a lookup may be slow or fail, and another address may never have worked.
  *
  * <p>All methods are called by the event loop.
  */
@@ -53,6 +62,10 @@ final class Dialler implements ConnectionEvents {
   private int attempts;
   private long attemptNanos; // when the latest one began
   private Member dialled;
+  private @Nullable InetAddress reached; // by the latest connection, while its member is valid
+  private boolean isRedialDue;
+  private boolean isRedial; // the latest attempt, until it ends
+  private long nextRedialNanos = System.nanoTime();
   private boolean closed;
 
   Dialler(
@@ -101,6 +114,7 @@ final class Dialler implements ConnectionEvents {
   void setMember(Member moved) {
     if (!moved.equals(member)) {
       member = moved;
+      reached = null;
       retryNow();
     }
   }
@@ -134,12 +148,56 @@ final class Dialler implements ConnectionEvents {
     if (closed) {
       return;
     }
-    attempts++;
+    isRedial = isRedialDue;
+    isRedialDue = false;
+    if (turn != null && failLikeAnotherGroup(turn)) {
+      return;
+    }
     attemptNanos = System.nanoTime();
+    InetAddress known = isRedial ? reached : null;
     Member elsewhere = advertised;
-    dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
+    if (known == null) {
+      attempts++;
+      dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
+    }
     int attempt = elsewhere == null ? attempts : attempts / 2;
-    opening = connections.connect(dialled, attempt, this, this::failed);
+    opening = connections.connect(dialled, attempt, known, this, this::attemptFailed);
+  }
+
+  /** Ends the attempt without a call, if another group has just found the host gone. */
+  private boolean failLikeAnotherGroup(Turns.Caller caller) {
+    Throwable shared = caller.sharedFailure();
+    if (shared instanceof GroupCall.Declined) { // whose text names the other group
+      failed(GroupCall.noAnswer(caller.group(), Seat.hostOf(member.id())));
+    } else if (shared != null) {
+      failed(shared);
+    }
+    return shared != null;
+  }
+
+  private void attemptFailed(Throwable cause) {
+    boolean isHostAlive = cause instanceof GroupCall.Declined declined && declined.isAnswered();
+    if (turn != null && isRedial && isAbsence(cause) && !isHostAlive) {
+      turn.share(cause);
+    }
+    failed(cause);
+  }
+
+  /** Returns whether an attempt has reached the peer's machine, and has not found the peer. */
+  private static boolean isAbsence(Throwable cause) {
+    if (cause instanceof GroupCall.Declined declined) {
+      return declined.isAbsent();
+    }
+    return cause instanceof ConnectException
+        ? !(cause instanceof ConnectTimeoutException)
+        : cause instanceof IOException && CloseReason.textOf(cause).startsWith("Connection reset");
+  }
+
+  private void endRedial(boolean isAbsent) {
+    if (isRedial) {
+      isRedial = false;
+      link.redialFailed(isAbsent);
+    }
   }
 
   private void failed(Throwable cause) {
@@ -156,6 +214,7 @@ final class Dialler implements ConnectionEvents {
       endTurn(Turns.NO_ANSWER, false);
       unreachable(CloseReason.textOf(cause));
     }
+    endRedial(isAbsence(cause));
     scheduleRetry();
   }
 
@@ -169,6 +228,9 @@ final class Dialler implements ConnectionEvents {
   /** Logs for the parked groups too, which make no attempts. */
   private void declined(GroupCall.Declined declined, List<String> parked) {
     link.setProblem(declined.problem());
+    if (isRedial) {
+      return; // the host may be closing its groups one by one
+    }
     String others = String.join(",", parked.subList(0, Math.min(parked.size(), NAMED_GROUPS)));
     declinedKind = declined.topic() + " " + unreachable;
     log.infoThenWarn(
@@ -220,8 +282,18 @@ final class Dialler implements ConnectionEvents {
     } else if (!closed && retry == null) {
       renewing = false;
       long extra = turn == null ? 0 : turn.extraMillis();
-      retry = connections.schedule(backoff.nextMillis() + extra, this::dial);
+      retry = connections.schedule(pauseMillis() + extra, this::dial);
     }
+  }
+
+  /** A redial does not wait, unless connections close again and again. */
+  private long pauseMillis() {
+    long now = System.nanoTime();
+    if (!isRedialDue || now - nextRedialNanos < 0) {
+      return backoff.nextMillis();
+    }
+    nextRedialNanos = now + TimeUnit.MILLISECONDS.toNanos(backoff.maxMillis());
+    return 0;
   }
 
   /**
@@ -272,6 +344,10 @@ final class Dialler implements ConnectionEvents {
       return;
     }
     opening = null;
+    isRedial = false;
+    isRedialDue = false;
+    boolean isCurrent = dialled.equals(member) || dialled.equals(advertised);
+    reached = isCurrent ? established.remoteAddress() : null;
     if (turn != null && connections.isQuick(System.nanoTime() - attemptNanos)) {
       turn.speedUp();
     }
@@ -362,6 +438,7 @@ final class Dialler implements ConnectionEvents {
         turn.slowDown();
       }
       endTurn(null, !isSlow);
+      endRedial(reason.kind() == CloseReason.Kind.LOST && !ended.isAnswered());
     }
     link.closed(ended, reason);
     if (ended == connection) {
@@ -375,6 +452,7 @@ final class Dialler implements ConnectionEvents {
         return;
       }
       cancel(backoffReset);
+      isRedialDue = link.mayBeGone();
     } else if (ended == successor) {
       successor = null;
     }

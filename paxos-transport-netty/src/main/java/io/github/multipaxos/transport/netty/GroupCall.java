@@ -9,7 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,9 +29,11 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
     private final Kind kind;
     private final String topic;
     private final String obstacle;
+    private final boolean isAbsent;
 
-    private Declined(Kind kind, String topic, String obstacle, String reason) {
+    private Declined(Kind kind, String topic, String obstacle, boolean isAbsent, String reason) {
       super(reason);
+      this.isAbsent = isAbsent;
       this.kind = kind;
       this.topic = topic;
       this.obstacle = obstacle;
@@ -39,6 +41,16 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
 
     ConnectionProblem problem() {
       return new ConnectionProblem(kind, String.valueOf(getMessage()));
+    }
+
+    /** Returns whether the group does not run there, as far as this call can tell. */
+    boolean isAbsent() {
+      return isAbsent;
+    }
+
+    /** Returns whether the host has answered. */
+    boolean isAnswered() {
+      return kind != Kind.UNREACHABLE;
     }
 
     /** Returns the kind of log line. */
@@ -53,6 +65,7 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
   }
 
   private final String group;
+  private final int host;
   private final String peer;
   private final long timeoutMillis;
   private final Runnable addHandlers;
@@ -73,6 +86,7 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
       Runnable addHandlers,
       Consumer<Throwable> whenFailed) {
     this.group = group;
+    this.host = host;
     this.peer = "host " + host;
     this.timeoutMillis = timeout.toMillis();
     this.addHandlers = addHandlers;
@@ -137,16 +151,22 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
                   + "'; check that all hosts run compatible releases";
         };
     return new Declined(
-        Kind.REFUSED_BY_PEER, "answer " + answer.kind(), "revision " + answer.revision(), reason);
+        Kind.REFUSED_BY_PEER,
+        "answer " + answer.kind(),
+        "revision " + answer.revision(),
+        answer.kind() == Preface.UNKNOWN_GROUP,
+        reason);
   }
 
   /** A lone node closes the connection, and so does a proxy in front of a host that is down. */
-  private Declined noAnswer() {
+  static Declined noAnswer(String group, int host) {
     return new Declined(
         Kind.UNREACHABLE,
         "no host",
         "no host",
-        peer
+        true,
+        "host "
+            + host
             + " does not answer the call for group '"
             + group
             + "'; check that it is running and that its address is correct, also behind a proxy. If"
@@ -159,6 +179,7 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
         Kind.REFUSED_BY_PEER,
         "no host",
         "no host",
+        false,
         peer
             + " ends the call for group '"
             + group
@@ -168,14 +189,14 @@ final class GroupCall extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    boolean isReset = cause instanceof IOException && !(cause instanceof ConnectException);
-    fail(context, isReset ? noAnswer() : cause);
+    boolean isReset = cause instanceof IOException && !(cause instanceof NoRouteToHostException);
+    fail(context, isReset ? noAnswer(group, host) : cause);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (!isOver) {
-      fail(context, noAnswer());
+      fail(context, noAnswer(group, host));
     }
   }
 

@@ -38,6 +38,8 @@ final class PeerLink {
   private @Nullable Connection dialled;
   private @Nullable Connection accepted;
   private boolean connected;
+  private boolean mayBeGone; // it was connected, and has neither answered nor timed out since
+  private boolean isRedialRefused;
   private volatile @Nullable ConnectionProblem problem;
   private volatile @Nullable ConnectionProblem permanentRefusal;
 
@@ -51,6 +53,7 @@ final class PeerLink {
   /** Registers the outbound connection after its handshake. */
   void dialled(Connection connection, Peer peer) {
     permanentRefusal = null;
+    mayBeGone = false;
     connection.setTrafficCounter(traffic);
     replace(dialled, "replaced by a newer connection");
     dialled = connection;
@@ -80,6 +83,7 @@ final class PeerLink {
   @Nullable Connection accepted(Connection connection, Peer peer) {
     connection.setTrafficCounter(traffic);
     permanentRefusal = null;
+    mayBeGone = false;
     Connection earlier = accepted;
     boolean isRenewed = earlier != null && earlier.tls() != null && !isOther(earlier, peer);
     if (!isRenewed) {
@@ -107,12 +111,37 @@ final class PeerLink {
 
   /** Removes a closed connection, if it is the current inbound or outbound connection. */
   void closed(Connection connection, CloseReason reason) {
+    if (reason.kind() == CloseReason.Kind.TIMED_OUT) {
+      mayBeGone = false; // silence has many causes
+    }
     if (connection == dialled) {
       dialled = null;
     } else if (connection == accepted) {
       accepted = null;
     }
     update(connection, reason.detail());
+    reportIfGone();
+  }
+
+  /** Returns whether a refused redial would suggest that the peer's process has ended. */
+  boolean mayBeGone() {
+    return mayBeGone;
+  }
+
+  /** Takes the result of the first attempt after the outbound connection has closed. */
+  void redialFailed(boolean isRefused) {
+    if (dialled == null) {
+      isRedialRefused = isRefused;
+      reportIfGone();
+    }
+  }
+
+  /** Waits for the inbound connection too, whose last messages would revoke the hint. */
+  private void reportIfGone() {
+    if (mayBeGone && isRedialRefused && dialled == null && accepted == null) {
+      mayBeGone = false;
+      receiver.gone(node);
+    }
   }
 
   /**
@@ -189,6 +218,7 @@ final class PeerLink {
 
   /** Closes both connections. */
   void close() {
+    mayBeGone = false;
     if (dialled != null) {
       dialled.close(CloseReason.Kind.CLOSED, "this node closes");
     }
@@ -203,6 +233,10 @@ final class PeerLink {
    */
   private void update(Connection changed, String reason) {
     boolean both = dialled != null && accepted != null;
+    if (both) {
+      mayBeGone = true;
+      isRedialRefused = false;
+    }
     if (dialled != null) {
       problem = both ? null : ONE_WAY;
     } else if (connected) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Groups whose attempts have met the same <em>obstacle</em>, such as a dead peer, do not all
  * retry. One of them, the <em>scout</em>, does. The others are parked until it has another result.
+ * A group that finds a host gone shares that with all that wait for a turn, so that the last of
+ * them elects as early as the first.
  */
 final class Turns {
 
@@ -64,13 +66,18 @@ final class Turns {
   private void grant(Peer peer) {
     int limit = Math.min(peer.turns, Math.max(MIN_PER_PEER, MAX_PER_HOST / peers.size()));
     while (peer.running < limit && !peer.queued.isEmpty()) {
-      Iterator<Caller> first = peer.queued.iterator();
-      Caller next = first.next();
-      first.remove();
-      peer.running++;
-      next.isRunning = true;
-      next.attempt.run();
+      startNext(peer, null);
     }
+  }
+
+  private static void startNext(Peer peer, @Nullable Throwable sharedFailure) {
+    Iterator<Caller> first = peer.queued.iterator();
+    Caller next = first.next();
+    first.remove();
+    peer.running++;
+    next.isRunning = true;
+    next.sharedFailure = sharedFailure;
+    next.attempt.run();
   }
 
   /** One group's calls to one peer. It has at most one attempt at a time. */
@@ -79,12 +86,17 @@ final class Turns {
     private final Runnable attempt;
     private @Nullable Peer peer;
     private @Nullable String obstacle; // of the latest attempt
+    private @Nullable Throwable sharedFailure;
     private boolean isRunning;
     private boolean isRefused;
 
     private Caller(String group, Runnable attempt) {
       this.group = group;
       this.attempt = attempt;
+    }
+
+    String group() {
+      return group;
     }
 
     /** Asks for a turn to call the peer that has these addresses. */
@@ -138,6 +150,22 @@ final class Turns {
         if (peer != null && isRunning) {
           settle(peer, met, refused);
         }
+      }
+    }
+
+    /** Gives all groups that wait for this peer their turn at once, with this failure as result. */
+    void share(Throwable failure) {
+      synchronized (Turns.this) {
+        while (peer != null && !peer.queued.isEmpty()) {
+          startNext(peer, failure);
+        }
+      }
+    }
+
+    /** Returns the failure that was {@linkplain #share shared} with the current turn, if any. */
+    @Nullable Throwable sharedFailure() {
+      synchronized (Turns.this) {
+        return sharedFailure;
       }
     }
 

@@ -42,6 +42,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
   private final NettyTransport transport;
   private final Queue<Received> received = new ConcurrentLinkedQueue<>();
   private final Set<NodeId> connected = new ConcurrentSkipListSet<>();
+  private final Queue<Integer> gone = new ConcurrentLinkedQueue<>();
   private final Set<NodeId> confirmers = new ConcurrentSkipListSet<>();
   private final Queue<String> rejecters = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean full = new AtomicBoolean();
@@ -237,6 +238,19 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
     if (!connected.remove(peer)) {
       throw new IllegalStateException(peer + " disconnects, but was not connected");
     }
+  }
+
+  @Override
+  public void gone(NodeId peer) {
+    if (connected.contains(peer)) {
+      throw new IllegalStateException(peer + " is gone, but still connected");
+    }
+    gone.add(peer.value());
+  }
+
+  /** Returns the peer of each hint that a process has ended. */
+  List<Integer> hints() {
+    return List.copyOf(gone);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static io.github.multipaxos.transport.netty.Turns.MAX_PER_PEER;
 import static io.github.multipaxos.transport.netty.Turns.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,26 @@ class TurnsTest {
     callers.get(9).request(List.of("elsewhere:7001"));
 
     assertThat(running).containsExactly(callers.get(0), callers.get(7), callers.get(9));
+  }
+
+  @Test
+  void sharesAFailureWithAllThatWaitButNotWithTheirNextTurn() {
+    Throwable refused = new ConnectException();
+    request(PEER, 256);
+    request(List.of("elsewhere:7001"), 3);
+
+    callers.get(0).share(refused);
+
+    assertThat(running).hasSize(256 + Turns.FIRST_PER_PEER);
+    assertThat(callers.stream().filter(it -> it.sharedFailure() != null))
+        .containsExactlyElementsOf(callers.subList(Turns.FIRST_PER_PEER, 256));
+
+    callers.subList(0, 256).forEach(caller -> caller.ended(NO_ANSWER, false));
+    running.clear();
+    callers.get(9).request(PEER);
+
+    assertThat(running).containsExactly(callers.get(9));
+    assertThat(callers.get(9).sharedFailure()).isNull();
   }
 
   @Test
