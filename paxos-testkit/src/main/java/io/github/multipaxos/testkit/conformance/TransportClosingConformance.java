@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /**
  * Checks {@link io.github.multipaxos.spi.Transport#close}. Part of {@link TransportConformance}.
@@ -57,8 +59,9 @@ public interface TransportClosingConformance extends TransportFixture {
     }
   }
 
-  /** "Ends all threads of the transport." */
+  /** "Ends all threads of the transport." Runs alone, because it looks at the whole process. */
   @Test
+  @ResourceLock(Resources.GLOBAL)
   default void endsAllThreadsOnClose() throws Exception {
     Members members = newMembers(2);
     Set<Thread> before = Thread.getAllStackTraces().keySet();
@@ -79,6 +82,7 @@ public interface TransportClosingConformance extends TransportFixture {
     Set<Thread> threads = new HashSet<>(Thread.getAllStackTraces().keySet());
     threads.removeAll(before);
     threads.remove(Thread.currentThread());
+    threads.removeIf(it -> it.getName().equals("paxos-logging")); // belongs to the process
     return threads;
   }
 

@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** The same for a group of a host, whose loop and port go on when its transport closes. */
 @Tag("full")
@@ -39,6 +41,7 @@ class SharedPortConformanceTest extends NettyTransportConformanceTest {
 
   /** The threads belong to the host. */
   @Test
+  @ResourceLock(Resources.GLOBAL)
   @Override
   public void endsAllThreadsOnClose() throws Exception {
     closesHosts = true;

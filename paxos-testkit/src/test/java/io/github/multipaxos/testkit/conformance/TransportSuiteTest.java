@@ -10,11 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each check of the suite for transports fails on a transport made to break what it checks. */
 @Tag("full")
+@Isolated // one check looks at all threads
 class TransportSuiteTest {
 
   @ParameterizedTest
