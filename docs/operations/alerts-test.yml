@@ -454,6 +454,22 @@ tests:
               runbook: docs/operate/runbook.md#paxoscommandhangs
       - {alertname: PaxosCommandHangs, eval_time: 5m, exp_alerts: []}
 
+  - name: a group of a host sheds load half of the time, and another node does so once
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="OVERLOADED"}', values: '0x5 1 0 1 0 1 0 1 0 1 0x9'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="OVERLOADED"}', values: '0x9 1 0x12'}
+    alert_rule_test:
+      - {alertname: PaxosOverloaded, eval_time: 7m, exp_alerts: []}
+      - alertname: PaxosOverloaded
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a is offered more than it can finish, and rejects the excess"
+              runbook: docs/operate/runbook.md#paxosoverloaded
+      - {alertname: PaxosOverloaded, eval_time: 20m, exp_alerts: []}
+
   - name: two groups of a host have the warning SNAPSHOT_FAILED, and another node has a different one
     interval: 1m
     input_series:

@@ -174,6 +174,18 @@ groups:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} cannot take a snapshot, so its log grows"
           runbook: docs/operate/runbook.md#paxossnapshotfails
 
+      # The warning lasts a second, so the share of samples is the share of the time.
+      - alert: PaxosOverloaded
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(avg_over_time(paxos_warning{code="OVERLOADED"}[5m]), "cluster", "$1", "host_cluster", "(.+)")) > 0.25
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} is offered more than it can finish, and rejects the excess"
+          runbook: docs/operate/runbook.md#paxosoverloaded
+
       # Normal during a deployment, and for a while after it if the cluster is quiet.
       - alert: PaxosNotCompared
         expr: >-

@@ -56,6 +56,14 @@ public final class NodeWarning {
    */
   public static final String COMMAND_HANGS = "COMMAND_HANGS";
 
+  /**
+   * In the last second the node has rejected operations that could not finish in time. It stays
+   * ready.
+   *
+   * @since 0.1.0
+   */
+  public static final String OVERLOADED = "OVERLOADED";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

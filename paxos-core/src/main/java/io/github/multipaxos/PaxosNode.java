@@ -63,8 +63,15 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   private final RunningNode<C, R> node;
   private final Duration timeout;
   private final List<String> startWarnings;
+  private final boolean isUrgent;
 
   private PaxosNode(RunningNode<C, R> node, Duration timeout, List<String> startWarnings) {
+    this(node, timeout, startWarnings, false);
+  }
+
+  private PaxosNode(
+      RunningNode<C, R> node, Duration timeout, List<String> startWarnings, boolean isUrgent) {
+    this.isUrgent = isUrgent;
     this.startWarnings = startWarnings;
     this.node = node;
     this.timeout = timeout;
@@ -117,11 +124,15 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * thrown directly by this method, a refusal as an {@link InvalidCommandException}. The library
    * retries until the timeout, across leader changes, and applies the command at most once.
    *
+   * <p>Under more load than the cluster can take, commands wait on this node. One that cannot
+   * finish in time is rejected as {@link RejectionReason#OVERLOADED}, which is safe to retry after
+   * a pause.
+   *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
    */
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return node.propose(command, timeout);
+    return node.propose(command, timeout, isUrgent);
   }
 
   /** Runs a query with the default timeout; see {@link #read(Consistency, Function, Duration)}. */
@@ -154,7 +165,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    */
   public <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return node.read(consistency, query, timeout);
+    return node.read(consistency, query, timeout, isUrgent);
+  }
+
+  /**
+   * Returns a view of this node whose proposals and reads pass an overload: they overtake those
+   * that wait to be sent, and have a reserve above {@link PaxosConfig#maxPendingOperations}. Use it
+   * for the few cheap operations that keep a service alive, such as keep-alives and health checks.
+   * Many of them delay everything. All other methods, {@link #close} too, act on this node.
+   *
+   * @since 0.1.0
+   */
+  public PaxosNode<C, R> urgent() {
+    return new PaxosNode<>(node, timeout, startWarnings, true);
   }
 
   /**

@@ -43,6 +43,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.DOWNLOAD_FAILED,
           NodeWarning.NOT_COMPARED,
           NodeWarning.OPTIONS,
+          NodeWarning.OVERLOADED,
           NodeWarning.SHORTAGE,
           NodeWarning.SILENT_PEER,
           NodeWarning.SKIP_NOT_STORED,

@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 
 /**
  * Accepts proposals and reads from the threads of the application. Encodes commands, applies the
- * {@link OperationLimiter} limits, and completes the future of each operation with a result, a
- * {@link RejectedException} or an {@link OutcomeUnknownException} (rule C1).
+ * {@link OperationLimiter} limits and {@link Admission}, and completes the future of each operation
+ * with a result, a {@link RejectedException} or an {@link OutcomeUnknownException} (rule C1).
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -71,6 +71,7 @@ public final class ClientOperations<C, R> {
   private final EndListener proposalEnds;
   private final EndListener readEnds;
   private final OperationLimiter limiter;
+  private final Admissions admissions;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
   private volatile MembershipStatus memberStatus = MembershipStatus.MEMBER;
@@ -108,11 +109,15 @@ public final class ClientOperations<C, R> {
     this.proposals = new PendingOperations<>(limiter);
     this.reads = new PendingOperations<>(limiter);
     this.queue = new ProposalQueue<>(self, config.batchBytes(), proposals, inbox);
-    this.screen =
-        new ProposalScreen<>(
-            queue,
-            proposals,
-            () -> failureOf(new Outcome.Rejected(0, Outcome.RejectedCode.DEADLINE)));
+    Supplier<PaxosException> timedOut =
+        () -> failureOf(new Outcome.Rejected(0, Outcome.RejectedCode.DEADLINE));
+    this.screen = new ProposalScreen<>(queue, proposals, timedOut);
+    this.admissions =
+        new Admissions(self, config, ticks, inbox, limiter, timedOut, this::readFailure);
+  }
+
+  public Admissions admissions() {
+    return admissions;
   }
 
   /**
@@ -131,7 +136,8 @@ public final class ClientOperations<C, R> {
     return reads;
   }
 
-  public CompletableFuture<R> propose(C command, Duration wanted) {
+  /** Submits a command. An urgent one is sent at once, whatever waits for admission. */
+  public CompletableFuture<R> propose(C command, Duration wanted, boolean isUrgent) {
     if (isWitness || userCode.proposesInside()) {
       return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
     }
@@ -139,22 +145,31 @@ public final class ClientOperations<C, R> {
       return rejected(proposalEnds, memberStatus.removed());
     }
     Duration timeout = bounded(wanted);
-    byte[] payload =
-        InvalidCommandException.encodeOrThrow(
-            codec, Objects.requireNonNull(command, "propose(…) needs a command, which is null"));
+    Objects.requireNonNull(command, "propose(…) needs a command, which is null");
+    Admission admission = admissions.commands();
+    if (!isUrgent && admission.sheds(timeout.toNanos())) { // before the work of encoding
+      return rejected(proposalEnds, admissions.overloaded());
+    }
+    byte[] payload = InvalidCommandException.encodeOrThrow(codec, command);
     if (payload.length > config.maxCommandBytes()) {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
     int bytes = Math.max(1, payload.length);
-    RejectedException refusal = limiter.tryAcquire(bytes);
+    RejectedException refusal = limiter.tryAcquire(bytes, isUrgent);
     if (refusal != null) {
+      admission.onRefusal(refusal, timeout.toNanos());
       return rejected(proposalEnds, refusal);
     }
     long now = ticks.nanos(); // read once, because reading the clock is expensive
     PendingOperation<R> operation =
         new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
     int timeoutTicks = timeout.equals(config.operationTimeout()) ? defaultTicks : ticks.of(timeout);
-    queue.add(operation, payload, ticks.at(now) + timeoutTicks);
+    long deadlineTick = ticks.at(now) + timeoutTicks;
+    if (isUrgent || admission.tryEnter(operation)) {
+      queue.add(operation, payload, deadlineTick);
+    } else {
+      admission.await(operation, () -> queue.add(operation, payload, deadlineTick));
+    }
     return operation.future();
   }
 
@@ -220,7 +235,11 @@ public final class ClientOperations<C, R> {
    * passes the read's operation number to the {@code local} callback, which queues the query.
    */
   public <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {
+      Consistency consistency,
+      Function<Moment, T> query,
+      Duration wanted,
+      boolean isUrgent,
+      LongConsumer local) {
     if (isWitness || userCode.proposesInside()) {
       return rejected(readEnds, isWitness ? noStateMachine() : proposedInside());
     }
@@ -228,19 +247,38 @@ public final class ClientOperations<C, R> {
       return rejected(readEnds, memberStatus.removed());
     }
     Duration timeout = bounded(wanted);
-    RejectedException refusal = limiter.tryAcquire(0);
+    Admission admission = admissions.reads(consistency);
+    if (!isUrgent && admission.sheds(timeout.toNanos())) {
+      return rejected(readEnds, admissions.overloaded());
+    }
+    RejectedException refusal = limiter.tryAcquire(0, isUrgent);
     if (refusal != null) {
+      admission.onRefusal(refusal, timeout.toNanos());
       return rejected(readEnds, refusal);
     }
-    ReadOperation<T> operation =
-        new ReadOperation<>(query, ticks.nanos(), timeout, userCode, readEnds);
-    long number = reads.add(operation);
-    if (consistency == Consistency.LOCAL) {
-      local.accept(number);
+    long now = ticks.nanos();
+    ReadOperation<T> operation = new ReadOperation<>(query, now, timeout, userCode, readEnds);
+    long deadlineTick = ticks.at(now) + ticks.of(timeout);
+    if (isUrgent || admission.tryEnter(operation)) {
+      send(operation, consistency, deadlineTick, local);
     } else {
-      inbox.put(readEvent(consistency, number, deadlineTick(timeout)));
+      admission.await(operation, () -> send(operation, consistency, deadlineTick, local));
     }
     return operation.future();
+  }
+
+  private void send(
+      ReadOperation<?> read, Consistency consistency, long deadlineTick, LongConsumer local) {
+    long number = reads.add(read);
+    if (consistency == Consistency.LOCAL) {
+      Window window = read.measuredBy();
+      if (window != null) {
+        window.onDue(read);
+      }
+      local.accept(number);
+    } else {
+      inbox.put(readEvent(consistency, number, deadlineTick));
+    }
   }
 
   private Event.ClientRead readEvent(Consistency consistency, long number, long deadlineTick) {
@@ -379,17 +417,19 @@ public final class ClientOperations<C, R> {
 
   /** Empties the inbox at shutdown, and rejects the proposals in it. */
   public void rejectWaiting(String why) {
+    admissions.close(() -> new RejectedException(RejectionReason.STOPPED, why));
     queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, why));
     screen.rejectAll(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 
   /** Fails all operations in flight, and rejects all later ones. */
   public void failAll(String why) {
+    admissions.close(() -> new RejectedException(RejectionReason.STOPPED, why));
     proposals.failAll(() -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
     reads.failAll(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 
   public boolean isIdle() {
-    return proposals.isEmpty() && reads.isEmpty();
+    return admissions.isEmpty() && proposals.isEmpty() && reads.isEmpty();
   }
 }

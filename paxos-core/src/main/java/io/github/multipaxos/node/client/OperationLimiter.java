@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationLimiter {
 
+  private static final int RESERVE_OPERATIONS = 4096;
+  private static final long RESERVE_BYTES = 1L << 20;
+
   private final int maxOperations;
   private final long maxBytes;
   private final Duration retryAfter;
@@ -43,6 +46,11 @@ public final class OperationLimiter {
    * otherwise the exception with which the operation must be rejected.
    */
   @Nullable RejectedException tryAcquire(long operationBytes) {
+    return tryAcquire(operationBytes, false);
+  }
+
+  /** Urgent operations have a reserve above the limits, which the others cannot take from them. */
+  @Nullable RejectedException tryAcquire(long operationBytes, boolean isUrgent) {
     RejectedException refusal = refusal();
     if (refusal != null) {
       return refusal;
@@ -62,7 +70,10 @@ public final class OperationLimiter {
       parent.add(1, operationBytes);
       fitsHost = parent.allows(ahead, before, operationBytes);
     }
-    if (fits && fitsHost) {
+    if ((fits && fitsHost)
+        || (isUrgent
+            && ahead - RESERVE_OPERATIONS < maxOperations
+            && before + operationBytes - RESERVE_BYTES <= maxBytes)) {
       return null;
     }
     release(operationBytes);

@@ -19,6 +19,7 @@ public class PendingOperation<T> {
   private final long deadlineNanos;
   private final EndListener listener;
   private long number;
+  private @Nullable Window window;
 
   /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
@@ -47,13 +48,42 @@ public class PendingOperation<T> {
   }
 
   public void complete(T result) {
-    listener.onEnd(beganNanos, null);
+    end(null);
     future.complete(result);
   }
 
   void fail(Throwable failure) {
-    listener.onEnd(beganNanos, failure);
+    end(failure);
     future.completeExceptionally(failure);
+  }
+
+  private void end(@Nullable Throwable failure) {
+    if (window != null) {
+      window.onEnd(this, failure);
+    }
+    listener.onEnd(beganNanos, failure);
+  }
+
+  /** Sets where the operation has a place. Called before it is sent. */
+  void setWindow(Window window) {
+    this.window = window;
+  }
+
+  /** Returns the window that measures this operation, if one does. */
+  @Nullable Window measuredBy() {
+    return window != null && window.probe() == this ? window : null;
+  }
+
+  long beganNanos() {
+    return beganNanos;
+  }
+
+  long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  long timeoutNanos() {
+    return deadlineNanos - beganNanos;
   }
 
   /**

@@ -65,7 +65,20 @@ final class ProposalQueue<R> {
 
   /** Makes an operation pending, and queues its command. Called by any thread. */
   void add(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
-    if (addToRun(operation, payload, deadlineTick)) {
+    PaxosException rejection;
+    boolean isNew = false;
+    synchronized (this) {
+      if (screen != null && screen.holds(operation, payload, deadlineTick)) {
+        return;
+      }
+      rejection = screen == null ? null : screen.rejection(payload);
+      if (rejection == null) {
+        isNew = addToRun(operation, payload, deadlineTick);
+      }
+    }
+    if (rejection != null) { // outside the lock, because callbacks run
+      proposals.fail(proposals.add(operation), () -> rejection);
+    } else if (isNew) {
       inbox.wake(); // outside the lock, which the protocol thread needs at once
     }
   }
@@ -74,11 +87,7 @@ final class ProposalQueue<R> {
    * Returns whether the command begins a run. One lock covers numbering and queuing, so that the
    * sequence numbers of a run are consecutive, and runs are in the order of their numbers.
    */
-  private synchronized boolean addToRun(
-      PendingOperation<R> operation, byte[] payload, long deadlineTick) {
-    if (screen != null && !screen.passes(operation, payload, deadlineTick)) {
-      return false;
-    }
+  private boolean addToRun(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
     long sequence = proposals.add(operation);
     long bytes = Command.bytes(1, payload.length);
     OpenRun run = open;

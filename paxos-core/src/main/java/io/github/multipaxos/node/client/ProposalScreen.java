@@ -52,17 +52,17 @@ public final class ProposalScreen<R> {
     this.timedOut = timedOut;
   }
 
-  /** Returns true, or else holds or rejects the command. Called by the queue, with its lock. */
-  boolean passes(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
+  /** Holds the command back and returns true, or not. Called by the queue, with its lock. */
+  boolean holds(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
     if (check == null) {
       keep(proposals.add(operation), payload, deadlineTick);
-      return false;
     }
-    PaxosException rejection = check.rejection(payload);
-    if (rejection != null) { // runs no callback, since the caller does not have the future yet
-      proposals.fail(proposals.add(operation), () -> rejection);
-    }
-    return rejection == null;
+    return check == null;
+  }
+
+  /** Returns why a command that is not held is rejected, or null. Called as {@link #holds} is. */
+  @Nullable PaxosException rejection(byte[] payload) {
+    return check == null ? null : check.rejection(payload);
   }
 
   /** Keeps a pending command until the next call of {@link #release}. Called by any thread. */

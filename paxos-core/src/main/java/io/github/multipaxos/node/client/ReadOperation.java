@@ -34,6 +34,8 @@ public final class ReadOperation<T> extends PendingOperation<T> {
    */
   public Runnable run(Moment at) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
+    Window window = measuredBy();
+    long began = window == null ? 0 : window.nanos();
     userCode.queries().begin();
     try {
       T answer = query.apply(at);
@@ -48,6 +50,9 @@ public final class ReadOperation<T> extends PendingOperation<T> {
     } finally {
       userCode.queries().end();
       userCode.clean(before);
+      if (window != null) {
+        window.onQuery(window.nanos() - began);
+      }
     }
   }
 }

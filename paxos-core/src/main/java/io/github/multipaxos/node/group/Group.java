@@ -208,7 +208,7 @@ public final class Group<C, R> {
             settings.attachments(),
             observers,
             host.ticks(),
-            command -> operations.propose(command, config.electionTimeout()));
+            command -> operations.propose(command, config.electionTimeout(), true));
     stepper =
         new Stepper(
             host,
@@ -222,7 +222,9 @@ public final class Group<C, R> {
             terms,
             wakeUps,
             names,
+            operations.admissions(),
             applier::appliedThrough);
+    stepper.everyTick(this::checkAdmissions);
     StateChecks checks = new StateChecks(applier, host.ticks().of(config.electionTimeout()));
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
@@ -236,6 +238,7 @@ public final class Group<C, R> {
             statusView,
             epochs,
             limiter,
+            operations.admissions(),
             snapshots,
             state,
             applier,
@@ -275,15 +278,16 @@ public final class Group<C, R> {
 
   // Operations
 
-  public CompletableFuture<R> propose(C command, Duration timeout) {
+  public CompletableFuture<R> propose(C command, Duration timeout, boolean isUrgent) {
     FlightEvents.OperationEvent event = recording.proposal();
-    return recorded(event, operations.propose(command, timeout));
+    return recorded(event, operations.propose(command, timeout, isUrgent));
   }
 
   public <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration timeout) {
+      Consistency consistency, Function<Moment, T> query, Duration timeout, boolean isUrgent) {
     FlightEvents.OperationEvent event = recording.read();
-    return recorded(event, operations.read(consistency, query, timeout, applier::submitLocal));
+    return recorded(
+        event, operations.read(consistency, query, timeout, isUrgent, applier::submitLocal));
   }
 
   private static <T> CompletableFuture<T> recorded(
@@ -325,7 +329,7 @@ public final class Group<C, R> {
    * command whose result was returned before this call.
    */
   public <T> CompletableFuture<T> backup(BackupTask.BackupConsumer<T> receiver) {
-    return read(Consistency.LINEARIZABLE, at -> at, settings.config().operationTimeout())
+    return read(Consistency.LINEARIZABLE, at -> at, settings.config().operationTimeout(), true)
         .thenCompose(at -> snapshot())
         .thenCompose(slot -> startBackupTask(slot, receiver));
   }
@@ -440,8 +444,15 @@ public final class Group<C, R> {
 
   /** Enforces the deadlines that the group misses while it takes no steps. */
   public void failOverdue() {
+    if (limiter.operations() > 0) {
+      checkAdmissions();
+    }
     operations.failOverdue();
     transfers.failOverdue();
+  }
+
+  private void checkAdmissions() {
+    operations.admissions().onTick(applier.appliedThrough(), statusView.view().chosenThrough());
   }
 
   /**

@@ -164,6 +164,7 @@ final class GroupEffects implements EffectHandler {
         || !effects.reads().isEmpty()
         || !effects.leasedReads().isEmpty()) {
       stopwatch.onChosen(effects.chosen());
+      operations.admissions().onDue(effects);
       applier.submit(effects.chosen(), effects.reads(), effects.leasedReads());
       inlineApply.applyOrWake();
     }

@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.apply.Applier;
+import io.github.multipaxos.node.client.Admissions;
 import io.github.multipaxos.node.client.OperationLimiter;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.RelayTransport;
@@ -32,6 +33,7 @@ record GroupStatus(
     StatusView statusView,
     EpochTracker epochs,
     OperationLimiter limiter,
+    Admissions admissions,
     Snapshots snapshots,
     ReplicatedState<?, ?> state,
     Applier<?, ?> applier,
@@ -41,6 +43,10 @@ record GroupStatus(
   private static final String SILENT =
       "its connection is open, but it does not answer the leader; check its own status for a"
           + " full or blocked disk, or for a snapshot that it must fetch first";
+
+  private static final String OVERLOADED =
+      "this node is offered more than it can finish in time, and rejects the excess; lower the"
+          + " load, or make the commands and queries cheaper";
 
   /** Returns the current status. Called by any thread; never blocks. */
   NodeStatus get() {
@@ -74,6 +80,9 @@ record GroupStatus(
                 NodeWarning.of(
                     NodeWarning.SNAPSHOT_FAILED, "the log grows, because " + it.getMessage()))
         .ifPresent(warnings::add);
+    if (admissions.isShedding()) {
+      warnings.add(NodeWarning.of(NodeWarning.OVERLOADED, OVERLOADED));
+    }
     warnings.addAll(state.warnings());
     checks.warning().ifPresent(warnings::add);
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);

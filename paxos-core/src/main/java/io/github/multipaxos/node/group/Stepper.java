@@ -7,6 +7,7 @@ import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.client.Admissions;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
@@ -45,6 +46,7 @@ public final class Stepper {
   private final EpochTracker epochs;
   private final LeaderTerms terms;
   private final NameAgreement names;
+  private final Admissions admissions;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
@@ -72,6 +74,7 @@ public final class Stepper {
       LeaderTerms terms,
       WakeUps<?> wakeUps,
       NameAgreement names,
+      Admissions admissions,
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
@@ -86,6 +89,7 @@ public final class Stepper {
     this.epochs = epochs;
     this.terms = terms;
     this.names = names;
+    this.admissions = admissions;
     this.isFounding = core.isFounding();
     int operationTicks = ticks.of(config.operationTimeout());
     everyTick(
@@ -99,6 +103,7 @@ public final class Stepper {
    * protocol process new events with an outdated time, which is unsafe for leases (rule R6).
    */
   public void step() {
+    admissions.admit();
     List<Event> events = new ArrayList<>();
     events.add(NO_TIME);
     inbox.drainTo(self, events);
@@ -158,7 +163,7 @@ public final class Stepper {
   }
 
   public boolean hasEvents() {
-    return !inbox.isEmpty();
+    return !inbox.isEmpty() || admissions.isDue();
   }
 
   /** Returns the tick of the latest step. */

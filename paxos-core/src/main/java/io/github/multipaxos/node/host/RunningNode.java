@@ -124,14 +124,14 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   }
 
   /** Proposes a command; see {@code PaxosNode}. */
-  public final CompletableFuture<R> propose(C command, Duration timeout) {
-    return group.propose(command, timeout);
+  public final CompletableFuture<R> propose(C command, Duration timeout, boolean isUrgent) {
+    return group.propose(command, timeout, isUrgent);
   }
 
   /** Runs a query; see {@code PaxosNode}. */
   public final <T> CompletableFuture<T> read(
-      Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return group.read(consistency, query, timeout);
+      Consistency consistency, Function<Moment, T> query, Duration timeout, boolean isUrgent) {
+    return group.read(consistency, query, timeout, isUrgent);
   }
 
   /** Transfers leadership; see {@code PaxosNode}. */

@@ -110,7 +110,7 @@ final class Clients<C, R> {
     world.reference().onProposed(operation.number(), command);
     SteppedNode<NumberedCommand<C>, PlacedResult<R>> node = process.node();
     CompletableFuture<PlacedResult<R>> outcome =
-        node.propose(new NumberedCommand<>(operation.number(), command), timeout)
+        node.propose(new NumberedCommand<>(operation.number(), command), timeout, false)
             .whenComplete(
                 completing(
                     operation,
@@ -166,7 +166,8 @@ final class Clients<C, R> {
                     new PlacedResult<>(
                         process.stateMachine().requirePlaces(at),
                         reads.peek().apply(process.stateMachine().machine(), what)),
-                timeout);
+                timeout,
+                false);
     seen.whenComplete(
         completing(
             operation,

@@ -45,6 +45,9 @@ public final class DrivenNode {
   private boolean holdsStateMachine;
   private boolean isPaused;
   private boolean isWorking;
+  private boolean appliesApart;
+  private long spentNanos; // by the state machine in the current call
+  private long busyUntilNanos = Long.MIN_VALUE;
 
   DrivenNode(Driver driver) {
     this.driver = driver;
@@ -119,6 +122,15 @@ public final class DrivenNode {
   public void costs(LongSupplier stepNanos, LongSupplier backgroundNanos) {
     this.stepNanos = stepNanos;
     background.nanos = backgroundNanos;
+  }
+
+  /**
+   * Gives work a cost: called by a command or a query that takes this long. The node's apply thread
+   * is busy for that time, while its protocol goes on.
+   */
+  public void spend(long nanos) {
+    appliesApart = true;
+    spentNanos += nanos;
   }
 
   // Faults
@@ -260,8 +272,9 @@ public final class DrivenNode {
     if (!running.mustShutDown() && (isTick || running.hasEvents())) {
       running.runOnce();
     }
-    while (!holdsStateMachine && mayWork() && running.apply()) {
-      // Each call applies a part.
+    paySpent();
+    while (!holdsStateMachine && driver.nanos() >= busyUntilNanos && mayWork() && running.apply()) {
+      paySpent(); // each call applies a part
     }
     if (running.mustShutDown() || !mayWork()) {
       return;
@@ -271,6 +284,14 @@ public final class DrivenNode {
       wake();
     } else if (running.isAnnouncementHeld()) {
       running.announce();
+    }
+  }
+
+  private void paySpent() {
+    if (spentNanos > 0) {
+      busyUntilNanos = driver.nanos() + spentNanos;
+      driver.after(spentNanos, this::wake);
+      spentNanos = 0;
     }
   }
 
@@ -322,7 +343,7 @@ public final class DrivenNode {
 
     @Override
     public long nanos() {
-      return driver.nanos();
+      return driver.nanos() + spentNanos;
     }
 
     @Override
@@ -347,7 +368,7 @@ public final class DrivenNode {
 
     @Override
     public boolean appliesInline() {
-      return !holdsStateMachine;
+      return !holdsStateMachine && !appliesApart;
     }
 
     @Override
