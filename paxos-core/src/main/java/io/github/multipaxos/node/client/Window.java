@@ -21,6 +21,11 @@ final class Window {
 
   private static final int FIRST_LIMIT = 16;
 
+  /**
+   * The next operations may be dearer than those measured, so the limit stays near what is used.
+   */
+  private static final int MAX_GROWTH = 8;
+
   private final LongSupplier clock;
   private final long maxDelayNanos;
   private final Runnable onRoom;
@@ -40,6 +45,7 @@ final class Window {
   private long nanosEach;
   private long queryNanos = -1; // a moving mean; negative for commands
   private int slowProbes;
+  private int carefulProbes;
   private int timedOut;
   private int owed;
   private long owedSlot;
@@ -132,10 +138,12 @@ final class Window {
     long took = Math.max(1, answeredNanos - probeSentNanos);
     leastNanos = Math.min(leastNanos, took);
     long target = target(operation, took);
-    int fitting = fitting(target, took);
+    long most = Math.max(FIRST_LIMIT, (long) probeRank * (carefulProbes > 0 ? 2 : MAX_GROWTH));
+    int fitting = (int) Math.min(most, fitting(target, took));
     // A probe with few ahead of it says little about what else would fit.
     limit = took < target ? Math.max(fitting, limit - limit / 8) : fitting;
     slowProbes = took >= target - target / 4 ? slowProbes + 1 : 0;
+    carefulProbes = isSaturated() ? 2 : Math.max(0, carefulProbes - 1); // one may be lucky
 
     // The better of two probes, because a pause delays only one.
     long usual = Math.min(took, lastNanos);

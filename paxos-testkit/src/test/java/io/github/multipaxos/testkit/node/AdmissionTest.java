@@ -240,6 +240,17 @@ class AdmissionTest {
   }
 
   @Test
+  void keepsTheBacklogShortWhenSlowCommandsFollowCheapOnes() {
+    costs[1] = 1000;
+    offer(CAPACITY, 2, i -> propose(1, TIMEOUT));
+    costs[1] = COST;
+    Tally batch = burst(1, 10 * CAPACITY, ofSeconds(60));
+
+    offer(2, 5, i -> propose(cluster.node(1).urgent(), TIMEOUT)).assertAllDoneWithin(ofSeconds(1));
+    batch.assertAllDoneWithin(ofSeconds(11));
+  }
+
+  @Test
   void forgetsOneSlowCommand() {
     costs[1] = 10_000_000_000L;
     var unused = propose(1, TIMEOUT);

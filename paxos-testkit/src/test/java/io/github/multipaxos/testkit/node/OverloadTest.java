@@ -111,7 +111,9 @@ class OverloadTest implements Form.Repeated {
 
       List<CompletableFuture<String>> forwarded = new ArrayList<>();
       for (int i = 0; i < 80; i++) {
-        CompletableFuture<String> one = cluster.testMember(3).propose("forwarded-" + i);
+        // Urgent, because the origin would keep most of them back.
+        CompletableFuture<String> one =
+            cluster.testMember(3).node().urgent().propose("forwarded-" + i);
         one.whenComplete(
             (done, failure) ->
                 early.add(
