@@ -157,6 +157,15 @@ public final class Feed<E> {
       feed.publishedBytes = 0;
     }
 
+    /**
+     * Reports that the calling thread leaves a slot unfinished, or continues such a slot.
+     *
+     * @since 0.1.0
+     */
+    public void setApplying(boolean isApplying) {
+      feed.applying = isApplying ? Thread.currentThread() : null;
+    }
+
     /** Reports that a slot has been applied, which releases its events. */
     public void afterSlot(Moment at) {
       feed.endSlot(at);

@@ -24,6 +24,7 @@ import io.github.multipaxos.node.client.PendingOperations;
 import io.github.multipaxos.node.client.ReadOperation;
 import io.github.multipaxos.node.state.HistoryCheck;
 import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.Turn;
 import io.github.multipaxos.node.storage.ReadablePrefix;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
@@ -48,7 +49,9 @@ import org.slf4j.Logger;
  * is not in the queue, because the node has just started or the queue was full, is read from the
  * log. A slow state machine therefore cannot make the queue grow without limit.
  *
- * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #runOnce}.
+ * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #runOnce}. A
+ * call ends with its {@link Turn}, even in the middle of a slot. The next call then continues that
+ * slot before it does anything else, so no read, snapshot, hash or restore meets a part of a slot.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -85,10 +88,19 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final ApplyQueue queue;
   private final Scheduler scheduler;
   private final Ticks ticks;
+  private final Turn turn;
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
   private volatile boolean isHashDue;
+  private long slotBytes;
+
+  /** What was read from the log and is not begun, because a turn has ended. */
+  private List<Decree> readAhead = List.of();
+
+  /** The decree of the unfinished slot, if it was read from the log. */
+  private @Nullable Decree unreported;
+
   private int earlyHashes;
   private String shortage = "";
   private @Nullable Long failedRestoreNanos;
@@ -111,6 +123,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       Ticks ticks) {
     this.scheduler = scheduler;
     this.ticks = ticks;
+    this.turn = new Turn(ticks::nanos);
     this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
     this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart, inbox);
     this.replayCheck = new ReplayCheck(log.facts().orElse(null));
@@ -157,6 +170,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
     return next != null
+        && !state.isInSlot()
+        && readAhead.isEmpty()
         && !state.isSpared()
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
@@ -224,6 +239,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Reports a command that does not end. Called by the watchdog, about ten times a second. */
   public void checkForHang(FailStop failStop) {
+    turn.alarm();
     state.bad().checkForHang();
     survey.check(failStop);
   }
@@ -248,6 +264,11 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return state.readableFrom();
   }
 
+  /** Returns whether the last turn has left a slot unfinished. */
+  boolean isInSlot() {
+    return state.isInSlot();
+  }
+
   public long appliedThrough() {
     return state.slot();
   }
@@ -257,10 +278,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    * nothing can be done now. If the next decree must be read from the log but has not been synced
    * yet, the caller has to retry shortly.
    *
+   * @param beganNanos when the turn of the calling thread began
    * @throws IOException if the log cannot be read
    * @throws StateMachineFailure if the state machine threw
    */
-  boolean runOnce() throws IOException, StateMachineFailure {
+  boolean runOnce(long beganNanos) throws IOException, StateMachineFailure {
+    turn.begin(beganNanos);
     try {
       boolean isDone = doNext();
       shortage = isDone ? "" : shortage;
@@ -278,7 +301,18 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private boolean doNext() throws IOException, StateMachineFailure {
+    if (state.isInSlot()) {
+      observers.setApplying(true);
+      state.resume();
+      afterCommands();
+      if (!state.isInSlot() && unreported != null) {
+        reportOwnCommands(List.of(unreported));
+        unreported = null;
+      }
+      return true;
+    }
     if (toInstall.slot() > state.slot()) {
+      readAhead = List.of();
       return restorePaced(this::install);
     }
     snapshotStart.proceed();
@@ -296,6 +330,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     }
     if (gate.hasWork() && !isClosed && tryToOpenGate()) {
       return true;
+    }
+    if (!readAhead.isEmpty()) {
+      return applyReadAhead();
     }
     ApplyQueue.Item next = queue.peek();
     if (next == null) {
@@ -431,11 +468,25 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (decrees.isEmpty()) {
       throw new IOException("the log lacks the chosen decree of slot " + first);
     }
+    readAhead = decrees;
+    return applyReadAhead();
+  }
+
+  private boolean applyReadAhead() throws StateMachineFailure {
+    List<Decree> decrees = readAhead;
+    readAhead = List.of();
     int count = 0;
     while (count < decrees.size()
         && !snapshotStart.isAwaited()
         && gate.admits(decrees.get(count))) {
       apply(state.slot() + 1, decrees.get(count++));
+      if (state.isInSlot() || turn.isOver()) {
+        readAhead = isClosed ? List.of() : decrees.subList(count, decrees.size());
+        break;
+      }
+    }
+    if (state.isInSlot()) {
+      unreported = decrees.get(--count);
     }
     reportOwnCommands(decrees.subList(0, count));
     return true;
@@ -491,18 +542,32 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private void apply(long slot, Decree decree) throws StateMachineFailure {
+    slotBytes = decree.bytes();
     if (state.isBehindStore()) {
       skip(slot, decree);
+      afterSlot(slot);
     } else {
       observers.beforeSlot();
-      state.apply(slot, decree, this);
-      history.onApplied(slot);
-      observers.afterSlot();
+      state.apply(slot, decree, this, turn);
+      afterCommands();
     }
+  }
+
+  private void afterCommands() throws StateMachineFailure {
+    if (state.isInSlot()) {
+      observers.setApplying(false);
+    } else {
+      history.onApplied(state.slot());
+      observers.afterSlot();
+      afterSlot(state.slot());
+    }
+  }
+
+  private void afterSlot(long slot) throws StateMachineFailure {
     boolean isEarly = earlyHashes < EARLY_HASHES && slot >= chosenThrough;
     earlyHashes += isEarly ? 1 : 0;
     hash(isEarly || slot == replayCheck.slot());
-    schedule.onApplied(slot, decree.bytes());
+    schedule.onApplied(slot, slotBytes);
     if (state.skips().lastSlot() == slot) {
       snapshotStart.onSkip();
     }

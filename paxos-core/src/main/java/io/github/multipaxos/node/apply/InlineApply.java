@@ -6,7 +6,9 @@ import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.observe.Stopwatch;
+import io.github.multipaxos.node.state.Turn;
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -14,16 +16,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * Runs the {@link Applier} inline on the protocol thread as long as the state machine is fast, and
  * on the apply thread otherwise. Applying inline reduces latency, because waking another thread
  * takes longer than applying a few commands. A lock ensures that only one of the two threads runs
- * the applier at a time, and that it sees the changes made by the other.
+ * the applier at a time, and that it sees the changes made by the other. If the time of the
+ * protocol thread runs out in the middle of a slot, the apply thread continues there.
  */
 public final class InlineApply {
-
-  /**
-   * The time limit for applying commands on the protocol thread. If it is exceeded, the apply
-   * thread takes over temporarily. The limit is far below the heartbeat interval, but long enough
-   * to apply several thousand commands.
-   */
-  private static final long LIMIT_NANOS = 2_000_000;
 
   private final Applier<?, ?> applier;
   private final Scheduler scheduler;
@@ -32,9 +28,11 @@ public final class InlineApply {
   private final boolean isApart;
   private final long largeBytes;
   private final InlineBudget budget;
+  private final TimeSource time;
   private final Stopwatch stopwatch;
   private final ReentrantLock applyLock = new ReentrantLock();
   private boolean hasYielded; // used by the protocol thread only
+  private boolean isTimingSlot; // guarded by the lock
 
   /**
    * Creates an instance. If {@code applyApart} is set in the configuration, or the state is on
@@ -53,7 +51,8 @@ public final class InlineApply {
     this.inbox = inbox;
     this.largeBytes = settings.config().batchBytes() / 2;
     this.failStop = failStop;
-    this.budget = new InlineBudget(LIMIT_NANOS, settings.time()::nanos);
+    this.budget = new InlineBudget(Turn.LIMIT_NANOS, settings.time()::nanos);
+    this.time = settings.time();
     this.stopwatch = stopwatch;
   }
 
@@ -61,7 +60,7 @@ public final class InlineApply {
   public boolean runOnce() {
     applyLock.lock();
     try {
-      return runOnce("apply");
+      return runOnce("apply", time.nanos());
     } finally {
       applyLock.unlock();
     }
@@ -73,15 +72,18 @@ public final class InlineApply {
    * first, another thread could continue with a state machine in an undefined state, and might
    * write that state to a snapshot.
    */
-  private boolean runOnce(String thread) {
+  private boolean runOnce(String thread, long beganNanos) {
     if (failStop.hasFailed()) {
       return false;
     }
     long before = applier.appliedThrough();
-    stopwatch.applyBegins();
+    if (!isTimingSlot) {
+      stopwatch.applyBegins();
+    }
     try {
-      boolean isDone = applier.runOnce();
+      boolean isDone = applier.runOnce(beganNanos);
       stopwatch.applyEnds(before, applier.appliedThrough());
+      isTimingSlot = applier.isInSlot() && applier.appliedThrough() == before;
       return isDone;
     } catch (StateMachineFailure e) {
       failStop.fail(e);
@@ -137,7 +139,7 @@ public final class InlineApply {
         && !budget.isExceeded(began)
         && !failStop.hasFailed()) {
       boolean isLarge = isLarge(applier.nextBytes());
-      runOnce("protocol");
+      runOnce("protocol", began);
       hasYielded = isLarge && isLarge(applier.nextBytes()) && !inbox.isEmpty();
     }
     budget.end(began);

@@ -43,6 +43,11 @@ public final class SlotObservers {
     }
   }
 
+  /** Called when a thread leaves an unfinished slot, and when one continues it. */
+  void setApplying(boolean isApplying) {
+    feeds.forEach(feed -> feed.setApplying(isApplying));
+  }
+
   void afterSlot() throws StateMachineFailure {
     if (!feeds.isEmpty() || !wakeUps.isEmpty()) {
       Moment at = state.moment();

@@ -28,6 +28,7 @@ import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ public final class ReplicatedState<C, R> {
   private final @Nullable AttachedStore store;
   private final BadCommands<C> bad;
   private final ClusterConfiguration first;
+  private final Turn endless = Turn.endless();
   private AppliedCommands applied = new AppliedCommands();
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
@@ -65,7 +67,9 @@ public final class ReplicatedState<C, R> {
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
+  private long secondBefore;
   private boolean isNewSecond;
+  private @Nullable OpenSlot unfinished;
 
   /**
    * Creates the initial state. Calls into application code are tracked by {@code userCode}.
@@ -263,19 +267,24 @@ public final class ReplicatedState<C, R> {
 
   /** Applies the decree of the next slot. */
   public void apply(long next, Decree decree, Outcomes<R> outcomes) throws StateMachineFailure {
+    apply(next, decree, outcomes, endless);
+  }
+
+  /**
+   * Applies the decree of the next slot until the turn is over. If the slot is then {@linkplain
+   * #isInSlot unfinished}, the state must not be read, captured, hashed or restored before {@link
+   * #resume} has finished it. A store on disk gets each slot in one turn, because it may have a
+   * transaction open that belongs to the thread.
+   */
+  public void apply(long next, Decree decree, Outcomes<R> outcomes, Turn turn)
+      throws StateMachineFailure {
     results.begin(next);
-    long second = timeMillis / 1000;
+    secondBefore = timeMillis / 1000;
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
-      Moment at = at(next);
       bad.beginSlot(next, hash.value());
-      for (CommandRun run : batch.commandList().runs()) {
-        if (Announcement.isIn(run) || names.hasFences()) {
-          applyWithNames(run, at, outcomes);
-        } else {
-          apply(run, at, outcomes);
-        }
-      }
+      new OpenSlot(batch, at(next), outcomes, store == null ? turn : endless).proceed();
+      return;
     } else if (decree instanceof Decree.StopSign sign) {
       requireSupport(sign.next());
       configuration = sign.next();
@@ -283,7 +292,24 @@ public final class ReplicatedState<C, R> {
       bad.onMembers(configuration);
       hashes.use(configuration.versions());
     }
-    isNewSecond = timeMillis / 1000 != second;
+    endSlot(next, decree);
+  }
+
+  /** Returns whether a turn has ended between two commands of a slot. */
+  public boolean isInSlot() {
+    return unfinished != null;
+  }
+
+  /** Continues the unfinished slot in a new turn, which may be that of another thread. */
+  public void resume() throws StateMachineFailure {
+    OpenSlot open = Objects.requireNonNull(unfinished);
+    unfinished = null;
+    bad.cursor().moveToCurrentThread();
+    open.proceed();
+  }
+
+  private void endSlot(long next, Decree decree) throws StateMachineFailure {
+    isNewSecond = timeMillis / 1000 != secondBefore;
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
     if (store != null) {
@@ -293,49 +319,104 @@ public final class ReplicatedState<C, R> {
     slot = next;
   }
 
-  /** Applies announcements (rule C7), or the commands that no fence drops (rule C8). */
-  private void applyWithNames(CommandRun run, Moment at, Outcomes<R> outcomes)
-      throws StateMachineFailure {
-    int index = 0;
-    if (Announcement.isIn(run)) {
-      for (; index < run.size(); index++) {
-        Announcement said = Announcement.decode(run.payload(index));
-        names = names.after(run.id(index), said, at.slot(), configuration);
-      }
-      return;
-    }
-    for (;
-        index < run.size() && names.drops(run.origin(), run.boot(), run.firstSequence() + index);
-        index++) {
-      if (applied.contains(run.id(index))) {
-        outcomes.skipped(run, index);
-      } else {
-        names = names.afterDropping(run.id(index));
-        outcomes.dropped(run, index);
-      }
-    }
-    if (index < run.size()) {
-      apply(run.slice(index, run.size()), at, outcomes);
-    }
-  }
+  /**
+   * A slot whose commands are being applied. A run is recorded as applied when it begins, so what
+   * was found out about it then is kept for the next turn.
+   */
+  private final class OpenSlot {
+    private final CommandBatch batch;
+    private final Moment at;
+    private final Outcomes<R> outcomes;
+    private final Turn turn;
+    private int nextRun;
+    private @Nullable CommandRun interrupted;
+    private int nextIndex;
+    private boolean isApplied;
+    private boolean mayRefuse;
+    private boolean areAllNew;
 
-  private void apply(CommandRun run, Moment at, Outcomes<R> outcomes) throws StateMachineFailure {
-    boolean isApplied = !isWitness;
-    if (store != null && isBehindStore()) {
-      store.onSkipped(run);
-      bad.mark().onApplied(at.slot(), at.slot());
-      isApplied = false;
+    OpenSlot(CommandBatch batch, Moment at, Outcomes<R> outcomes, Turn turn) {
+      this.batch = batch;
+      this.at = at;
+      this.outcomes = outcomes;
+      this.turn = turn;
     }
-    boolean mayRefuse =
-        at.slot() == bad.setting().nextSlot() || (isApplied && skips().lastSlot() > 0);
-    boolean areAllNew = applied.addIfNewest(run);
-    for (int index = 0; index < run.size(); index++) {
-      if (!areAllNew && !applied.add(run.id(index))) { // rule C6
-        outcomes.skipped(run, index);
-      } else if (mayRefuse && bad.refuses(run, index, at.slot())) {
-        outcomes.refused(run, index);
-      } else if (isApplied) {
-        outcomes.applied(run, index, apply(run, index, at));
+
+    void proceed() throws StateMachineFailure {
+      CommandRun rest = interrupted;
+      if (rest != null) {
+        interrupted = null;
+        applyFrom(rest, nextIndex);
+      }
+      List<CommandRun> runs = batch.commandList().runs();
+      while (interrupted == null && nextRun < runs.size()) {
+        CommandRun run = runs.get(nextRun++);
+        if (Announcement.isIn(run) || names.hasFences()) {
+          beginWithNames(run);
+        } else {
+          begin(run);
+        }
+      }
+      if (interrupted == null) {
+        endSlot(at.slot(), batch);
+      } else {
+        unfinished = this;
+      }
+    }
+
+    /** Applies announcements (rule C7), or the commands that no fence drops (rule C8). */
+    private void beginWithNames(CommandRun run) throws StateMachineFailure {
+      int index = 0;
+      if (Announcement.isIn(run)) {
+        for (; index < run.size(); index++) {
+          Announcement said = Announcement.decode(run.payload(index));
+          names = names.after(run.id(index), said, at.slot(), configuration);
+        }
+        return;
+      }
+      for (;
+          index < run.size() && names.drops(run.origin(), run.boot(), run.firstSequence() + index);
+          index++) {
+        if (applied.contains(run.id(index))) {
+          outcomes.skipped(run, index);
+        } else {
+          names = names.afterDropping(run.id(index));
+          outcomes.dropped(run, index);
+        }
+      }
+      if (index < run.size()) {
+        begin(run.slice(index, run.size()));
+      }
+    }
+
+    private void begin(CommandRun run) throws StateMachineFailure {
+      isApplied = !isWitness;
+      if (store != null && isBehindStore()) {
+        store.onSkipped(run);
+        bad.mark().onApplied(at.slot(), at.slot());
+        isApplied = false;
+      }
+      mayRefuse = at.slot() == bad.setting().nextSlot() || (isApplied && skips().lastSlot() > 0);
+      areAllNew = applied.addIfNewest(run);
+      applyFrom(run, 0);
+    }
+
+    private void applyFrom(CommandRun run, int first) throws StateMachineFailure {
+      SlotCursor<C> cursor = bad.cursor();
+      cursor.enter(run);
+      for (int index = first; index < run.size(); index++) {
+        if (turn.isOverBeforeCommand()) {
+          interrupted = run;
+          nextIndex = index;
+          return;
+        }
+        if (!areAllNew && !applied.add(run.id(index))) { // rule C6
+          outcomes.skipped(run, index);
+        } else if (mayRefuse && bad.refuses(run, index, at.slot())) {
+          outcomes.refused(run, index);
+        } else if (isApplied) {
+          outcomes.applied(run, index, apply(run, index, at, cursor));
+        }
       }
     }
   }
@@ -359,9 +440,9 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  private R apply(CommandRun run, int index, Moment at) throws StateMachineFailure {
-    SlotCursor<C> cursor = bad.cursor();
-    cursor.begin(run, index);
+  private R apply(CommandRun run, int index, Moment at, SlotCursor<C> cursor)
+      throws StateMachineFailure {
+    cursor.begin(index);
     C decoded;
     try {
       decoded = codec.decode(run.payload(index));

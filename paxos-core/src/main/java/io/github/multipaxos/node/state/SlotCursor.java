@@ -4,9 +4,9 @@ import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.retry.StoredResults;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,12 +53,14 @@ final class SlotCursor<C> {
 
   private final long slot;
   private final long history;
-  private final Thread thread = Thread.currentThread();
-  private final TimerPolls polls = TimerPolls.current();
-  private final StoredResults replies = StoredResults.current();
+
+  // Another thread sees these once it has seen a later value of the steps.
+  private Thread thread = Thread.currentThread();
+  private TimerPolls polls = TimerPolls.current();
+  private StoredResults replies = StoredResults.current();
 
   /** Twice the commands that are passed; odd while the application has the next one. */
-  private final AtomicInteger steps = new AtomicInteger();
+  private int steps;
 
   private @Nullable CommandRun run;
   private int index;
@@ -70,13 +72,24 @@ final class SlotCursor<C> {
     this.history = history;
   }
 
+  /** Continues the slot on the calling thread, between two commands. */
+  void moveToCurrentThread() {
+    thread = Thread.currentThread();
+    polls = TimerPolls.current();
+    replies = StoredResults.current();
+  }
+
+  /** Notes the run of the next commands. */
+  void enter(CommandRun next) {
+    run = next;
+  }
+
   /** Hands the next command to the application. */
-  void begin(CommandRun in, int at) {
-    run = in;
+  void begin(int at) {
     index = at;
     polls.reset();
     replies.setRepeated(false);
-    steps.lazySet(steps.getPlain() | 1);
+    publish(steps | 1);
   }
 
   void onDecoded(C command) {
@@ -85,39 +98,53 @@ final class SlotCursor<C> {
 
   /** Passes the next command, whether it was applied or refused. */
   void pass() {
-    steps.lazySet((steps.getPlain() | 1) + 1);
-    run = null; // an idle node would keep its last batch in memory
+    publish((steps | 1) + 1);
     decoded = null;
   }
 
   /** Takes the command back from the application, which has thrown, and returns it. */
   Running<C> abort() {
     Running<C> failed = Objects.requireNonNull(running());
-    steps.set(steps.getPlain() & ~1);
+    publish(steps & ~1);
     return failed;
+  }
+
+  /** Uses fences, because the first tier of the JIT compiler makes a full barrier of a lazySet. */
+  private void publish(int next) {
+    VarHandle.releaseFence();
+    steps = next;
+    VarHandle.releaseFence();
+  }
+
+  private int published() {
+    VarHandle.acquireFence();
+    int seen = steps;
+    VarHandle.acquireFence();
+    return seen;
   }
 
   /** Returns the first command that is not passed. */
   Place place() {
-    int now = steps.get();
+    int now = published();
     return now == ENDED ? new Place(slot + 1, 0) : new Place(slot, now / 2);
   }
 
   /** Notes that all commands of the slot are passed. */
   void end() {
-    steps.lazySet(ENDED);
+    publish(ENDED);
+    run = null; // an idle node would keep its last batch in memory
   }
 
   boolean isRunning() {
-    return steps.get() % 2 == 1;
+    return published() % 2 == 1;
   }
 
   @Nullable Running<C> running() {
-    int before = steps.get();
+    int before = published();
     CommandRun in = run;
     int at = index;
     C command = decoded;
-    return before % 2 == 0 || in == null || steps.get() != before
+    return before % 2 == 0 || in == null || published() != before
         ? null
         : new Running<>(new Place(slot, before / 2), nameOf(in, at), in, at, command);
   }

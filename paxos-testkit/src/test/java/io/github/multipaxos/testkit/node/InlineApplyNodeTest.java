@@ -13,11 +13,18 @@ import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.watch.FeedReader;
+import io.github.multipaxos.watch.Update;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What is quick is applied on the protocol thread, and the rest on the apply thread. */
@@ -32,11 +39,15 @@ class InlineApplyNodeTest {
   private static final class Watched implements Stateless<String, String>, TimeSource {
 
     private final Queue<String> threads = new ConcurrentLinkedQueue<>();
+    private final Feed<String> feed = Feed.retaining(1 << 20, String::length);
     private final AtomicLong nanos = new AtomicLong();
+    private long lastSlot;
 
     @Override
     public String apply(String command, Moment at) {
       note();
+      lastSlot = at.slot();
+      feed.publish("key", command);
       nanos.addAndGet(command.equals("slow") ? SLOW_NANOS : 0);
       return command;
     }
@@ -60,6 +71,7 @@ class InlineApplyNodeTest {
   private PaxosNode<String, String> start(boolean isApart) throws IOException {
     PaxosNode.Builder<String, String> builder =
         PaxosNode.builder(machine, Codec.strings())
+            .feed(machine.feed)
             .cluster(name)
             .self(1)
             .members("1=memory:1")
@@ -100,6 +112,36 @@ class InlineApplyNodeTest {
 
       assertThat(machine.threads).filteredOn("apply"::equals).hasSizeGreaterThanOrEqualTo(19);
     }
+  }
+
+  @Test
+  void continuesASlotOnTheApplyThreadWithTheEventsOfItsFeed() throws IOException {
+    try (PaxosNode<String, String> node = start(false)) {
+      propose(node, "quick", 1);
+      List<CompletableFuture<String>> results = List.of();
+      while (results.isEmpty()) {
+        results = proposeInOneSlot(node);
+      }
+      results.forEach(CompletableFuture::join);
+      long slot = node.read(Consistency.LINEARIZABLE, () -> machine.lastSlot).join();
+
+      assertThat(List.copyOf(machine.threads).subList(2, 21)).containsOnly("apply");
+      try (FeedReader<String> reader = machine.feed.reader("", slot - 1, () -> {})) {
+        assertThat(reader.poll(event -> true))
+            .isEqualTo(new Update.Events<>(slot, Collections.nCopies(20, "slow")));
+      }
+    }
+  }
+
+  /** Proposes only if a callback runs on the protocol thread, which cannot step meanwhile. */
+  private List<CompletableFuture<String>> proposeInOneSlot(PaxosNode<String, String> node) {
+    return node.read(Consistency.LINEARIZABLE, () -> true)
+        .thenApply(
+            any ->
+                IntStream.range(0, Thread.currentThread().getName().endsWith("-protocol") ? 20 : 0)
+                    .mapToObj(i -> node.urgent().propose("slow"))
+                    .toList())
+        .join();
   }
 
   @Test

@@ -17,12 +17,17 @@ import io.github.multipaxos.spi.Transport;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +154,53 @@ class SharedThreadsTest {
     assertThat(OperationResult.of(healthy.node().snapshot()).isDone()).isTrue();
     healthy.close();
     healthy.events().awaitOne("the last event", it -> it instanceof NodeEvent.Stopped);
+  }
+
+  @Test
+  void groupsWithSlowCommandsGiveUpTheirThreadInTheMiddleOfASlot() {
+    Map<Thread, Stint> latest = new ConcurrentHashMap<>();
+    Map<Journal, List<Stint>> stints = new HashMap<>();
+    List<TestMember<Journal>> groups = // more than the pool has threads
+        IntStream.range(0, 9).mapToObj(i -> started(group())).toList();
+    for (TestMember<Journal> group : groups) {
+      Journal journal = group.machine();
+      List<Stint> own = new CopyOnWriteArrayList<>();
+      stints.put(journal, own);
+      journal.beforeEach(
+          command -> {
+            own.add(
+                latest.compute(
+                    Thread.currentThread(),
+                    (thread, last) ->
+                        last != null && last.of().equals(journal)
+                            ? last
+                            : new Stint(journal, new Object())));
+            LockSupport.parkNanos(1_000_000);
+          });
+    }
+
+    Waiter.POLLING.await(
+        "a slot that was applied in two stints",
+        () -> {
+          groups.stream()
+              .flatMap(group -> IntStream.range(0, 30).mapToObj(i -> group.propose("slow")))
+              .toList()
+              .forEach(CompletableFuture::join);
+          return stints.entrySet().stream().anyMatch(it -> splitsASlot(it.getKey(), it.getValue()));
+        });
+  }
+
+  /** The time for which a thread applies the commands of one group without those of another. */
+  private record Stint(Journal of, Object identity) {}
+
+  private static boolean splitsASlot(Journal journal, List<Stint> stints) {
+    List<Journal.Entry> slow =
+        journal.entries().stream().filter(it -> it.command().equals("slow")).toList();
+    return IntStream.range(1, slow.size())
+        .anyMatch(
+            i ->
+                slow.get(i).at().slot() == slow.get(i - 1).at().slot()
+                    && !stints.get(i).equals(stints.get(i - 1)));
   }
 
   @Test
