@@ -1,20 +1,20 @@
 package io.github.multipaxos.node.base;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a watchdog thread see whether another thread is busy with a repeated task, and for how long.
- * At most one thread runs the task at a time. Tracking is cheap: two {@code lazySet} calls when the
- * task begins, and two when it ends.
+ * At most one thread runs the task at a time. Tracking is cheap enough for each command: it uses
+ * plain fields and fences, because the first tier of the JIT compiler makes a full barrier of each
+ * {@code lazySet}.
  */
 public final class Activity {
 
   /** Incremented when the task begins, progresses or ends; odd while the task is running. */
-  private final AtomicLong changes = new AtomicLong();
+  private long changes;
 
-  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private boolean isRunning;
 
   /** Stays set between tasks: storing a reference for each command would cost a GC barrier. */
   private volatile @Nullable Thread latestWorker;
@@ -23,13 +23,15 @@ public final class Activity {
     if (latestWorker != Thread.currentThread()) {
       latestWorker = Thread.currentThread();
     }
-    isRunning.lazySet(true);
-    changes.lazySet(changes.getPlain() + 1);
+    isRunning = true;
+    changes++;
+    VarHandle.releaseFence();
   }
 
   public void end() {
-    changes.lazySet(changes.getPlain() + 1);
-    isRunning.lazySet(false);
+    changes++;
+    isRunning = false;
+    VarHandle.releaseFence();
   }
 
   /** Runs {@code work}, and marks the calling thread as busy in the meantime. */
@@ -44,7 +46,8 @@ public final class Activity {
 
   /** Records that the running task has made progress, which restarts the watchdog's stall timer. */
   public void progress() {
-    changes.lazySet(changes.getPlain() + 2);
+    changes += 2;
+    VarHandle.releaseFence();
   }
 
   /** Returns whether the calling thread is running the tracked task. */
@@ -57,11 +60,15 @@ public final class Activity {
    * while the task is running.
    */
   public long changes() {
-    return changes.get();
+    long seen = changes;
+    VarHandle.acquireFence();
+    return seen;
   }
 
   /** Returns the thread that is running the tracked task, or null. */
   public @Nullable Thread worker() {
-    return isRunning.get() ? latestWorker : null;
+    boolean isSeenRunning = isRunning;
+    VarHandle.acquireFence();
+    return isSeenRunning ? latestWorker : null;
   }
 }

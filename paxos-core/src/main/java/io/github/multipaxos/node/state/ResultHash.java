@@ -79,6 +79,9 @@ final class ResultHash {
   }
 
   private long hash(@Nullable Object result) {
+    if (result instanceof Long || result instanceof Integer || result instanceof String) {
+      return result.hashCode(); // spares the most usual results the lookup
+    }
     try {
       return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code

@@ -37,13 +37,19 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     userCode.clean(before);
   }
 
+  /** Spells out {@link #enter} and {@link #leave}, which the JIT compiler may not inline. */
   @Override
   public R apply(C command, Moment at) {
-    @Nullable ClassLoader before = enter();
+    Thread thread = Thread.currentThread();
+    userCode.stateMachine().begin();
+    @Nullable ClassLoader before = thread.getContextClassLoader();
     try {
       return machine.apply(command, at);
     } finally {
-      leave(before);
+      userCode.stateMachine().end();
+      if (thread.isInterrupted() || thread.getContextClassLoader() != before) {
+        userCode.clean(before); // finding out whose thread this is costs more than the check
+      }
     }
   }
 
