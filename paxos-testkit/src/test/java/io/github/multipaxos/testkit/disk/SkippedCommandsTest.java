@@ -263,7 +263,7 @@ class SkippedCommandsTest {
     /** Proposes commands in one batch, and returns the error with which node 1 stops. */
     String stopWith(List<C> commands) {
       for (C command : commands) {
-        var unused = send(1, command);
+        var unused = node(1).urgent().propose(command); // admission would hold some back
       }
       return failure(1);
     }
