@@ -34,8 +34,8 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    *
    * <p>The future fails with a {@link RejectedException} or a {@link RefusedException} if the
    * command was certainly not applied, and with an {@link OutcomeUnknownException} if it may have
-   * been. More than 10,000 waiting commands are rejected. Cancelling withdraws a command only if it
-   * has not been sent.
+   * been. One that cannot finish in time behind the others is rejected as {@code OVERLOADED}.
+   * Cancelling withdraws a command only if it has not been sent.
    */
   CompletableFuture<R> exec(C command, Duration timeout);
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.client;
 import io.github.multipaxos.Codec;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,7 @@ public final class Service<C, R, E> {
   private final Codec<E> events;
   private final Consumer<? super C> validator;
   private final ToIntFunction<? super C> versions;
+  private final Predicate<? super C> urgent;
 
   private Service(
       String name,
@@ -30,7 +32,9 @@ public final class Service<C, R, E> {
       Codec<R> replies,
       Codec<E> events,
       Consumer<? super C> validator,
-      ToIntFunction<? super C> versions) {
+      ToIntFunction<? super C> versions,
+      Predicate<? super C> urgent) {
+    this.urgent = Objects.requireNonNull(urgent, "urgent");
     this.name = name;
     this.requests = Objects.requireNonNull(requests, "requests");
     this.replies = replies;
@@ -61,7 +65,8 @@ public final class Service<C, R, E> {
         Objects.requireNonNull(replies, "replies").withNulls(),
         Objects.requireNonNull(events, "events").withNulls(),
         request -> {},
-        request -> 1);
+        request -> 1,
+        request -> false);
   }
 
   /**
@@ -72,7 +77,7 @@ public final class Service<C, R, E> {
    *     must be quick and thread-safe, and must not read the state
    */
   public Service<C, R, E> withValidator(Consumer<? super C> validator) {
-    return new Service<>(name, requests, replies, events, validator, versions);
+    return new Service<>(name, requests, replies, events, validator, versions, urgent);
   }
 
   /**
@@ -82,7 +87,32 @@ public final class Service<C, R, E> {
    * @param versions returns the version that introduced a request
    */
   public Service<C, R, E> withVersions(ToIntFunction<? super C> versions) {
-    return new Service<>(name, requests, replies, events, validator, versions);
+    return new Service<>(name, requests, replies, events, validator, versions, urgent);
+  }
+
+  /**
+   * Returns a copy in which some commands and queries pass an overload, because they end work or
+   * let an operator see it. They overtake the requests that wait in clients and members. A member
+   * lets 64 pass at a time, and treats more like any others.
+   *
+   * @param urgent selects them. It must be quick and thread-safe, and must not read the state
+   * @since 0.1.0
+   */
+  public Service<C, R, E> withUrgent(Predicate<? super C> urgent) {
+    return new Service<>(name, requests, replies, events, validator, versions, urgent);
+  }
+
+  /**
+   * Returns whether a request is {@linkplain #withUrgent urgent}; false if the predicate throws.
+   *
+   * @since 0.1.0
+   */
+  public boolean isUrgent(C request) {
+    try {
+      return urgent.test(request);
+    } catch (RuntimeException e) {
+      return false; // a client asks before the validator has seen the request
+    }
   }
 
   /** Returns the name. */

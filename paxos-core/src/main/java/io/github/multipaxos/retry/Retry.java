@@ -4,6 +4,7 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ public final class Retry<T> {
   private final Function<Duration, CompletableFuture<T>> call;
   private final RetryPolicy policy;
   private final RetryTimer timer;
+  private final CallQueue.@Nullable Call queued;
   private final long deadlineNanos;
   private final CompletableFuture<T> outcome = new CompletableFuture<>();
   private volatile boolean mayBeApplied;
@@ -35,7 +37,9 @@ public final class Retry<T> {
       Function<Duration, CompletableFuture<T>> call,
       RetryPolicy policy,
       RetryTimer timer,
-      Duration timeout) {
+      Duration timeout,
+      CallQueue.@Nullable Call queued) {
+    this.queued = queued;
     this.call = call;
     this.policy = policy;
     this.timer = timer;
@@ -48,14 +52,16 @@ public final class Retry<T> {
    *
    * @param call makes one attempt with the given timeout
    * @param mayBeApplied whether the same call may have been made before
+   * @param queued the call in its queue, whose budget limits retries under overload; null for none
    */
   public static <T> Retry<T> begin(
       Function<Duration, CompletableFuture<T>> call,
       RetryPolicy policy,
       RetryTimer timer,
       Duration timeout,
-      boolean mayBeApplied) {
-    Retry<T> retry = new Retry<>(call, policy, timer, timeout);
+      boolean mayBeApplied,
+      CallQueue.@Nullable Call queued) {
+    Retry<T> retry = new Retry<>(call, policy, timer, timeout, queued);
     retry.mayBeApplied = mayBeApplied;
     retry.attempt(retry.leftNanos());
     return retry;
@@ -96,12 +102,21 @@ public final class Retry<T> {
       } else if (known.code().equals(ErrorCodes.COMMAND_SKIPPED)) {
         mayBeApplied = false; // the answer is about all attempts
       }
-      policy
-          .pauseNanos(known, leftNanos())
-          .ifPresentOrElse(pause -> timer.after(pause, () -> resume(known)), () -> fail(known));
+      pause(known);
     } else {
       outcome.completeExceptionally(failure);
     }
+  }
+
+  private void pause(PaxosException last) {
+    policy
+        .pauseNanos(last, leftNanos())
+        .ifPresentOrElse(pause -> timer.after(pause, () -> resume(last)), () -> fail(last));
+  }
+
+  /** Returns whether a failure says that the member has too much to do. */
+  public static boolean isOverload(Throwable failure) {
+    return failure instanceof RejectedException it && it.reason() == RejectionReason.OVERLOADED;
   }
 
   private void resume(PaxosException last) {
@@ -109,7 +124,13 @@ public final class Retry<T> {
     if (policy.isTooLate(leftNanos)) {
       fail(last);
     } else if (!outcome.isDone()) {
-      attempt(leftNanos);
+      switch (queued != null && policy.isOverload(last)
+          ? queued.turn(mayBeApplied)
+          : CallQueue.Turn.RETRY) {
+        case RETRY -> attempt(leftNanos);
+        case WAIT -> pause(last);
+        case GIVE_UP -> fail(last);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.retry;
 
+import io.github.multipaxos.Registration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +19,21 @@ public interface RetryTimer {
         public void after(long nanos, Runnable task) {
           CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(task);
         }
+
+        @Override
+        public Registration schedule(long nanos, Runnable task) {
+          CompletableFuture<Boolean> isDue = new CompletableFuture<>();
+          var unused =
+              isDue
+                  .completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS)
+                  .thenAccept(
+                      due -> {
+                        if (due) {
+                          task.run();
+                        }
+                      });
+          return () -> isDue.complete(false);
+        }
       };
 
   /** Returns the time in nanoseconds, from an arbitrary origin. */
@@ -25,4 +41,10 @@ public interface RetryTimer {
 
   /** Runs a task after a delay, on any thread. */
   void after(long nanos, Runnable task);
+
+  /** Runs a quick task after a delay. Closing the result may spare that, and frees the task. */
+  default Registration schedule(long nanos, Runnable task) {
+    after(nanos, task);
+    return () -> {};
+  }
 }

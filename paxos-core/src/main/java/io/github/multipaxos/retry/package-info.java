@@ -1,6 +1,4 @@
-/**
- * Repeats a call until its deadline, for the register and the clients of sessions. Not exported.
- */
+/** Queues and sheds the calls of clients, and repeats them until their deadline. Not exported. */
 @NullMarked
 package io.github.multipaxos.retry;
 

@@ -2,27 +2,77 @@ package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** When a client repeats a call: after every failure that time or another member may cure. */
 final class Attempts implements RetryPolicy, RetryTimer {
 
-  private static final long PAUSE_NANOS = 20_000_000;
   private static final long MIN_ATTEMPT_NANOS = 500_000_000;
-  private static final long MAX_ATTEMPT_NANOS = 5_000_000_000L;
+  static final long MAX_ATTEMPT_NANOS = 5_000_000_000L;
+
+  /** As long as a server works on a request. */
+  private static final long MAX_QUEUED_ATTEMPT_NANOS = 60_000_000_000L;
 
   private final Link<?, ?, ?> link;
   private final ClientClock clock;
+  private final Set<Pause> pauses = new LinkedHashSet<>(); // guarded by itself
   private volatile boolean isClosed;
+
+  /** Shows the member all the time that a call has, because it admits by that. */
+  private final RetryPolicy patient =
+      new RetryPolicy() {
+        @Override
+        public long attemptNanos(long leftNanos) {
+          return Math.max(0, Math.min(leftNanos, MAX_QUEUED_ATTEMPT_NANOS));
+        }
+
+        @Override
+        public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
+          return Attempts.this.pauseNanos(failure, leftNanos);
+        }
+
+        @Override
+        public boolean isTooLate(long leftNanos) {
+          return Attempts.this.isTooLate(leftNanos);
+        }
+
+        @Override
+        public boolean meansStopped(RejectionReason reason) {
+          return Attempts.this.meansStopped(reason);
+        }
+      };
+
+  /** The time before a retry, which ends early when another member is reached. */
+  private final class Pause {
+    final Runnable task;
+
+    Pause(Runnable task) {
+      this.task = task;
+    }
+
+    void end() {
+      synchronized (pauses) {
+        if (!pauses.remove(this)) {
+          return;
+        }
+      }
+      task.run();
+    }
+  }
 
   Attempts(Link<?, ?, ?> link, ClientClock clock) {
     this.link = link;
@@ -34,7 +84,23 @@ final class Attempts implements RetryPolicy, RetryTimer {
    * pause.
    */
   <T> Retry<T> begin(Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos) {
-    return Retry.begin(attempt, this, this, Duration.ofNanos(timeoutNanos), false);
+    return Retry.begin(attempt, this, this, Duration.ofNanos(timeoutNanos), false, null);
+  }
+
+  /** Starts a command or a query that has come through a queue. */
+  <T> Retry<T> begin(
+      Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos, CallQueue.Call queued) {
+    RetryPolicy policy = link.noticesLoss() ? patient : this;
+    return Retry.begin(attempt, policy, this, Duration.ofNanos(timeoutNanos), false, queued);
+  }
+
+  /** Ends the pauses, which were meant for the member that is lost. */
+  void onReconnect() {
+    List<Pause> all;
+    synchronized (pauses) {
+      all = List.copyOf(pauses);
+    }
+    all.forEach(Pause::end);
   }
 
   void close() {
@@ -50,14 +116,8 @@ final class Attempts implements RetryPolicy, RetryTimer {
 
   @Override
   public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
-    long pause = pauseNanos(failure);
+    long pause = RetryPolicy.pauseAfter(failure);
     return isFinal(failure) || leftNanos <= pause ? OptionalLong.empty() : OptionalLong.of(pause);
-  }
-
-  static long pauseNanos(Throwable failure) {
-    return failure instanceof RejectedException rejected
-        ? Math.max(PAUSE_NANOS, rejected.retryAfter().map(ClientClock::bounded).orElse(0L))
-        : PAUSE_NANOS;
   }
 
   boolean isFinal(Throwable failure) {
@@ -93,6 +153,15 @@ final class Attempts implements RetryPolicy, RetryTimer {
 
   @Override
   public void after(long nanos, Runnable task) {
-    clock.after(nanos, task);
+    Pause pause = new Pause(task);
+    synchronized (pauses) {
+      pauses.add(pause);
+    }
+    clock.after(nanos, pause::end);
+  }
+
+  @Override
+  public Registration schedule(long nanos, Runnable task) {
+    return clock.after(nanos, task);
   }
 }

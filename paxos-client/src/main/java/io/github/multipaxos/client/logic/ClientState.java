@@ -34,6 +34,12 @@ final class ClientState<C, R, E> {
   private final Context<C, R, E> context;
   private final ClientOptions options;
   private final LongSupplier keys;
+
+  // Apart, so that a query that needs no leader never waits behind those that do.
+  private final Queries<R> localQueries;
+  private final Queries<R> staleQueries;
+  private final Queries<R> leaderQueries;
+
   private final Set<ResumingWatch<E>> watches = new LinkedHashSet<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable LiveSession<C, R> session;
@@ -51,6 +57,9 @@ final class ClientState<C, R, E> {
             new AtomicLong());
     this.options = options;
     this.keys = keys;
+    this.localQueries = new Queries<>(context.attempts());
+    this.staleQueries = new Queries<>(context.attempts());
+    this.leaderQueries = new Queries<>(context.attempts());
   }
 
   void start() {
@@ -63,6 +72,7 @@ final class ClientState<C, R, E> {
     if (last != null) {
       last.renewAtOnce();
     }
+    context.attempts().onReconnect();
   }
 
   int era() {
@@ -115,7 +125,11 @@ final class ClientState<C, R, E> {
       return CompletableFuture.failedFuture(stopped());
     }
     Read read = new Read(level, query);
-    return context.attempts().begin(read::attempt, ClientClock.bounded(timeout)).outcome();
+    Queries<R> queries =
+        level.equals(Consistency.LOCAL)
+            ? localQueries
+            : level instanceof Consistency.AtMostStale ? staleQueries : leaderQueries;
+    return queries.add(read::attempt, timeout, context.link().isUrgent(query));
   }
 
   /** A query that must not see less than the client has seen before it began. */
@@ -185,6 +199,7 @@ final class ClientState<C, R, E> {
       isClosing = true;
       last = session;
     }
+    List.of(localQueries, staleQueries, leaderQueries).forEach(it -> it.close(stopped()));
     context
         .serial()
         .execute(

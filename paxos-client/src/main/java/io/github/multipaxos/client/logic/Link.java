@@ -56,6 +56,19 @@ public interface Link<C, R, E> {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a command or a query is {@linkplain
+   * io.github.multipaxos.client.Service#withUrgent urgent}.
+   */
+  default boolean isUrgent(C request) {
+    return false;
+  }
+
+  /** Returns whether an attempt fails when its reply is lost, and not only at its timeout. */
+  default boolean noticesLoss() {
+    return false;
+  }
+
   /** Returns whether a later attempt can reach another member. */
   boolean hasOtherMembers();
 

@@ -9,6 +9,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
@@ -242,7 +243,7 @@ final class LiveSession<C, R> {
         },
         failure -> {
           renewals--;
-          renewNotBeforeNanos = context.clock().nanos() + Attempts.pauseNanos(failure);
+          renewNotBeforeNanos = context.clock().nanos() + RetryPolicy.pauseAfter(failure);
           if (failure instanceof RefusedException || isStopped(failure)) {
             end(
                 noSession("session " + id + " cannot be renewed: " + failure.getMessage())

@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.watch.Update;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -145,8 +146,8 @@ final class ResumingWatch<E> implements Flow.Subscription {
       fail(failure);
     } else {
       context
-          .clock()
-          .after(Attempts.pauseNanos(failure), () -> context.serial().execute(this::subscribe));
+          .attempts()
+          .after(RetryPolicy.pauseAfter(failure), () -> context.serial().execute(this::subscribe));
     }
   }
 

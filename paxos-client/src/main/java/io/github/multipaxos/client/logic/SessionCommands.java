@@ -7,6 +7,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.session.SessionCommand;
@@ -14,10 +15,9 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionResponse;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -25,38 +25,61 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of one session: numbers them, keeps them within the session's window, and repeats
- * them. Except for {@link #add}, called in tasks of the client's {@link Serial}.
+ * them. A command gets its number only when it leaves the queue, so one that is shed there was
+ * never applied. Except for {@link #add}, called in tasks of the client's {@link Serial}.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
 final class SessionCommands<C, R> {
 
-  private static final int MAX_WAITING = 10_000;
-
   private final Context<C, R, ?> context;
   private final BiFunction<SessionCommand<C>, Duration, CompletableFuture<SessionResponse<R>>>
       attempt;
-  private final Supplier<String> lastFailure;
-  private final Set<Call> waiting = new LinkedHashSet<>();
-  private final TreeSet<Long> inFlight = new TreeSet<>();
-  private @Nullable SessionId session;
+  private final CallQueue queue;
+  private final TreeMap<Long, Call> inFlight = new TreeMap<>();
+  private volatile @Nullable SessionId session;
   private @Nullable RuntimeException closed;
+  private Registration giveUp = () -> {};
   private int window;
   private long next = 1;
 
   /** No command up to this number will be sent again. Read by the threads of retries. */
   private volatile long completedThrough;
 
-  private final class Call {
+  private final class Call extends CallQueue.Call {
     final C command;
-    final long deadlineNanos;
     final CompletableFuture<Answer<R>> result = new CompletableFuture<>();
-    Registration timer = () -> {};
+    long sequence;
 
-    Call(C command, long deadlineNanos) {
+    Call(C command, long timeoutNanos) {
+      super(queue, timeoutNanos, context.link().isUrgent(command));
       this.command = command;
-      this.deadlineNanos = deadlineNanos;
+    }
+
+    @Override
+    protected boolean isWithdrawn() {
+      return result.isCancelled();
+    }
+
+    @Override
+    protected boolean takeRoom() {
+      if (session == null || next - completedThrough > window) {
+        return false;
+      }
+      sequence = next++;
+      inFlight.put(sequence, this);
+      return true;
+    }
+
+    @Override
+    protected void start(long leftNanos) {
+      send(this, Objects.requireNonNull(session), sequence, leftNanos);
+    }
+
+    @Override
+    protected void reject(RuntimeException why) {
+      result.completeExceptionally(why);
     }
   }
 
@@ -66,73 +89,39 @@ final class SessionCommands<C, R> {
       Supplier<String> lastFailure) {
     this.context = context;
     this.attempt = attempt;
-    this.lastFailure = lastFailure;
+    this.queue =
+        new CallQueue(
+            context.attempts(),
+            () ->
+                session == null
+                    ? "the command timed out before a session was open: "
+                        + lastFailure.get()
+                        + "; check that a majority of the members is up and can be reached"
+                    : "the command timed out behind earlier commands of this client");
   }
 
   /** Accepts a command. Called by any thread. */
   CompletableFuture<Answer<R>> add(C command, Duration timeout) {
     Objects.requireNonNull(command, "exec(…) needs a command, which is null");
-    Call call = new Call(command, context.clock().nanos() + ClientClock.bounded(timeout));
-    context.serial().execute(() -> accept(call));
+    Call call = new Call(command, ClientClock.bounded(timeout));
+    context
+        .serial()
+        .execute(
+            () -> {
+              if (!call.isWithdrawn()) {
+                queue.add(call);
+              }
+            });
     return call.result;
-  }
-
-  private void accept(Call call) {
-    if (closed != null) {
-      call.result.completeExceptionally(closed);
-    } else if (waiting.size() >= MAX_WAITING) {
-      call.result.completeExceptionally(
-          new RejectedException(
-              RejectionReason.OVERLOADED,
-              MAX_WAITING + " commands of this client wait to be sent; retry after a pause"));
-    } else {
-      waiting.add(call);
-      sendWaiting();
-      if (waiting.contains(call)) {
-        call.timer =
-            context
-                .clock()
-                .after(leftNanos(call), () -> context.serial().execute(() -> expire(call)));
-      }
-    }
-  }
-
-  private long leftNanos(Call call) {
-    return Math.max(0, call.deadlineNanos - context.clock().nanos());
-  }
-
-  private void expire(Call call) {
-    if (waiting.remove(call)) {
-      call.result.completeExceptionally(
-          new RejectedException(
-              RejectionReason.DEADLINE,
-              session == null
-                  ? "the command timed out before a session was open: "
-                      + lastFailure.get()
-                      + "; check that a majority of the members is up and can be reached"
-                  : "the command timed out behind earlier commands of this client"));
-    }
   }
 
   void open(SessionId session, int window) {
     this.session = session;
     this.window = window;
-    sendWaiting();
+    queue.drain();
   }
 
-  private void sendWaiting() {
-    while (session != null && !waiting.isEmpty() && next - completedThrough <= window) {
-      Call call = waiting.iterator().next();
-      waiting.remove(call);
-      call.timer.close();
-      if (!call.result.isCancelled()) {
-        send(call, session, next++);
-      }
-    }
-  }
-
-  private void send(Call call, SessionId id, long sequence) {
-    inFlight.add(sequence);
+  private void send(Call call, SessionId id, long sequence, long leftNanos) {
     Retry<SessionResponse<R>> retry =
         context
             .attempts()
@@ -141,12 +130,13 @@ final class SessionCommands<C, R> {
                     attempt.apply(
                         new SessionCommand.Exec<>(id, sequence, completedThrough, call.command),
                         timeout),
-                leftNanos(call));
+                leftNanos,
+                call);
     Futures.when(
         retry.outcome(),
         context.serial(),
         response -> {
-          onCompleted(sequence);
+          onCompleted(call, null);
           OutcomeUnknownException lost = LostResults.failureOf(response.reply());
           if (lost != null) {
             call.result.completeExceptionally(lost);
@@ -157,8 +147,9 @@ final class SessionCommands<C, R> {
           }
         },
         failure -> {
-          onCompleted(sequence);
-          call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
+          if (onCompleted(call, failure)) {
+            call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
+          }
         });
   }
 
@@ -182,10 +173,14 @@ final class SessionCommands<C, R> {
         .withCodeOf(last);
   }
 
-  private void onCompleted(long sequence) {
-    inFlight.remove(sequence);
-    completedThrough = inFlight.isEmpty() ? next - 1 : inFlight.first() - 1;
-    sendWaiting();
+  /** Frees the number of a command. Returns false if the command waits for another. */
+  private boolean onCompleted(Call call, @Nullable Throwable failure) {
+    inFlight.remove(call.sequence);
+    completedThrough = inFlight.isEmpty() ? next - 1 : inFlight.firstKey() - 1;
+    if (inFlight.isEmpty()) {
+      giveUp.close();
+    }
+    return queue.onEnd(call, failure);
   }
 
   private PaxosException failureOf(SessionReply<R> reply, boolean mayBeApplied) {
@@ -205,13 +200,20 @@ final class SessionCommands<C, R> {
             .withCodeOf(closed);
   }
 
-  /** Fails the commands that were not sent. The others end with their present attempts. */
+  /** Fails the commands that were not sent. The others may end their present attempts, briefly. */
   void close(RuntimeException why) {
     closed = why;
-    for (Call call : waiting) {
-      call.timer.close();
-      call.result.completeExceptionally(why);
+    queue.close(why);
+    List<Call> sent = List.copyOf(inFlight.values());
+    if (!sent.isEmpty()) {
+      Throwable failure =
+          unknown(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply has come"));
+      giveUp =
+          context
+              .clock()
+              .after(
+                  Attempts.MAX_ATTEMPT_NANOS,
+                  () -> sent.forEach(call -> call.result.completeExceptionally(failure)));
     }
-    waiting.clear();
   }
 }

@@ -262,7 +262,6 @@ final class Acceptor {
       Loops.execute(lane.loop, () -> List.copyOf(lane.all).forEach(it -> it.onTick(now)));
     }
     for (Door door : doors.all()) {
-      door.load.writes.expire(now);
       if (!isOnDemand() || door.clients.get() > 0) {
         probe(door);
       }

@@ -18,6 +18,7 @@ import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,10 +39,16 @@ import java.util.function.Supplier;
  */
 public final class Endpoint<C, R, E> implements AutoCloseable {
 
+  /** How many requests of clients may pass the queues of the node at a time. */
+  private static final int MAX_URGENT = 64;
+
   private final Service<C, R, E> service;
   private final ServiceMachine<C, R, E> machine;
   private final OwningSessions<C, R> sessions;
   private final PaxosNode<SessionRequest<C>, SessionResponse<R>> node;
+  private final Semaphore urgentCommands = new Semaphore(MAX_URGENT);
+  private final Semaphore urgentQueries = new Semaphore(MAX_URGENT);
+  private final Semaphore upkeep = new Semaphore(MAX_URGENT);
 
   private Endpoint(
       Service<C, R, E> service,
@@ -114,7 +121,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
 
   /** Returns the number of open sessions, as far as this replica has applied the log. */
   public CompletableFuture<Integer> sessions() {
-    return node.read(Consistency.LOCAL, sessions::sessions);
+    return node.urgent().read(Consistency.LOCAL, sessions::sessions);
   }
 
   /** Checks a request of a client, and proposes it. */
@@ -122,6 +129,8 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     try {
       if (request.command().orElse(null) instanceof SessionCommand.Exec<C> exec) {
         service.check(exec.command(), node.commandVersion());
+      } else {
+        return proposeReserved(request, timeout);
       }
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
@@ -131,7 +140,39 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
 
   CompletableFuture<SessionResponse<R>> proposeChecked(
       SessionRequest<C> request, Duration timeout) {
-    return node.propose(request, timeout);
+    if (!isUrgent(request)) {
+      return node.propose(request, timeout);
+    }
+    boolean isExec = request.command().orElse(null) instanceof SessionCommand.Exec;
+    return passing(isExec ? urgentCommands : upkeep, it -> it.propose(request, timeout));
+  }
+
+  /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
+  CompletableFuture<SessionResponse<R>> proposeReserved(
+      SessionRequest<C> request, Duration timeout) {
+    return node.urgent().propose(request, timeout);
+  }
+
+  boolean isUrgent(SessionRequest<C> request) {
+    return !(request.command().orElse(null) instanceof SessionCommand.Exec<C> exec)
+        || service.isUrgent(exec.command());
+  }
+
+  /** Lets a request pass the queue of the node, unless too many of its kind are doing so. */
+  private <T> CompletableFuture<T> passing(
+      Semaphore places,
+      Function<PaxosNode<SessionRequest<C>, SessionResponse<R>>, CompletableFuture<T>> send) {
+    if (!places.tryAcquire()) {
+      return send.apply(node);
+    }
+    try {
+      CompletableFuture<T> result = send.apply(node.urgent());
+      var unused = result.whenComplete((value, failure) -> places.release());
+      return result;
+    } catch (RuntimeException | Error e) { // of the codec
+      places.release();
+      throw e;
+    }
   }
 
   /**
@@ -146,8 +187,11 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return node.read(
-        level, at -> new Answer<>(runner.apply(() -> run(query, at)), at.slot()), timeout);
+    Function<Moment, Answer<T>> read =
+        at -> new Answer<>(runner.apply(() -> run(query, at)), at.slot());
+    return service.isUrgent(query)
+        ? passing(urgentQueries, it -> it.read(level, read, timeout))
+        : node.read(level, read, timeout);
   }
 
   private R run(C query, Moment at) {

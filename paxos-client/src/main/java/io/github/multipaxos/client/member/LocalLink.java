@@ -59,6 +59,16 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
   }
 
   @Override
+  public boolean isUrgent(C request) {
+    return endpoint.service().isUrgent(request);
+  }
+
+  @Override
+  public boolean noticesLoss() {
+    return true;
+  }
+
+  @Override
   public boolean hasOtherMembers() {
     return false;
   }

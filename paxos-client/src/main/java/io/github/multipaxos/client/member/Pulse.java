@@ -57,7 +57,7 @@ final class Pulse {
       Consumer<Beat> onBeat,
       BiConsumer<Wire.Cluster, Throwable> onGone) {
     Futures.when(
-        node.read(Consistency.LINEARIZABLE, Moment::slot, TIMEOUT),
+        node.urgent().read(Consistency.LINEARIZABLE, Moment::slot, TIMEOUT),
         executor,
         slot -> {
           NodeStatus status = node.status();

@@ -100,7 +100,9 @@ final class Requests<C, R> {
         Futures.when(
             request.hasExec()
                 ? room.write(admitted, timeout)
-                : gate.endpoint().proposeChecked(admitted, timeout),
+                : room.isReserved
+                    ? gate.endpoint().proposeReserved(admitted, timeout)
+                    : gate.endpoint().proposeChecked(admitted, timeout),
             loop,
             response -> {
               room.release();
@@ -123,7 +125,7 @@ final class Requests<C, R> {
     private boolean isReleased; // guarded by this
 
     void take(Wire.Request request, long nowNanos) {
-      if ((request.hasKeepAlive() || request.hasClose())
+      if ((request.hasKeepAlive() || request.hasClose() || request.hasOpen())
           && reserved < Protocol.RESERVED_REQUESTS
           && reservedRate.take(nowNanos)) {
         isReserved = true;
@@ -163,7 +165,11 @@ final class Requests<C, R> {
 
     CompletableFuture<SessionResponse<R>> write(SessionRequest<C> request, Duration timeout) {
       WriteWindow.Write<SessionResponse<R>> entered =
-          load.writes.enter(size, timeout, left -> gate.endpoint().proposeChecked(request, left));
+          load.writes.enter(
+              size,
+              timeout,
+              gate.endpoint().isUrgent(request),
+              left -> gate.endpoint().proposeChecked(request, left));
       write = entered;
       return entered.outcome();
     }

@@ -1,41 +1,49 @@
 package io.github.multipaxos.client.member;
 
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.retry.CallQueue;
+import io.github.multipaxos.retry.RetryTimer;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Gives the node only as many commands of clients as it can work on at once, and keeps the others
- * in the order of their arrival. The node has one queue, so a keep-alive, which does not wait here,
- * would otherwise be behind all of them. Thread-safe.
+ * Limits the bytes of the clients' commands that the node has at once, and queues the others. A
+ * leader that has too many bytes in flight would refuse keep-alives too. Thread-safe.
  */
 final class WriteWindow {
 
   /** The shares of three members fit in the default window of their leader. */
   private static final long MAX_BYTES = 2 << 20;
 
-  private static final int MAX_WRITES = 4096;
-
-  private final Queue<Write<?>> waiting = new ArrayDeque<>();
-  private long bytes;
-  private int writes;
+  private final AtomicLong bytes = new AtomicLong();
+  private final CallQueue queue =
+      new CallQueue(
+          RetryTimer.SYSTEM,
+          () ->
+              "the command timed out behind earlier ones; retry, and check that a majority of the"
+                  + " members is up");
 
   /** A command, from its arrival to its outcome. */
-  static final class Write<T> {
+  static final class Write<T> extends CallQueue.Call {
+    private final WriteWindow window;
     private final int size;
-    private final long deadlineNanos;
+    private final long maxBytes;
     private final Function<Duration, CompletableFuture<T>> propose;
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
-    private boolean isProposed;
+    private volatile boolean isProposed;
 
-    private Write(int size, Duration timeout, Function<Duration, CompletableFuture<T>> propose) {
+    private Write(
+        WriteWindow window,
+        int size,
+        Duration timeout,
+        boolean isUrgent,
+        Function<Duration, CompletableFuture<T>> propose) {
+      super(window.queue, timeout.toNanos(), isUrgent);
+      this.window = window;
       this.size = size;
-      this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+      this.maxBytes = isUrgent ? MAX_BYTES + MAX_BYTES / 8 : MAX_BYTES;
       this.propose = propose;
     }
 
@@ -43,11 +51,21 @@ final class WriteWindow {
       return outcome;
     }
 
-    private void propose(long nowNanos) {
+    @Override
+    protected boolean takeRoom() {
+      if (window.bytes.get() >= maxBytes) {
+        return false;
+      }
+      window.bytes.addAndGet(size);
       isProposed = true;
+      return true;
+    }
+
+    @Override
+    protected void start(long leftNanos) {
       try {
         Futures.when(
-            propose.apply(Duration.ofNanos(deadlineNanos - nowNanos)),
+            propose.apply(Duration.ofNanos(leftNanos)),
             Runnable::run,
             outcome::complete,
             outcome::completeExceptionally);
@@ -56,13 +74,9 @@ final class WriteWindow {
       }
     }
 
-    private boolean expire(long nowNanos) {
-      return nowNanos - deadlineNanos >= 0
-          && outcome.completeExceptionally(
-              new RejectedException(
-                  RejectionReason.DEADLINE,
-                  "the command timed out behind earlier ones; retry, and check that a majority of"
-                      + " the members is up"));
+    @Override
+    protected void reject(RuntimeException why) {
+      outcome.completeExceptionally(why);
     }
   }
 
@@ -70,36 +84,20 @@ final class WriteWindow {
    * Proposes a command now or in its turn. Call {@link #leave} once, when it has its outcome, and
    * not on the thread that completes that.
    */
-  synchronized <T> Write<T> enter(
-      int size, Duration timeout, Function<Duration, CompletableFuture<T>> propose) {
-    Write<T> write = new Write<>(size, timeout, propose);
-    waiting.add(write);
-    admit();
+  <T> Write<T> enter(
+      int size,
+      Duration timeout,
+      boolean isUrgent,
+      Function<Duration, CompletableFuture<T>> propose) {
+    Write<T> write = new Write<>(this, size, timeout, isUrgent, propose);
+    queue.add(write);
     return write;
   }
 
-  synchronized void leave(Write<?> write) {
+  void leave(Write<?> write) {
     if (write.isProposed) {
-      bytes -= write.size;
-      writes--;
-      admit();
+      bytes.addAndGet(-write.size);
+      queue.onEnd(write, write.outcome.handle((result, failure) -> failure).getNow(null));
     }
-  }
-
-  private void admit() {
-    while (!waiting.isEmpty() && bytes < MAX_BYTES && writes < MAX_WRITES) {
-      Write<?> next = waiting.remove();
-      long now = System.nanoTime();
-      if (!next.expire(now)) {
-        bytes += next.size;
-        writes++;
-        next.propose(now);
-      }
-    }
-  }
-
-  /** Rejects the commands that have waited for all of their time. */
-  synchronized void expire(long nowNanos) {
-    waiting.removeIf(it -> it.expire(nowNanos));
   }
 }

@@ -260,6 +260,16 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   }
 
   @Override
+  public boolean isUrgent(C request) {
+    return service.isUrgent(request);
+  }
+
+  @Override
+  public boolean noticesLoss() {
+    return true;
+  }
+
+  @Override
   public boolean hasOtherMembers() {
     return true;
   }

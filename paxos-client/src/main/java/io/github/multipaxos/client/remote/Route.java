@@ -36,6 +36,7 @@ final class Route {
   @Nullable Throwable failure;
   long notBeforeNanos = System.nanoTime();
   private long pauseNanos = FIRST_PAUSE_NANOS;
+  private boolean hasServed;
 
   Route(Address address, boolean isSeed) {
     this.address = address;
@@ -62,8 +63,13 @@ final class Route {
   void onFailure(Throwable why) {
     failure = why;
     turn++;
+    boolean isFirst = hasServed;
+    hasServed = false;
     if (why instanceof RefusedException) {
       pauseNanos = MAX_PAUSE_NANOS;
+    } else if (isFirst) { // the address may be a balancer's, and lead to another member at once
+      notBeforeNanos = System.nanoTime();
+      return;
     }
     notBeforeNanos =
         System.nanoTime() + ThreadLocalRandom.current().nextLong(pauseNanos / 2, pauseNanos);
@@ -72,6 +78,7 @@ final class Route {
 
   /** Only a ping ends the back-off, because a server may welcome a client and drop it at once. */
   void onPing() {
+    hasServed = true;
     pauseNanos = FIRST_PAUSE_NANOS;
   }
 

@@ -30,7 +30,7 @@ public final class Protocol {
   /** What an event counts besides its size, so that empty events are bounded too. */
   public static final int EVENT_BYTES = 16;
 
-  /** The keep-alives and closes of a connection that may be in flight beyond all limits. */
+  /** The opens, keep-alives and closes of a connection that may be in flight beyond all limits. */
   public static final int RESERVED_REQUESTS = 2;
 
   public static final Wire.Empty EMPTY = Wire.Empty.getDefaultInstance();

@@ -75,6 +75,7 @@ final class FakeLink implements Link<String, String, String> {
   Runnable onOtherCluster = () -> {};
   Runnable onReconnect = () -> {};
   boolean hasOtherMembers = true;
+  boolean noticesLoss;
   int closes;
 
   private final FakeClock clock;
@@ -148,6 +149,16 @@ final class FakeLink implements Link<String, String, String> {
       streams.add(new Stream(afterSlot, subscriber));
       subscriber.onSubscribe(lastStream());
     };
+  }
+
+  @Override
+  public boolean isUrgent(String request) {
+    return request.startsWith("urgent");
+  }
+
+  @Override
+  public boolean noticesLoss() {
+    return noticesLoss;
   }
 
   @Override

@@ -99,6 +99,18 @@ class ResumingWatchTest extends WithFakeLink {
   }
 
   @Test
+  void resumesAsSoonAsAnotherMemberIsReached() {
+    watch(3, 5, new Recorder());
+    loseMember();
+
+    link.onReconnect.run();
+
+    assertThat(link.streams).hasSize(2);
+    clock.advance(20);
+    assertThat(link.streams).hasSize(2);
+  }
+
+  @Test
   void asksForNoMoreThanAWindowAheadOfASlowSubscriber() {
     List<Runnable> tasks = new ArrayList<>();
     Recorder recorder = new Recorder();

@@ -14,6 +14,7 @@ import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
@@ -84,7 +85,7 @@ class SessionCommandsTest extends WithFakeLink {
 
   @Test
   void boundsTheCommandsThatWait() {
-    assertThat(execMany(10_000)).noneMatch(CompletableFuture::isDone);
+    assertThat(execMany(65_536)).noneMatch(CompletableFuture::isDone);
     assertThat(reasonOf(client.exec("more"))).isEqualTo(RejectionReason.OVERLOADED);
   }
 
@@ -98,6 +99,82 @@ class SessionCommandsTest extends WithFakeLink {
     clock.advance(999);
     assertThat(link.pending(Exec.class)).isEmpty();
     clock.advance(1);
+    assertThat(link.pending(Exec.class)).hasSize(1);
+  }
+
+  @Test
+  void saysUnknownIfTheRetriesOfALostCommandAreShed() {
+    open();
+    var result = repeated();
+
+    for (int millis = 0; millis < 2000; millis += 20) {
+      link.pending(Exec.class).forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
+      clock.advance(20);
+    }
+
+    assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.DEADLINE);
+    assertThat(link.proposals.subList(1, link.proposals.size()))
+        .extracting(FakeLink.Proposal::command)
+        .hasSizeBetween(10, 32) // the budget; without it there would be 100
+        .containsOnly(new Exec<>(ID, 1, 0, "a"));
+  }
+
+  @Test
+  void showsTheMemberAllItsTimeIfTheLinkNoticesALoss() {
+    link.noticesLoss = true;
+    open();
+    var unused = client.exec("a", Duration.ofSeconds(8));
+    var first = link.only(Exec.class);
+
+    clock.advance(7999);
+
+    assertThat(first.result()).isNotDone();
+  }
+
+  @Test
+  void endsALongAttemptSoonAfterTheClientHasClosed() {
+    link.noticesLoss = true;
+    open();
+    var result = client.exec("a", MINUTE);
+
+    var unused = client.closeAsync();
+    clock.advance(5000);
+
+    assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.STOPPED);
+  }
+
+  @Test
+  void sendsAnUrgentCommandFirstAndFreesNumbersThatTheMemberRejects() {
+    open();
+    var ordinary = execMany(WINDOW + 1);
+    var unused = client.exec("urgent");
+
+    link.pending(Exec.class).forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
+    clock.advance(20);
+
+    assertThat(link.pending(Exec.class))
+        .extracting(FakeLink.Proposal::command)
+        .contains(new Exec<>(ID, 4, 1, "urgent"));
+    for (int round = 0; round < 3; round++) {
+      link.pending(Exec.class).forEach(it -> it.reply(new Applied<>("done")));
+    }
+    assertThat(ordinary).allSatisfy(it -> assertThat(it).isCompletedWithValue("done"));
+  }
+
+  @Test
+  void resumesEverythingAsSoonAsAnotherMemberIsReached() {
+    open();
+    var unusedCommand = client.exec("a");
+    var unusedQuery = client.query("q");
+    link.only(Exec.class).fail(FakeLink.lost());
+    link.lastQuery().result().completeExceptionally(FakeLink.lost());
+
+    link.onReconnect.run();
+
+    assertThat(link.only(Exec.class).command()).isEqualTo(new Exec<>(ID, 1, 0, "a"));
+    assertThat(link.pending(SessionCommand.KeepAlive.class)).hasSize(1);
+    assertThat(link.queries).hasSize(2);
+    clock.advance(20);
     assertThat(link.pending(Exec.class)).hasSize(1);
   }
 

@@ -6,6 +6,7 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
@@ -17,16 +18,19 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When to repeat a command of a session: after every failure that time or another node may cure.
  */
 final class CommandPolicy implements RetryPolicy {
 
-  private static final long PAUSE_NANOS = 20_000_000;
   private static final long MIN_ATTEMPT_NANOS = 50_000_000;
 
+  private static final String BEYOND_WINDOW = "too many commands of this session are in flight";
+
   private final ClusterClient<?, ?> cluster;
+  private volatile boolean wasShed;
 
   private CommandPolicy(ClusterClient<?, ?> cluster) {
     this.cluster = cluster;
@@ -37,13 +41,15 @@ final class CommandPolicy implements RetryPolicy {
    *
    * @param command creates the command; called for each attempt
    * @param mayBeApplied whether the command may have been proposed before
+   * @param queued the command in the queue of its session; null for the upkeep of a session
    */
   static <C, R> Retry<SessionReply<R>> retry(
       ClusterClient<C, R> cluster,
       RetryTimer timer,
       Supplier<SessionCommand<C>> command,
       Duration timeout,
-      boolean mayBeApplied) {
+      boolean mayBeApplied,
+      CallQueue.@Nullable Call queued) {
     return Retry.begin(
         left ->
             cluster
@@ -54,7 +60,8 @@ final class CommandPolicy implements RetryPolicy {
         new CommandPolicy(cluster),
         timer,
         timeout,
-        mayBeApplied);
+        mayBeApplied,
+        queued);
   }
 
   private static <R> SessionReply<R> unlessOverloaded(SessionReply<R> reply) {
@@ -65,24 +72,34 @@ final class CommandPolicy implements RetryPolicy {
                 "too many sessions: the limit of SessionLimits is reached")
             .withCode(ErrorCodes.TOO_MANY_SESSIONS);
       } else if (refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT) {
-        throw new RejectedException(
-            RejectionReason.OVERLOADED, "too many commands of this session are in flight");
+        throw new RejectedException(RejectionReason.OVERLOADED, BEYOND_WINDOW);
       }
     }
     return reply;
   }
 
-  /** Normally half of the remaining time, which leaves time for a retry if the node is silent. */
+  /**
+   * Half of the remaining time leaves time for another node if this one is silent. But a node
+   * admits by the time that it is shown, so it gets all if there is no other, or half was too
+   * little.
+   */
   @Override
   public long attemptNanos(long leftNanos) {
-    return Math.max(Math.min(leftNanos, MIN_ATTEMPT_NANOS), leftNanos / 2);
+    return wasShed || !cluster.hasOtherNodes()
+        ? leftNanos
+        : Math.max(Math.min(leftNanos, MIN_ATTEMPT_NANOS), leftNanos / 2);
   }
 
   @Override
   public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
-    return isFinal(failure) || leftNanos <= PAUSE_NANOS
-        ? OptionalLong.empty()
-        : OptionalLong.of(PAUSE_NANOS);
+    wasShed = isOverload(failure);
+    long pause = RetryPolicy.pauseAfter(failure);
+    return isFinal(failure) || leftNanos <= pause ? OptionalLong.empty() : OptionalLong.of(pause);
+  }
+
+  @Override
+  public boolean isOverload(PaxosException failure) {
+    return Retry.isOverload(failure) && !BEYOND_WINDOW.equals(failure.getMessage());
   }
 
   private boolean isFinal(PaxosException failure) {

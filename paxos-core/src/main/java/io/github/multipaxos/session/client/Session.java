@@ -7,15 +7,18 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,8 @@ public final class Session<C, R> {
   private final SessionId id;
   private final SequenceTracker sequences;
   private final boolean isResumed;
+  private final int window;
+  private final CallQueue queue;
 
   private Session(
       ClusterClient<C, R> cluster,
@@ -51,7 +56,11 @@ public final class Session<C, R> {
       Duration timeout,
       SessionId id,
       long firstSequence,
+      int window,
       boolean isResumed) {
+    this.window = window;
+    this.queue =
+        new CallQueue(timer, () -> "the command timed out behind earlier commands of this session");
     this.cluster = cluster;
     this.timer = timer;
     this.timeout = timeout;
@@ -91,10 +100,11 @@ public final class Session<C, R> {
       ClusterClient<C, R> cluster, RetryTimer timer, Duration ttl, Duration timeout) {
     SessionCommand<C> open = new SessionCommand.Open<>(ttl.toMillis());
     return after(
-        CommandPolicy.retry(cluster, timer, () -> open, timeout, false).outcome(),
+        CommandPolicy.retry(cluster, timer, () -> open, timeout, false, null).outcome(),
         reply -> {
-          SessionId id = ((SessionReply.Opened<R>) reply).session();
-          return new Session<>(cluster, timer, timeout, id, 1, false);
+          SessionReply.Opened<R> opened = (SessionReply.Opened<R>) reply;
+          return new Session<>(
+              cluster, timer, timeout, opened.session(), 1, opened.maxInFlightCommands(), false);
         });
   }
 
@@ -127,7 +137,8 @@ public final class Session<C, R> {
     if (firstSequence < 1) {
       throw new IllegalArgumentException("firstSequence must be at least 1, was " + firstSequence);
     }
-    return new Session<>(cluster, timer, timeout, id, firstSequence, true);
+    int window = SessionLimits.defaults().maxInFlightCommands(); // only an Open tells the real one
+    return new Session<>(cluster, timer, timeout, id, firstSequence, window, true);
   }
 
   /**
@@ -140,16 +151,65 @@ public final class Session<C, R> {
    * new sequence number and is not deduplicated.
    */
   public CompletableFuture<R> exec(C command) {
-    long sequence = sequences.take();
-    Retry<SessionReply<R>> attempts =
-        CommandPolicy.retry(
-            cluster,
-            timer,
-            () -> new SessionCommand.Exec<>(id, sequence, sequences.completedThrough(), command),
-            timeout,
-            isResumed);
-    attempts.outcome().whenComplete((reply, failure) -> sequences.complete(sequence));
-    return after(attempts.outcome(), reply -> answer(reply, sequence, attempts.mayBeApplied()));
+    Exec exec = new Exec(command);
+    queue.add(exec);
+    return exec.result;
+  }
+
+  /** A command. It has its number while it waits, because the caller may have stored that. */
+  private final class Exec extends CallQueue.Call {
+    final CompletableFuture<R> result = new CompletableFuture<>();
+    private final C command;
+    private long sequence;
+
+    Exec(C command) {
+      super(queue, Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), false);
+      this.command = command;
+    }
+
+    @Override
+    protected void onAdded() {
+      sequence = sequences.take();
+    }
+
+    @Override
+    protected boolean takeRoom() {
+      return sequence - sequences.completedThrough() <= window;
+    }
+
+    @Override
+    protected void start(long leftNanos) {
+      Retry<SessionReply<R>> attempts =
+          CommandPolicy.retry(
+              cluster,
+              timer,
+              () -> new SessionCommand.Exec<>(id, sequence, sequences.completedThrough(), command),
+              Duration.ofNanos(leftNanos),
+              isResumed,
+              this);
+      attempts
+          .outcome()
+          .whenComplete(
+              (reply, failure) -> {
+                sequences.complete(sequence);
+                queue.onEnd(this, failure);
+                complete(
+                    result, reply, failure, it -> answer(it, sequence, attempts.mayBeApplied()));
+              });
+    }
+
+    @Override
+    protected void reject(RuntimeException why) {
+      sequences.complete(sequence);
+      queue.drain();
+      result.completeExceptionally(
+          isResumed
+              ? new OutcomeUnknownException(
+                  UnknownOutcomeReason.DEADLINE,
+                  "the command may have been applied before the session was resumed: "
+                      + why.getMessage())
+              : why);
+    }
   }
 
   private R answer(SessionReply<R> reply, long sequence, boolean mayBeApplied) {
@@ -202,7 +262,7 @@ public final class Session<C, R> {
   }
 
   private CompletableFuture<SessionReply<R>> attempt(SessionCommand<C> command) {
-    return CommandPolicy.retry(cluster, timer, () -> command, timeout, false).outcome();
+    return CommandPolicy.retry(cluster, timer, () -> command, timeout, false, null).outcome();
   }
 
   /**
@@ -212,19 +272,21 @@ public final class Session<C, R> {
   private static <T, U extends @Nullable Object> CompletableFuture<U> after(
       CompletableFuture<T> outcome, Function<T, U> then) {
     CompletableFuture<U> result = new CompletableFuture<>();
-    outcome.whenComplete(
-        (value, failure) -> {
-          try {
-            if (failure == null) {
-              result.complete(then.apply(value));
-            } else {
-              result.completeExceptionally(failure);
-            }
-          } catch (RuntimeException e) {
-            result.completeExceptionally(e);
-          }
-        });
+    outcome.whenComplete((value, failure) -> complete(result, value, failure, then));
     return result;
+  }
+
+  private static <T, U extends @Nullable Object> void complete(
+      CompletableFuture<U> result, T value, @Nullable Throwable failure, Function<T, U> then) {
+    try {
+      if (failure == null) {
+        result.complete(then.apply(value));
+      } else {
+        result.completeExceptionally(failure);
+      }
+    } catch (RuntimeException e) {
+      result.completeExceptionally(e);
+    }
   }
 
   /** Returns the id of the session, with which it can be resumed. */

@@ -12,7 +12,8 @@ record SingleNodeClient<C, R>(PaxosNode<SessionCommand<C>, SessionReply<R>> node
 
   @Override
   public CompletableFuture<SessionReply<R>> propose(SessionCommand<C> command, Duration timeout) {
-    return node.propose(command, timeout);
+    return (command instanceof SessionCommand.Exec ? node : node.urgent())
+        .propose(command, timeout);
   }
 
   @Override

@@ -331,6 +331,76 @@ class SessionTest {
   }
 
   @Test
+  void proposesNothingBeyondTheWindow() {
+    Session<String, String> session = open();
+    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    List<CompletableFuture<String>> burst = new ArrayList<>();
+    for (int i = 0; i < 10_000; i++) {
+      burst.add(session.exec("a"));
+    }
+
+    timer.pass(Duration.ofMillis(20));
+
+    assertThat(burst).allMatch(it -> it.isDone() && !it.isCompletedExceptionally());
+    assertThat(proposed).as("the Open, and one retry").hasSize(10_002);
+  }
+
+  /** A window of 32 and a round trip of 32 ms carry 1,000 commands a second. */
+  @Test
+  void keepsItsWindowFullAtTenTimesItsCapacity() {
+    var wide = new SessionMachine<>(tally, Codec.strings(), SessionLimits.defaults());
+    ClusterClient<String, String> distant =
+        (command, timeout) -> {
+          CompletableFuture<SessionReply<String>> reply = new CompletableFuture<>();
+          timer.after(32_000_000, () -> reply.complete(wide.apply(command, new Moment(++slot, 0))));
+          return reply;
+        };
+    var opening = Session.open(distant, timer, TTL, TIMEOUT);
+    timer.pass(TIMEOUT);
+    List<CompletableFuture<String>> answers = new ArrayList<>();
+
+    for (int i = 0; i < 50_000; i++) {
+      answers.add(opening.join().exec("a"));
+      timer.pass(Duration.ofNanos(100_000));
+    }
+    timer.pass(Duration.ofMillis(400));
+
+    assertThat(tally.applied()).isGreaterThan(4250);
+    assertThat(answers).allMatch(CompletableFuture::isDone);
+    assertThat(answers.stream().filter(it -> !(failureOf(it) instanceof RejectedException)))
+        .hasSize(tally.applied());
+  }
+
+  @Test
+  void waitsAsLongAsTheNodeAsks() {
+    Session<String, String> session = open();
+    Duration pause = Duration.ofMillis(300);
+    attempts.add(
+        new Attempt(false, new RejectedException(RejectionReason.OVERLOADED, "no", pause)));
+
+    CompletableFuture<String> answer = session.exec("a");
+
+    timer.pass(pause.minusMillis(1));
+    assertThat(answer).isNotDone();
+    timer.pass(Duration.ofMillis(1));
+    assertThat(answer).isCompletedWithValue("a#1");
+  }
+
+  @Test
+  void keepsRetriesUnderOverloadWithinABudget() {
+    Session<String, String> session = open();
+    for (int i = 0; i < 1000; i++) {
+      reject(RejectionReason.OVERLOADED);
+    }
+
+    var answers = List.of(session.exec("a"), session.exec("b"), session.exec("c"));
+    timer.pass(TIMEOUT);
+
+    assertThat(answers).allMatch(it -> failureOf(it) instanceof RejectedException);
+    assertThat(proposed).hasSizeBetween(14, 24);
+  }
+
+  @Test
   void isKeptAliveAndClosed() {
     Session<String, String> session = open();
     timer.pass(TTL.minusMillis(1));

@@ -1,0 +1,355 @@
+package io.github.multipaxos.retry;
+
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of clients that wait unsent for a place in a window, in the order of their arrival. It
+ * rejects them by the rule of {@link Shedding}, as a node does, and keeps the budget for their
+ * retries. Thread-safe.
+ *
+ * <p>It measures in rounds. A round ends with the first success of a call that was sent in it.
+ */
+public final class CallQueue {
+
+  private static final int MAX_WAITING = 65_536;
+
+  private static final RejectedException OVERLOADED = // has no stack trace, so one serves all
+      new RejectedException(
+          RejectionReason.OVERLOADED,
+          "more requests wait than can finish in time, and this one was not sent; retry after a"
+              + " pause",
+          Duration.ofNanos(Shedding.SHORT_WAIT_NANOS));
+
+  private final RetryTimer timer;
+  private final Supplier<String> timedOut;
+
+  // The rest is guarded by this.
+  private final Set<Call> urgent = new LinkedHashSet<>();
+  private final Set<Call> ordinary = new LinkedHashSet<>();
+  private final Shedding shedding = new Shedding();
+  private final RetryBudget budget;
+  private @Nullable RuntimeException closed;
+  private boolean isDraining;
+
+  // Calls are shed in runs. Where they have numbers already, each gap empties the window.
+  private boolean hasShedNewcomer;
+  private boolean hasShedOldest;
+
+  private long answeredNanos;
+  private long roundNanos;
+  private int roundSuccesses;
+  private long leastNanos = Long.MAX_VALUE;
+  private long lastNanos;
+  private long lastNanosEach;
+  private long expectedNanos;
+  private long nanosEach;
+
+  /** What follows the pause of a call that a member has rejected as overloaded. */
+  enum Turn {
+    RETRY,
+    WAIT,
+    GIVE_UP
+  }
+
+  /** A call, which is either started or rejected. */
+  public abstract static class Call {
+    private final CallQueue queue;
+    private final long beganNanos;
+    private final long timeoutNanos;
+    private final boolean isUrgent;
+
+    // The rest is guarded by the queue.
+    private @Nullable Registration expiry;
+    private long startedNanos;
+    private boolean wasRetried;
+    private boolean hasYielded;
+
+    /** Creates a call whose time runs from now. An urgent one waits only behind its like. */
+    protected Call(CallQueue queue, long timeoutNanos, boolean isUrgent) {
+      this.queue = queue;
+      this.beganNanos = queue.timer.nanos();
+      this.timeoutNanos = timeoutNanos;
+      this.isUrgent = isUrgent;
+    }
+
+    /** Called in the order of the queue, under its lock. */
+    protected void onAdded() {}
+
+    /** Returns whether the caller has lost interest, so that the call is dropped. */
+    protected boolean isWithdrawn() {
+      return false;
+    }
+
+    /** Takes a place in the window, if there is one. Called under the lock of the queue. */
+    protected abstract boolean takeRoom();
+
+    /** Sends the call. When it has ended, free its place and call {@link CallQueue#onEnd}. */
+    protected abstract void start(long leftNanos);
+
+    /** Fails a call that has no place. Called by any thread. */
+    protected abstract void reject(RuntimeException why);
+
+    final Turn turn(boolean mayBeApplied) {
+      return queue.turn(this, mayBeApplied);
+    }
+
+    private long leftNanos(long nowNanos) {
+      return timeoutNanos - (nowNanos - beganNanos);
+    }
+  }
+
+  /**
+   * Creates an empty queue.
+   *
+   * @param timedOut the message for a call that has waited in vain while nothing was answered
+   */
+  public CallQueue(RetryTimer timer, Supplier<String> timedOut) {
+    this.timer = timer;
+    this.timedOut = timedOut;
+    this.answeredNanos = timer.nanos();
+    this.roundNanos = answeredNanos;
+    this.budget = new RetryBudget(answeredNanos);
+  }
+
+  /** Starts a call now or in its turn, or rejects it. */
+  public void add(Call call) {
+    RuntimeException why;
+    synchronized (this) {
+      call.onAdded();
+      why = closed;
+      if (why == null && urgent.isEmpty() && lineOf(call).isEmpty() && call.takeRoom()) {
+        call.startedNanos = call.beganNanos;
+      } else if (why == null && !sheds(call)) {
+        await(call);
+        return;
+      } else if (why == null) {
+        why = OVERLOADED;
+      }
+    }
+    if (why == null) {
+      call.start(call.timeoutNanos);
+    } else {
+      call.reject(why);
+    }
+  }
+
+  private Set<Call> lineOf(Call call) {
+    return call.isUrgent ? urgent : ordinary;
+  }
+
+  private void await(Call call) {
+    lineOf(call).add(call);
+    call.expiry = timer.schedule(Math.max(0, call.leftNanos(timer.nanos())), () -> expire(call));
+  }
+
+  private boolean sheds(Call call) {
+    Set<Call> line = lineOf(call);
+    if (line.isEmpty()) {
+      return false;
+    }
+    long now = call.beganNanos;
+    double wait = (double) line.size() * nanosEach;
+    // Not before calls have waited long: the pace of a cold node says little about a burst.
+    boolean isHopeless =
+        wait + expectedNanos > call.timeoutNanos
+            && isAnswering(now)
+            && now - line.iterator().next().beganNanos > call.timeoutNanos / 4;
+    if (isHopeless || (line.size() >= MAX_WAITING && isAnswering(now))) {
+      shedding.onShed(call.timeoutNanos, now);
+    }
+    hasShedNewcomer =
+        isHopeless
+            || line.size() >= MAX_WAITING
+            || shedding.sheds(call.timeoutNanos, hasShedNewcomer ? 2 * wait : wait, now);
+    return hasShedNewcomer;
+  }
+
+  private boolean isAnswering(long nowNanos) {
+    return lastNanos > 0 && nowNanos - answeredNanos < Shedding.CALM_NANOS;
+  }
+
+  private void expire(Call call) {
+    RuntimeException why;
+    synchronized (this) {
+      if (!lineOf(call).remove(call)) {
+        return;
+      }
+      why = late(call, timer.nanos());
+    }
+    call.reject(why);
+  }
+
+  /** A cluster that answers nothing is not overloaded. */
+  private RuntimeException late(Call call, long nowNanos) {
+    if (answeredNanos - call.beganNanos <= 0) {
+      return new RejectedException(RejectionReason.DEADLINE, timedOut.get());
+    }
+    shedding.onShed(call.timeoutNanos, nowNanos);
+    return OVERLOADED;
+  }
+
+  /**
+   * Reports the end of a call whose place is free again, and starts the next ones.
+   *
+   * @param failure null if the call has succeeded
+   * @return false if the call has only made way for an urgent one, and waits again
+   */
+  public boolean onEnd(Call call, @Nullable Throwable failure) {
+    long now = timer.nanos();
+    boolean isOver;
+    boolean isWaitedFor;
+    synchronized (this) {
+      isOver = !call.hasYielded || closed != null;
+      call.hasYielded = false;
+      if (!isOver) {
+        await(call);
+      } else if (failure == null) {
+        onSuccess(call, now);
+      } else if (Retry.isOverload(failure)) {
+        answeredNanos = now;
+        shedding.onShed(call.timeoutNanos, now);
+      }
+      isWaitedFor = !isEmpty();
+    }
+    if (isWaitedFor) {
+      drain();
+    }
+    return isOver;
+  }
+
+  private void onSuccess(Call call, long nowNanos) {
+    answeredNanos = nowNanos;
+    budget.onSuccess(call.wasRetried);
+    roundSuccesses++;
+    if (call.startedNanos - roundNanos < 0) {
+      return;
+    }
+    // The better of two rounds, because a pause or an election delays only one.
+    long took = Math.max(1, nowNanos - call.startedNanos);
+    long usual = Math.min(took, lastNanos);
+    leastNanos = Math.min(leastNanos, took);
+    expectedNanos = usual + Math.max(0, usual - leastNanos) / 2;
+    lastNanos = took;
+    if (call.expiry != null) { // only a full window shows the capacity
+      long each = (nowNanos - roundNanos) / roundSuccesses;
+      nanosEach = Math.min(each, lastNanosEach);
+      lastNanosEach = each;
+    } else if (!shedding.isShedding(nowNanos)) {
+      nanosEach = 0;
+      lastNanosEach = 0;
+    }
+    roundNanos = nowNanos;
+    roundSuccesses = 0;
+  }
+
+  /** Returns whether calls wait although those that are sent take only a short time. */
+  public synchronized boolean wantsMoreRoom() {
+    return !isEmpty() && lastNanos < Shedding.SHORT_WAIT_NANOS;
+  }
+
+  private boolean isEmpty() {
+    return urgent.isEmpty() && ordinary.isEmpty();
+  }
+
+  /** Starts the calls for which there is room. One thread does so at a time, without recursion. */
+  public void drain() {
+    synchronized (this) {
+      if (isDraining || isEmpty()) {
+        return;
+      }
+      isDraining = true;
+    }
+    try {
+      for (Runnable step = next(); step != null; step = next()) {
+        step.run();
+      }
+    } catch (RuntimeException | Error e) {
+      synchronized (this) {
+        isDraining = false;
+      }
+      throw e;
+    }
+  }
+
+  private synchronized @Nullable Runnable next() {
+    Set<Call> line = urgent.isEmpty() ? ordinary : urgent;
+    if (!line.isEmpty()) {
+      Call call = line.iterator().next();
+      Runnable step = stepOf(call);
+      if (step != null) {
+        line.remove(call);
+        stopExpiry(call);
+        return step;
+      }
+    }
+    isDraining = false;
+    return null;
+  }
+
+  private @Nullable Runnable stepOf(Call call) {
+    if (call.isWithdrawn()) {
+      return () -> {};
+    }
+    long now = timer.nanos();
+    long left = call.leftNanos(now);
+    long needed =
+        expectedNanos + (hasShedOldest ? Shedding.shortWaitNanos(call.timeoutNanos) / 2 : 0);
+    hasShedOldest =
+        left <= 0 || (left <= needed && isAnswering(now) && answeredNanos - call.beganNanos > 0);
+    if (hasShedOldest) {
+      RuntimeException why = late(call, now);
+      return () -> call.reject(why);
+    }
+    call.startedNanos = now;
+    return call.takeRoom() ? () -> call.start(left) : null;
+  }
+
+  private static void stopExpiry(Call call) {
+    if (call.expiry != null) {
+      call.expiry.close();
+    }
+  }
+
+  /**
+   * Without budget a call waits for it, as part of a burst, or under overload gives up. One that
+   * may have been applied never gives up early, because only a retry can tell its outcome.
+   */
+  private synchronized Turn turn(Call call, boolean mayBeApplied) {
+    long now = timer.nanos();
+    if (call.isUrgent) {
+      return Turn.RETRY;
+    } else if (!urgent.isEmpty() && !mayBeApplied) {
+      call.hasYielded = true;
+      return Turn.GIVE_UP;
+    } else if (budget.take(now)) {
+      call.wasRetried = true;
+      return Turn.RETRY;
+    }
+    return !mayBeApplied && shedding.sheds(call.timeoutNanos, Double.MAX_VALUE, now)
+        ? Turn.GIVE_UP
+        : Turn.WAIT;
+  }
+
+  /** Rejects the calls that wait, now or later. */
+  public void close(RuntimeException why) {
+    List<Call> waiting;
+    synchronized (this) {
+      closed = why;
+      waiting = new ArrayList<>(urgent);
+      waiting.addAll(ordinary);
+      waiting.forEach(CallQueue::stopExpiry);
+      urgent.clear();
+      ordinary.clear();
+    }
+    waiting.forEach(call -> call.reject(why));
+  }
+}
