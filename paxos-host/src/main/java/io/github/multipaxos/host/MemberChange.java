@@ -219,6 +219,7 @@ final class MemberChange {
   /** A replica that was just cut off or frozen still trusts its members and its leader. */
   private CompletableFuture<?> confirm(Skipped it, Executor thread) {
     return it.node()
+        .urgent()
         .read(Consistency.LINEARIZABLE, () -> true)
         .handleAsync(
             (read, failure) -> {

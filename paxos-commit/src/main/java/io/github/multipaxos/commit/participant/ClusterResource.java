@@ -64,7 +64,9 @@ public final class ClusterResource<C> implements XAResource {
   public static <C, R> ClusterResource<C> of(
       PaxosNode<ParticipantCommand<C>, ParticipantReply<R>> node, Duration timeout) {
     Objects.requireNonNull(node, "node");
-    return new ClusterResource<>(node::propose, Objects.requireNonNull(timeout, "timeout"));
+    return new ClusterResource<>(
+        (request, left) -> (request.isUrgent() ? node.urgent() : node).propose(request, left),
+        Objects.requireNonNull(timeout, "timeout"));
   }
 
   /** Returns a resource that uses a client of a {@link ParticipantService}, with its timeout. */

@@ -66,20 +66,27 @@ final class Exchange<C> {
             !(cause instanceof RejectedException
                 || cause instanceof RefusedException
                 || cause instanceof InvalidCommandException);
-        if (!mayPass(cause) || deadline - System.nanoTime() <= PAUSE_NANOS) {
+        long pause = pauseNanos(cause);
+        if (!mayPass(cause) || deadline - System.nanoTime() <= pause) {
           throw failure(
               XAException.XAER_RMFAIL,
               "the cluster did not take the request: "
                   + Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
               cause);
         }
-        TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS);
+        TimeUnit.NANOSECONDS.sleep(pause);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       hasLostReply = true;
       throw failure(XAException.XAER_RMFAIL, "interrupted while waiting for the cluster", e);
     }
+  }
+
+  private static long pauseNanos(Throwable failure) {
+    return failure instanceof RejectedException rejected
+        ? Math.max(PAUSE_NANOS, rejected.retryAfter().map(TimeUnit.NANOSECONDS::convert).orElse(0L))
+        : PAUSE_NANOS;
   }
 
   private static boolean mayPass(Throwable failure) {

@@ -71,6 +71,11 @@ public final class ParticipantCommand<C> {
     return new ParticipantCommand<>(kind, branch, 0, List.of());
   }
 
+  /** Returns whether this ends or looks for prepared branches, which hold up other work. */
+  boolean isUrgent() {
+    return kind == Kind.COMMIT || kind == Kind.ROLLBACK || kind == Kind.LIST;
+  }
+
   /** Returns the codec for the node, given that of the application's commands. */
   public static <C> Codec<ParticipantCommand<C>> codec(Codec<C> commands) {
     Objects.requireNonNull(commands, "commands");

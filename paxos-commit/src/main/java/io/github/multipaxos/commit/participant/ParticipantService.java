@@ -40,7 +40,12 @@ public final class ParticipantService {
             request -> request.commands().forEach(it -> service.check(it, Integer.MAX_VALUE)))
         .withVersions(
             request ->
-                request.commands().stream().mapToInt(it -> version(service, it)).max().orElse(1));
+                request.commands().stream().mapToInt(it -> version(service, it)).max().orElse(1))
+        .withUrgent(
+            request ->
+                request.isUrgent()
+                    || (request.kind() == ParticipantCommand.Kind.PLAIN
+                        && service.isUrgent(request.commands().get(0))));
   }
 
   /** Searches, because a service only tells whether a version admits a valid command. */

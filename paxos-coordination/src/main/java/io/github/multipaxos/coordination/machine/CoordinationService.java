@@ -26,7 +26,8 @@ public final class CoordinationService {
               codec(Reply.parser(), Integer.MAX_VALUE),
               codec(Event.parser(), Integer.MAX_VALUE))
           .withValidator(RequestCheck::check)
-          .withVersions(RequestCheck::version);
+          .withVersions(RequestCheck::version)
+          .withUrgent(CoordinationService::isUrgent);
 
   /**
    * The limits for sessions: 50,000 of them, with 16 commands in flight each. The budget in bytes
@@ -36,6 +37,19 @@ public final class CoordinationService {
       new SessionLimits(384_000_000, 1024, 16, 60L * 60 * 1000);
 
   private CoordinationService() {}
+
+  /**
+   * Selects what frees or hands on a lock, what operators ask, and the entries and locks of atomic
+   * commit, for which the rows of databases stay locked.
+   */
+  private static boolean isUrgent(Request request) {
+    return request.hasRelease()
+        || request.hasRevoke()
+        || request.hasListGrants()
+        || request.hasListLocks()
+        || request.hasGetTotals()
+        || request.getName().startsWith("xa/");
+  }
 
   /**
    * Starts a member, for a {@code ClientServer} or for {@code

@@ -146,7 +146,9 @@ public final class KvNode implements KvStore, AutoCloseable {
   @Override
   public CompletableFuture<SessionReply<Reply>> propose(
       SessionCommand<KvCommand> command, Duration timeout) {
-    return node.propose(command, timeout);
+    boolean isUpkeep =
+        !(command instanceof SessionCommand.Exec || command instanceof SessionCommand.Plain);
+    return (isUpkeep ? node.urgent() : node).propose(command, timeout);
   }
 
   @Override
@@ -209,7 +211,7 @@ public final class KvNode implements KvStore, AutoCloseable {
 
   /** Summarizes the state of this replica, which may be behind the other replicas. */
   public CompletableFuture<StateSummary> summary() {
-    return node.read(Consistency.LOCAL, this::summaryAt);
+    return node.urgent().read(Consistency.LOCAL, this::summaryAt);
   }
 
   /** Includes the session table in the digest, because it is part of the replicated state. */
