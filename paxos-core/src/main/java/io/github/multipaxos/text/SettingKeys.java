@@ -2,8 +2,10 @@ package io.github.multipaxos.text;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -67,10 +69,25 @@ final class SettingKeys {
 
   private static final Pattern ADDRESS = Pattern.compile("(status|serve)(port|bind|host)");
 
+  /** A host reads dozens of keys for each of its groups. */
+  private static final Map<String, String> BY_LETTERS = byLetters(ALL);
+
   private final List<String> keys;
+  private final Map<String, String> ofProgramByLetters;
 
   SettingKeys(List<String> ofProgram) {
     this.keys = Stream.concat(ALL.stream(), ofProgram.stream()).toList();
+    this.ofProgramByLetters = byLetters(ofProgram);
+  }
+
+  private static Map<String, String> byLetters(List<String> keys) {
+    Pattern optional = Pattern.compile("^serve\\.(?=max|idle)");
+    Map<String, String> found = new HashMap<>();
+    for (String key : keys) {
+      found.putIfAbsent(Values.letters(key), key);
+      found.putIfAbsent(Values.letters(optional.matcher(key).replaceFirst("")), key);
+    }
+    return found;
   }
 
   boolean contains(String key) {
@@ -177,18 +194,14 @@ final class SettingKeys {
       return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
     }
     String letters = Values.letters(name);
-    return keys.stream()
-        .filter(
-            key ->
-                Values.letters(key).equals(letters)
-                    || Values.letters(key.replaceFirst("^serve\\.(?=max|idle)", ""))
-                        .equals(letters))
-        .findFirst();
+    return Optional.ofNullable(BY_LETTERS.get(letters))
+        .or(() -> Optional.ofNullable(ofProgramByLetters.get(letters)));
   }
 
   /** Returns the key of the list that has an element, or else the key itself. */
   static String whole(String key) {
-    return key.replaceFirst("\\[.*", "");
+    int bracket = key.indexOf('[');
+    return bracket < 0 ? key : key.substring(0, bracket);
   }
 
   /** Returns what the keys have in common that give one setting in different ways. */
