@@ -39,6 +39,9 @@ final class LogOpening {
 
   private static final Logger LOG = AsyncLogger.of(LogOpening.class);
 
+  /** Eight blocks of the largest size. */
+  private static final long MIN_FIRST_BYTES = 512 << 10;
+
   private final StorageDirectory directory;
   private final FileLogOptions options;
   private final OpenLog.Setup setup;
@@ -90,7 +93,9 @@ final class LogOpening {
         directory.delete(name);
       }
     }
-    directory.force(); // the existing directory entries may not be durable yet either
+    if (names.contains(LogFormat.IDENTITY)) { // otherwise its creation syncs the directory
+      directory.force(); // the existing directory entries may not be durable yet either
+    }
     return names;
   }
 
@@ -105,7 +110,7 @@ final class LogOpening {
         LOG.warn(
             "peers file is missing, creates a new one file={}", directory.pathOf(LogFormat.PEERS));
       }
-      PeersFile.create(directory, identity.owner());
+      return PeersFile.create(directory, identity.owner());
     }
     return PeersFile.open(directory, identity.owner());
   }
@@ -122,7 +127,8 @@ final class LogOpening {
     resources.push(setup.scheduler()::stop);
     resources.push(allocator::close);
 
-    RecoveredLog found = new LogRecovery(directory, options, identity, allocator, replay).recover();
+    RecoveredLog found =
+        new LogRecovery(directory, options, identity, allocator, replay).recover(firstBytes());
     if (found.maxima().isFirstEpoch()) {
       identity.requireVoters();
     }
@@ -141,6 +147,16 @@ final class LogOpening {
     }
     return new OpenLog(
         resources, identity, appends, slots, compactor, snapshots, memory, facts, backlog);
+  }
+
+  /**
+   * Returns the length of the first segment, for whose zeros the start waits. A host starts
+   * hundreds of logs, many of which stay almost empty.
+   */
+  private long firstBytes() {
+    long usual = options.segmentBytes();
+    long eighth = usual / 8 / options.blockBytes() * options.blockBytes();
+    return setup.shared() == null ? usual : Math.min(usual, Math.max(MIN_FIRST_BYTES, eighth));
   }
 
   /**

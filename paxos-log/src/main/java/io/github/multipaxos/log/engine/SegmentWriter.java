@@ -36,7 +36,8 @@ final class SegmentWriter implements Closeable {
    *
    * @param found the recovered log; everything in it is durable
    * @param requestReserve starts preallocating the next segment; called when the current segment is
-   *     one eighth full, and when an allocation fails for lack of resources
+   *     one eighth full (a quarter, if it is a short one), and when an allocation fails for lack of
+   *     resources
    */
   SegmentWriter(
       IdentityFile identity,
@@ -105,7 +106,9 @@ final class SegmentWriter implements Closeable {
 
   private void requestReserveInTime() {
     allocator.setUsedBytes(end);
-    if (!isReserveRequested && end > active.header().segmentBytes() / 8) {
+    long bytes = active.header().segmentBytes();
+    // The founding of an idle group can fill an eighth of its short first segment.
+    if (!isReserveRequested && end > bytes / (bytes < options.segmentBytes() ? 4 : 8)) {
       isReserveRequested = true;
       requestReserve.run();
     }

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ public final class DiskDirectory implements StorageDirectory {
   public static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
   private final Path directory;
+
+  /** The directories whose names, and those of their ancestors, are known to be durable. */
+  private final Set<Path> durable;
 
   /**
    * The channel used to sync the directory. It stays open as long as the lock is held, so that a
@@ -35,7 +40,17 @@ public final class DiskDirectory implements StorageDirectory {
 
   /** Creates a handle for a directory, which need not exist yet. */
   public DiskDirectory(Path directory) {
+    this(directory, ConcurrentHashMap.newKeySet());
+  }
+
+  /**
+   * Creates one of many handles, which sync their common ancestors only once.
+   *
+   * @param durable a thread-safe set that these handles share; empty at first
+   */
+  public DiskDirectory(Path directory, Set<Path> durable) {
     this.directory = directory.toAbsolutePath().normalize();
+    this.durable = durable;
   }
 
   @Override
@@ -62,14 +77,18 @@ public final class DiskDirectory implements StorageDirectory {
     return list().stream().anyMatch(name -> Files.isRegularFile(directory.resolve(name)));
   }
 
-  private static void create(Path wanted) throws IOException {
+  private void create(Path wanted) throws IOException {
     if (Files.isDirectory(wanted)) {
-      forceAncestors(wanted);
+      if (!durable.contains(wanted)) {
+        forceAncestors(wanted);
+      }
       return;
     }
+    durable.remove(wanted);
     Path parent = wanted.getParent();
     if (parent != null) {
       create(parent);
+      durable.add(parent);
     }
     try {
       Files.createDirectory(wanted);

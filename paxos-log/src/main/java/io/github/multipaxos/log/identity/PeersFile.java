@@ -33,9 +33,10 @@ public final class PeersFile implements Closeable {
     this.copies = copies;
   }
 
-  /** Creates the file durably, without any peers. */
-  public static void create(StorageDirectory directory, LogOwner owner) throws IOException {
+  /** Creates the file durably, without any peers, and opens it. */
+  public static PeersFile create(StorageDirectory directory, LogOwner owner) throws IOException {
     DualCopyFile.create(directory, LAYOUT, PeersCopy.first(owner.incarnation()));
+    return new PeersFile(DualCopyFile.open(directory, LAYOUT));
   }
 
   /**

@@ -68,15 +68,16 @@ public final class LogRecovery {
   /**
    * Recovers the log. Called once.
    *
+   * @param firstBytes the length of the first segment, if the log is new
    * @throws DamagedLogException if records are lost and no later intact frame gives an upper bound
    *     on their ballots and slots
    * @throws IOException if the last segment is missing
    */
-  public RecoveredLog recover() throws IOException {
+  public RecoveredLog recover(long firstBytes) throws IOException {
     names.addAll(directory.list());
     long last = lastSegment();
     if (last < identity.firstSegment()) {
-      return beginSegment(1, 0, 1);
+      return beginSegment(1, firstBytes, 0, 1);
     }
     for (long number = identity.firstSegment(); number < last; number++) {
       replaySealed(number, headerOf(number + 1));
@@ -123,16 +124,11 @@ public final class LogRecovery {
     }
   }
 
-  private RecoveredLog beginSegment(long number, long previousEnd, long sequence)
+  private RecoveredLog beginSegment(long number, long bytes, long previousEnd, long sequence)
       throws IOException {
     SegmentHeader header =
         new SegmentHeader(
-            identity.owner(),
-            number,
-            options.segmentBytes(),
-            options.blockBytes(),
-            previousEnd,
-            sequence);
+            identity.owner(), number, bytes, options.blockBytes(), previousEnd, sequence);
     return result(allocator.allocate(header), header.firstFrame().offset(), sequence);
   }
 
@@ -227,7 +223,8 @@ public final class LogRecovery {
           scan.end(),
           tornBytes);
     }
-    RecoveredLog continued = beginSegment(last.number() + 1, scan.end(), scan.nextSequence());
+    RecoveredLog continued =
+        beginSegment(last.number() + 1, options.segmentBytes(), scan.end(), scan.nextSequence());
     last.close();
     return continued;
   }

@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 
@@ -40,6 +42,7 @@ public final class SharedLogs {
   private final SharedPool segments;
   private final ScheduledExecutorService timer;
   private final SharedMemory memory = new SharedMemory();
+  private final Set<Path> durableParents = ConcurrentHashMap.newKeySet();
   private final SecureRandom random = new SecureRandom();
 
   /**
@@ -61,7 +64,7 @@ public final class SharedLogs {
    * @param group the name of the group, for log lines
    */
   public FileLog in(String group, Path directory, FileLogOptions options) {
-    return in(group, new DiskDirectory(directory), options);
+    return in(group, new DiskDirectory(directory, durableParents), options);
   }
 
   /**

@@ -98,8 +98,14 @@ class PeersFileTest {
     node.threads().turns();
     assertThat(told).containsExactly("record", "met", "met again", "admitted");
     assertThat(node.directory().operations().stream().filter("force peers"::equals))
-        .as("three for opening the file, two for each of two changes")
-        .hasSize(7);
+        .as("none for opening a new file, two for each of two changes")
+        .hasSize(4);
+    node.close();
+    node.directory().operations().clear();
+    opened(node.directory());
+    assertThat(node.directory().operations().stream().filter("force peers"::equals))
+        .as("three for opening a file that may not be durable")
+        .hasSize(3);
   }
 
   @Test
