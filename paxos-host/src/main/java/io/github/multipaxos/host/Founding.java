@@ -22,6 +22,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,9 @@ final class Founding {
   private final Map<String, Optional<ClusterConfiguration>> stored = new HashMap<>();
 
   private final Map<String, Long> startedNanos = new HashMap<>();
+
+  /** The groups whose latest start has founded them, so that they are not restored ones. */
+  private final Set<String> founded = new HashSet<>();
 
   /** The groups whose directories were there at the start of the host, with a note or without. */
   private final SortedSet<String> found = new TreeSet<>();
@@ -94,7 +98,14 @@ final class Founding {
     }
     stored.remove(group);
     startedNanos.put(group, clock.nanos());
-    replicas.opening(group);
+    // The main group stands for the host as soon as it has a log.
+    if (owner.isEmpty() && !start.joins() && !HostOptions.isMain(group) && !hasOrigin(path)) {
+      founded.add(group);
+      replicas.founding(group);
+    } else {
+      founded.remove(group);
+      replicas.opening(group);
+    }
     return start;
   }
 
@@ -125,8 +136,9 @@ final class Founding {
   /** The notes did not survive, so a group without one may be lost instead of new (rule G2). */
   private void requireNotRestored(String group) throws IOException {
     Map<String, PaxosNode<?, ?>> running = replicas.whenOpened();
-    Set<String> others = new TreeSet<>(unstarted());
+    Set<String> others = knownExcept(replicas.inUse());
     others.addAll(running.keySet());
+    others.removeIf(it -> founded.contains(it) && running.containsKey(it));
     boolean isRestored = false;
     for (String other : others) {
       isRestored = isRestored || isRestored(other, running.get(other));
@@ -443,10 +455,14 @@ final class Founding {
    * Returns the groups that have a log or a note on this host and were not started, or were closed.
    */
   SortedSet<String> unstarted() {
+    return knownExcept(replicas.all().keySet());
+  }
+
+  private SortedSet<String> knownExcept(Set<String> groups) {
     SortedSet<String> known = new TreeSet<>(found);
     known.add(PaxosHost.MAIN);
     known.addAll(directory.notes().keySet());
-    known.removeAll(replicas.all().keySet());
+    known.removeAll(groups);
     known.removeIf(it -> !Files.exists(identityOf(it)) && !Files.exists(directory.fileOf(it)));
     return known;
   }
@@ -458,7 +474,7 @@ final class Founding {
   /** Each start writes the file. A group that the application has given up is out of date. */
   private List<String> byLastStart(String except) throws IOException {
     Map<String, FileTime> starts = new HashMap<>();
-    for (String group : unstarted()) {
+    for (String group : knownExcept(replicas.inUse())) {
       if (!group.equals(except) && Files.exists(identityOf(group))) {
         starts.put(group, Files.getLastModifiedTime(identityOf(group)));
       }

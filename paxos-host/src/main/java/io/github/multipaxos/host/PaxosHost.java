@@ -100,9 +100,51 @@ public final class PaxosHost implements AutoCloseable {
    *     well as another
    */
   public Consumer<PaxosNode.Builder<?, ?>> group(String name) {
+    declare(name);
+    return node -> running.prepare(name, node, started -> {});
+  }
+
+  private void declare(String name) {
     GroupNames.check(options.cluster(), name);
     options.groups().declare(name, replicas.all().keySet());
-    return node -> running.prepare(name, node);
+  }
+
+  /**
+   * Starts one of several groups.
+   *
+   * @param <T> what the application keeps of the group, such as its node
+   * @since 0.1.0
+   */
+  @FunctionalInterface
+  public interface Starter<T> {
+    /**
+     * Starts the group, without waiting until it is ready. Called by several threads at once.
+     *
+     * @param name the name of the group
+     * @param group what {@link PaxosHost#group} returns for that name
+     * @return the node, or what was built on it
+     * @throws IOException if the group cannot start
+     */
+    T start(String name, Consumer<PaxosNode.Builder<?, ?>> group) throws IOException;
+  }
+
+  /**
+   * Starts several {@linkplain #group groups}, eight at a time, so that their waits for the disk
+   * overlap. Those that have a directory start first, because new ones take their members from
+   * them. An interrupt does not end the call, but {@link #close} does.
+   *
+   * <p>If a start throws, no further one begins. The call then closes the nodes that it has started
+   * and the results that are {@link AutoCloseable}, and throws the first exception.
+   *
+   * @return the results of the starter, by name
+   * @throws IllegalArgumentException as {@link #group} does, before any group starts
+   * @throws IllegalStateException if called on a thread of the host
+   * @since 0.1.0
+   */
+  public <T> SortedMap<String, T> startGroups(Collection<String> names, Starter<T> starter)
+      throws IOException {
+    required(names, "the names of the groups").forEach(this::declare);
+    return running.startGroups(names, required(starter, "a starter"));
   }
 
   /** Returns the groups that were started and not closed, by name, including failed ones. */

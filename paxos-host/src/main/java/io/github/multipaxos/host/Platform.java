@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.host.Guest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -20,6 +21,9 @@ interface Platform extends AutoCloseable {
 
   /** Gives a builder the log and the transport of a group, and makes it start its node here. */
   void place(String group, PaxosNode.Builder<?, ?> node, Guest<PaxosNode<?, ?>> guest);
+
+  /** Runs tasks that wait for the disk, several at a time, until all have ended. None throws. */
+  void runAll(List<Runnable> tasks);
 
   /** Returns the executor for changes of the members. It runs one task at a time, in order. */
   Executor changes();

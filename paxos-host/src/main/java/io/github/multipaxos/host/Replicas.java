@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /** The replicas that a host has started and not closed, by group. Thread-safe. */
@@ -26,6 +28,9 @@ final class Replicas {
 
   /** The groups that are opening their directories, with the threads that start them. */
   private final Map<String, Thread> opening = new TreeMap<>();
+
+  /** The groups that are creating their directories to found themselves. */
+  private final Set<String> founding = new TreeSet<>();
 
   private boolean isClosed;
 
@@ -60,6 +65,18 @@ final class Replicas {
     opening.put(group, Thread.currentThread());
   }
 
+  /** Like {@link #opening}, for a new group. It knows nothing that another one has to wait for. */
+  synchronized void founding(String group) {
+    founding.add(group);
+  }
+
+  /** Returns the groups that run, or are being founded. Their files must not be read. */
+  synchronized Set<String> inUse() {
+    Set<String> groups = new TreeSet<>(founding);
+    groups.addAll(nodes.keySet());
+    return groups;
+  }
+
   /**
    * Returns {@link #all} once no other thread opens a directory. Until then, neither the files nor
    * the node of that group can tell its members.
@@ -85,6 +102,7 @@ final class Replicas {
     synchronized (this) {
       nodes.put(group, node);
       opening.remove(group);
+      founding.remove(group);
       notifyAll();
       waiting = List.copyOf(listeners);
     }
@@ -94,6 +112,7 @@ final class Replicas {
   synchronized void remove(String group) {
     nodes.remove(group);
     taken.remove(group);
+    founding.remove(group);
     opening.remove(group);
     notifyAll();
   }

@@ -10,6 +10,7 @@ import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,21 +69,34 @@ final class RunningHost {
     }
   }
 
-  void prepare(String group, PaxosNode.Builder<?, ?> node) {
+  <T> SortedMap<String, T> startGroups(Collection<String> names, PaxosHost.Starter<T> starter)
+      throws IOException {
+    if (platform.isCurrent()) {
+      throw new IllegalStateException(
+          "startGroups() was called on a thread of the host; call it on one of your own");
+    }
+    return new JointStart<>(options, this, platform, starter).run(names);
+  }
+
+  void prepare(String group, PaxosNode.Builder<?, ?> node, Consumer<PaxosNode<?, ?>> onStarted) {
     replicas.requireFree(group);
-    options.check(group);
+    if (!options.own(group).givenKeys().isEmpty()) { // the others were checked with the host
+      options.check(group);
+    }
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
-    platform.place(group, node, new Replica(group, node));
+    platform.place(group, node, new Replica(group, node, onStarted));
   }
 
   /** Follows one replica from its start to its end. */
   private final class Replica implements Guest<PaxosNode<?, ?>> {
     private final String group;
     private final PaxosNode.Builder<?, ?> builder;
+    private final Consumer<PaxosNode<?, ?>> onStarted;
     private @Nullable GroupNote note;
 
-    Replica(String group, PaxosNode.Builder<?, ?> builder) {
+    Replica(String group, PaxosNode.Builder<?, ?> builder, Consumer<PaxosNode<?, ?>> onStarted) {
+      this.onStarted = onStarted;
       this.group = group;
       this.builder = builder;
     }
@@ -125,6 +139,7 @@ final class RunningHost {
             e);
       }
       upkeep.onStarted(group);
+      onStarted.accept(node);
       try {
         replicas.add(group, node);
       } catch (RuntimeException e) {

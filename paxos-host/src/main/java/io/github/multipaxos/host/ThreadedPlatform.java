@@ -9,12 +9,19 @@ import io.github.multipaxos.transport.netty.shared.SharedPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** The threads, the port and the writers of logs that the replicas of a host share. */
 final class ThreadedPlatform implements Platform {
+
+  private static final int STARTERS = 8;
 
   private final HostOptions options;
   private final String name;
@@ -47,6 +54,22 @@ final class ThreadedPlatform implements Platform {
     }
   }
 
+  /** The threads inherit the caller's class loader, and end with the call. */
+  @Override
+  public void runAll(List<Runnable> tasks) {
+    Queue<Runnable> left = new ConcurrentLinkedQueue<>(tasks);
+    Runnable work =
+        () -> {
+          for (Runnable task = left.poll(); task != null; task = left.poll()) {
+            task.run();
+          }
+        };
+    Executor apart = task -> startThread("start", task);
+    CompletableFuture<?>[] threads = new CompletableFuture<?>[Math.min(STARTERS, tasks.size())];
+    Arrays.setAll(threads, it -> CompletableFuture.runAsync(work, apart));
+    CompletableFuture.allOf(threads).join();
+  }
+
   @Override
   public Executor changes() {
     return changes;
@@ -70,9 +93,13 @@ final class ThreadedPlatform implements Platform {
 
   @Override
   public void closeApart(Runnable closing) {
-    Thread closer = new Thread(closing, "paxos-" + name + "-close");
-    closer.setDaemon(true);
-    closer.start();
+    startThread("close", closing);
+  }
+
+  private void startThread(String role, Runnable task) {
+    Thread thread = new Thread(task, "paxos-" + name + "-" + role);
+    thread.setDaemon(true);
+    thread.start();
   }
 
   @Override

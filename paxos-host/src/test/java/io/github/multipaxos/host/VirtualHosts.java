@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * Hosts in virtual time, on the thread of the test. Time passes only while the test waits, in
  * {@link #until} or in the {@code join} of a future. A run depends on nothing but its seed.
  */
-final class VirtualHosts extends TestHosts implements HostClock {
+class VirtualHosts extends TestHosts implements HostClock {
 
   private static final long DELAY_NANOS = 200_000;
 

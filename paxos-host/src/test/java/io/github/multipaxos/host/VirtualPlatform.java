@@ -103,6 +103,11 @@ final class VirtualPlatform implements Platform {
         });
   }
 
+  @Override
+  public void runAll(List<Runnable> tasks) {
+    tasks.forEach(Runnable::run);
+  }
+
   /** Also after the end, as a pool finishes its tasks: they only complete futures then. */
   @Override
   public Executor changes() {
