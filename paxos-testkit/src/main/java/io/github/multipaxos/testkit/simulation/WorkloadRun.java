@@ -101,7 +101,7 @@ final class WorkloadRun<C, R> implements Servers<StateMachine<C, R>, C, R> {
     @Override
     public <T> CompletableFuture<T> read(
         Consistency level, Function<Moment, T> query, Duration timeout) {
-      CompletableFuture<T> answer = process.node().read(level, query, timeout);
+      CompletableFuture<T> answer = process.node().read(level, query, timeout, false);
       process.planApply();
       process.wake();
       return answer;
