@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.commit.CommitCommand;
+import io.github.multipaxos.benchmarks.failover.FailoverCommand;
 import io.github.multipaxos.benchmarks.groups.GroupsCommand;
 import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
@@ -9,6 +10,7 @@ import io.github.multipaxos.benchmarks.locks.LockLimitsCommand;
 import io.github.multipaxos.benchmarks.locks.LocksCommand;
 import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
+import io.github.multipaxos.benchmarks.overload.OverloadCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
 import io.github.multipaxos.benchmarks.transfer.TransferCommand;
 import picocli.CommandLine;
@@ -29,13 +31,15 @@ import picocli.CommandLine.Spec;
       LockLimitsCommand.class,
       CommitCommand.class,
       GroupsCommand.class,
+      OverloadCommand.class,
+      FailoverCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
             + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
-            + " and many groups in one process.")
+            + " many groups in one process, overload, and failover.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -59,7 +63,7 @@ public final class Benchmarks implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups"
-            + " or --help");
+        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups,"
+            + " overload, failover or --help");
   }
 }

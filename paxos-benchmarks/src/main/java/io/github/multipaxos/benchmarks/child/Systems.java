@@ -21,7 +21,7 @@ public final class Systems {
 
   /** The systems with an adapter in {@code src/peers}, in alphabetical order. */
   static final List<String> PEERS =
-      List.of("aeron", "aeron-backoff", "jgroups", "jraft", "jraft-segments", "ratis");
+      List.of("aeron", "aeron-backoff", "jgroups", "jraft", "jraft-segments", "ratis", "zookeeper");
 
   private Systems() {}
 

@@ -42,21 +42,30 @@ public final class PaxosGroups implements GroupSystem {
   public List<ReplicaAdapter> start(ReplicaPlacement placement, int groups) throws IOException {
     NettyOptions network = NettyOptions.defaults();
     PaxosHost host =
-        PaxosHost.builder()
-            .cluster("benchmark")
-            .self(placement.id())
-            .members(PaxosReplica.members(placement))
-            .data(placement.directory())
-            .transport(hasTls ? network.withTls(PaxosTls.tls(placement)) : network)
-            .start();
-    List<ReplicaAdapter> replicas = new ArrayList<>();
+        startHost(placement, hasTls ? network.withTls(PaxosTls.tls(placement)) : network);
+    List<ReplicaAdapter> replicas = List.copyOf(startGroups(host, groups));
+    host.whenReady().join();
+    return replicas;
+  }
+
+  static PaxosHost startHost(ReplicaPlacement placement, NettyOptions network) throws IOException {
+    return PaxosHost.builder()
+        .cluster("benchmark")
+        .self(placement.id())
+        .members(PaxosReplica.members(placement))
+        .data(placement.directory())
+        .transport(network)
+        .start();
+  }
+
+  static List<PaxosReplica> startGroups(PaxosHost host, int groups) throws IOException {
+    List<PaxosReplica> replicas = new ArrayList<>();
     for (int number = 0; number < groups; number++) {
       CommandCounter counter = new CommandCounter();
       PaxosNode.Builder<byte[], Long> node = PaxosNode.builder(counter, CommandCounter.codec());
       host.group("group-" + number).accept(node);
       replicas.add(new PaxosReplica(node.start(), counter));
     }
-    host.whenReady().join();
     return replicas;
   }
 }

@@ -8,6 +8,9 @@ import java.util.List;
  */
 public interface ReplicatedSystem {
 
+  /** The system property of a replica process that leaves its library's timeouts unchanged. */
+  String DEFAULT_TIMEOUTS = "benchmark.defaultTimeouts";
+
   /** Returns the name of the system in {@code --systems}. */
   String name();
 

@@ -15,6 +15,7 @@ import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.benchmarks.system.Workload;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
@@ -113,7 +114,10 @@ final class AeronReplica implements ReplicaAdapter {
         .logChannel(LOG_CHANNEL)
         .replicationChannel(AeronPorts.anyChannel())
         .archiveContext(archiveClient())
-        .leaderHeartbeatTimeoutNs(TimeUnit.SECONDS.toNanos(2))
+        .leaderHeartbeatTimeoutNs(
+            Boolean.getBoolean(ReplicatedSystem.DEFAULT_TIMEOUTS)
+                ? ConsensusModule.Configuration.leaderHeartbeatTimeoutNs()
+                : TimeUnit.SECONDS.toNanos(2))
         .idleStrategySupplier(idle)
         .errorHandler(ERRORS);
   }

@@ -16,6 +16,7 @@ import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.benchmarks.system.Workload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +62,9 @@ final class JraftReplica implements ReplicaAdapter {
     }
     NodeOptions options = new NodeOptions();
     options.setInitialConf(members);
-    options.setElectionTimeoutMs(2000); // other processes on the same cores can delay a heartbeat
+    if (!Boolean.getBoolean(ReplicatedSystem.DEFAULT_TIMEOUTS)) {
+      options.setElectionTimeoutMs(2000); // other processes on the same cores can delay a heartbeat
+    }
     options.setFsm(machine);
     options.setServiceFactory(logs);
     options.setLogUri(placement.directory().resolve("log").toString());

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.ratis;
 
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -57,6 +58,9 @@ final class RatisSettings {
     // The time for which replies are cached for retries. With the default of one minute they fill
     // the heap.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ONE_SECOND);
+    if (Boolean.getBoolean(ReplicatedSystem.DEFAULT_TIMEOUTS)) {
+      return;
+    }
     // Other processes on the same cores can delay a heartbeat for longer than the default timeout.
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(2, TimeUnit.SECONDS));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(3, TimeUnit.SECONDS));

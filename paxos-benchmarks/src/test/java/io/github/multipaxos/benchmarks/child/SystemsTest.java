@@ -36,6 +36,6 @@ class SystemsTest {
     assertThat(message)
         .isEqualTo(
             "unknown system 'ratis'; this build supports jraft, limit, paxos; a build with -Ppeers"
-                + " also supports aeron, aeron-backoff, jgroups, jraft-segments, ratis");
+                + " also supports aeron, aeron-backoff, jgroups, jraft-segments, ratis, zookeeper");
   }
 }

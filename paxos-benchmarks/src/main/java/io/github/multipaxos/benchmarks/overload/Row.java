@@ -1,0 +1,69 @@
+package io.github.multipaxos.benchmarks.overload;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/** The kinds of overload. Each is a row of the results. */
+enum Row {
+  SUSTAINED,
+  FORWARDED,
+  RETRIES,
+  CLIENT,
+  CLIENTS,
+  QUERIES,
+  CLIENT_QUERIES,
+  BRIEF_TIMEOUT,
+  GROUPS;
+
+  /** Returns whether an operation costs 1 ms of sleep. If not, the CPU limits the capacity. */
+  boolean sleeps() {
+    return this != BRIEF_TIMEOUT && this != GROUPS;
+  }
+
+  boolean reads() {
+    return this == QUERIES || this == CLIENT_QUERIES;
+  }
+
+  boolean isAtFollowers() {
+    return this == FORWARDED || this == BRIEF_TIMEOUT;
+  }
+
+  /** Returns the number of busy remote clients. */
+  int clients() {
+    return switch (this) {
+      case CLIENT, CLIENT_QUERIES -> 1;
+      case CLIENTS -> 16;
+      default -> 0;
+    };
+  }
+
+  Duration timeout() {
+    return switch (this) {
+      case RETRIES -> Duration.ofSeconds(1);
+      case BRIEF_TIMEOUT -> Duration.ofMillis(200);
+      default -> Duration.ofSeconds(5);
+    };
+  }
+
+  int retries() {
+    return this == RETRIES ? 2 : 0;
+  }
+
+  int payloadBytes() {
+    return this == BRIEF_TIMEOUT ? 2048 : 128;
+  }
+
+  /** Returns how many operations are outstanding while the capacity is measured. */
+  int window(int groups) {
+    return switch (this) {
+      case GROUPS -> 16 * groups;
+      case BRIEF_TIMEOUT -> 512;
+      default -> 128;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
