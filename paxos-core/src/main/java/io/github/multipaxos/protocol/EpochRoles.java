@@ -42,7 +42,9 @@ record EpochRoles(
     VoterClocks clocks = new VoterClocks(config, outbox, clock);
     DivergenceDetector states = new DivergenceDetector(config, outbox);
     Proposer proposer = new Proposer(config, outbox, states, votingRight, clocks, epoch);
-    Elections elections = new Elections(config, outbox, clock, proposer, forwardedCommands);
+    Elections elections =
+        new Elections(
+            config, outbox, clock, proposer, forwardedCommands, epoch.configuration().clusterId());
     VersionReports reports = new VersionReports(config, outbox, epoch.configuration().versions());
     return new EpochRoles(clocks, states, proposer, elections, reports);
   }

@@ -82,6 +82,7 @@ final class MessageRouter {
    * N4).
    */
   void receive(NodeId from, Message message) {
+    elections().onMessage(from, acceptor.promised());
     Optional<String> fault = MessageCheck.faultOf(message, from, epoch, acceptor);
     if (fault.isPresent()) {
       outbox.notice(new Notice.Ignores(from, fault.get()));

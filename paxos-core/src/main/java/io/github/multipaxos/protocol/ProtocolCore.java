@@ -137,6 +137,11 @@ public final class ProtocolCore {
       roles.elections().onLinksChanged(links);
     } else if (event instanceof Event.PeersUnreachable unreachable) {
       retainedLog.onUnreachable(unreachable.peers());
+    } else if (event instanceof Event.PeerGone gone) {
+      roles.elections().onPeerGone(gone.peer());
+      retainedLog.onPeerGone(gone.peer());
+    } else if (event instanceof Event.Restarted) {
+      roles.elections().onRestart();
     } else if (event instanceof Event.Admitted) {
       votingRight.grant();
       campaignIfSuccessor();

@@ -41,6 +41,10 @@ public final class QuietCluster {
     }
   }
 
+  QuietCluster(List<ProtocolConfig> configs) {
+    configs.forEach(config -> nodes.add(new Solo(config, List.of())));
+  }
+
   /**
    * Adds a node that is no member yet, and knows the members of the first epoch only. Its id must
    * be the next one.

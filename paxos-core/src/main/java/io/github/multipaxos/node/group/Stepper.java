@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Inbox;
@@ -59,6 +60,7 @@ public final class Stepper {
 
   private long workedTick = -1;
   private long tick;
+  private boolean isRestarting;
   private volatile long steppedTick;
   private volatile boolean isFounding;
 
@@ -91,6 +93,7 @@ public final class Stepper {
     this.names = names;
     this.admissions = admissions;
     this.isFounding = core.isFounding();
+    this.isRestarting = host.identity().boot() > 1 && !core.promised().equals(Ballot.NONE);
     int operationTicks = ticks.of(config.operationTimeout());
     everyTick(
         () -> statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough));
@@ -106,6 +109,10 @@ public final class Stepper {
     admissions.admit();
     List<Event> events = new ArrayList<>();
     events.add(NO_TIME);
+    if (isRestarting) {
+      isRestarting = false;
+      events.add(new Event.Restarted());
+    }
     inbox.drainTo(self, events);
     Event.Tick now = ticks.event();
     tick = now.tick();

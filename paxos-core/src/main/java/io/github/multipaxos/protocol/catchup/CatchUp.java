@@ -112,6 +112,15 @@ final class CatchUp {
     unreachable.set(members);
   }
 
+  /** Turns to other peers at once, because the next leader may need the decrees (rule E9). */
+  void onPeerGone(NodeId peer) {
+    unreachable.onGone(peer);
+    if (decrees.isWaiting() && decrees.peer().equals(peer)) {
+      decrees.giveUp();
+      skipsGracePeriod = true;
+    }
+  }
+
   /**
    * Starts fetching from a peer outside this node's configuration, if the peer has a higher commit
    * index than this node.
@@ -128,6 +137,7 @@ final class CatchUp {
    * highest so far and no search is under way, or if there is no source yet.
    */
   void onPrefix(NodeId peer, long chosenThrough) {
+    unreachable.onHeard(peer);
     boolean isFurthest = chosenThrough > targetSlot;
     targetSlot = Math.max(targetSlot, chosenThrough);
     boolean isPeer = peers.contains(peer); // messages of this node to itself arrive here too

@@ -90,6 +90,11 @@ public final class RetainedLog {
     catchUp.onUnreachable(members);
   }
 
+  /** Records a hint that the process of a peer has ended. */
+  public void onPeerGone(NodeId peer) {
+    catchUp.onPeerGone(peer);
+  }
+
   /** Returns the first slot whose decree this node can send to peers. */
   public long firstRetained() {
     return firstRetained;

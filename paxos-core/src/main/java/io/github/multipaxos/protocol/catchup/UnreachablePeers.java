@@ -15,6 +15,7 @@ final class UnreachablePeers {
   private static final int MAX_ROUNDS = 3;
 
   private final TreeSet<NodeId> unreachable = new TreeSet<>();
+  private NodeId gone = NodeId.NOBODY; // by a hint, which precedes the change of the routes
   private long chosenThrough;
   private int passes;
 
@@ -22,6 +23,22 @@ final class UnreachablePeers {
   void set(Collection<NodeId> peers) {
     unreachable.clear();
     unreachable.addAll(peers);
+    gone = NodeId.NOBODY;
+  }
+
+  /** Records a hint that the process of a peer has ended. */
+  void onGone(NodeId peer) {
+    if (unreachable.add(peer)) {
+      gone = peer;
+    }
+  }
+
+  /** Revokes the hint about a peer from which a message has arrived. */
+  void onHeard(NodeId peer) {
+    if (gone.equals(peer)) {
+      unreachable.remove(peer);
+      gone = NodeId.NOBODY;
+    }
   }
 
   /** Records that a peer has sent what it was asked for, whatever the routes say. */

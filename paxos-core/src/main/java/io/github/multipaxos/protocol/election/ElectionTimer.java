@@ -18,6 +18,7 @@ final class ElectionTimer {
   private final Jitter jitter;
   private Ballot leader = Ballot.NONE;
   private Ballot resigned = Ballot.NONE;
+  private Ballot gone = Ballot.NONE; // the former leader, while a hint says that it has ended
   private Ballot promised = Ballot.NONE;
   private long promisedTick;
   private long promisedFrom;
@@ -56,6 +57,7 @@ final class ElectionTimer {
       leader = ballot;
       barrierSlot = 0;
     }
+    gone = Ballot.NONE;
     failures = 0;
     lastContactTick = tick;
     reset(tick);
@@ -99,6 +101,38 @@ final class ElectionTimer {
     }
   }
 
+  /** Forgets the leader because of a hint, without resetting the election timeout (rule E9). */
+  void onLeaderGone() {
+    gone = leader;
+    clearLeader();
+  }
+
+  /** Returns whether a hint has made this node forget that node as its leader. */
+  boolean isGone(NodeId node) {
+    return gone.node().equals(node);
+  }
+
+  /**
+   * Undoes {@link #onLeaderGone}. Returns whether this node follows that leader again, which it
+   * does unless it would have stopped following it in any case.
+   */
+  boolean revokeHint(Ballot promised, long tick) {
+    boolean follows =
+        !gone.isBelow(promised) && !isStale(gone) && tick - lastContactTick < electionTicks;
+    if (follows) {
+      leader = gone;
+    }
+    gone = Ballot.NONE;
+    return follows;
+  }
+
+  /** Takes ticks in which this node could read no message out of the silence (rule E11). */
+  void onHeldUp(long ticks) {
+    lastContactTick += ticks;
+    promisedTick += ticks;
+    campaignTick += isOnlyVoter ? 0 : ticks;
+  }
+
   /** Records the slot of the current leader's barrier. */
   void onBarrier(long slot) {
     barrierSlot = Math.max(barrierSlot, slot);
@@ -126,7 +160,7 @@ final class ElectionTimer {
    */
   boolean rejectsPreVote(long tick, NodeId candidate) {
     return isRecent(leader, lastContactTick, candidate, tick)
-        || isRecent(promised, promisedTick, candidate, tick);
+        || (!isGone(promised.node()) && isRecent(promised, promisedTick, candidate, tick));
   }
 
   private boolean isRecent(Ballot ballot, long sinceTick, NodeId candidate, long tick) {

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.protocol.proposer.Follower;
 import io.github.multipaxos.protocol.proposer.Leadership;
+import io.github.multipaxos.protocol.proposer.PreVoteCause;
 import io.github.multipaxos.protocol.proposer.Proposer;
 import io.github.multipaxos.protocol.requests.ForwardedCommands;
 import io.github.multipaxos.protocol.step.Clock;
@@ -29,12 +30,16 @@ import java.util.TreeSet;
  */
 public final class Elections {
 
+  /** The silence of the peers must last through this many steps at least (rule E11). */
+  private static final int STEPS_PER_TIMEOUT = 10;
+
   private final ProtocolConfig config;
   private final Outbox outbox;
   private final Clock clock;
   private final Proposer proposer;
   private final ForwardedCommands forwardedCommands;
   private final ElectionTimer timer;
+  private final EarlyElection early;
   private final LeaseGuard guard;
   private final LeaderPlacement placement;
   private final PreferredLeader preference;
@@ -44,13 +49,15 @@ public final class Elections {
       Outbox outbox,
       Clock clock,
       Proposer proposer,
-      ForwardedCommands forwardedCommands) {
+      ForwardedCommands forwardedCommands,
+      long clusterId) {
     this.config = config;
     this.outbox = outbox;
     this.clock = clock;
     this.proposer = proposer;
     this.forwardedCommands = forwardedCommands;
     this.timer = new ElectionTimer(config, clock.tick());
+    this.early = new EarlyElection(config, clusterId);
     this.guard = new LeaseGuard(config);
     this.placement = new LeaderPlacement(config);
     this.preference = new PreferredLeader(config);
@@ -82,8 +89,46 @@ public final class Elections {
     if (!isSelf && !(proposer.state() instanceof Follower)) {
       stepDown("follows " + ballot);
     }
+    early.cancel();
     if (timer.onLeader(ballot, clock.tick()) && !isSelf) {
       outbox.notice(new Notice.Follows(ballot));
+    }
+  }
+
+  /** Plans the pre-vote with which a cluster that restarts as a whole elects at once (rule E10). */
+  public void onRestart() {
+    early.plan(PreVoteCause.RESTART, NodeId.NOBODY, clock.tick());
+  }
+
+  /**
+   * Forgets the leader and plans a pre-vote, if the peer whose process seems to have ended is the
+   * leader (rule E9). The guard stays, because the hint may be false.
+   */
+  public void onPeerGone(NodeId peer) {
+    Ballot followed = timer.leader();
+    if (!followed.equals(Ballot.NONE)
+        && followed.node().equals(peer)
+        && !peer.equals(config.self())) {
+      outbox.notice(new Notice.LosesLeader(followed));
+      timer.onLeaderGone();
+      early.plan(PreVoteCause.LEADER_GONE, peer, clock.tick());
+    }
+  }
+
+  /** Revokes the hint that the sender of a message has ended (rule E9). */
+  public void onMessage(NodeId from, Ballot promised) {
+    if (timer.isGone(from)) {
+      cancelEarly();
+      if (timer.revokeHint(promised, clock.tick())) {
+        outbox.notice(new Notice.Follows(timer.leader()));
+      }
+    }
+  }
+
+  private void cancelEarly() {
+    early.cancel();
+    if (proposer.isAskingEarly()) {
+      stepDown("leaves the election to others");
     }
   }
 
@@ -182,6 +227,9 @@ public final class Elections {
   public void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
     guard.onPromised(promised, clock.tick());
+    if (prepare.ballot().equals(promised)) {
+      cancelEarly();
+    }
     if (!promised.node().equals(config.self())) {
       long firstSlot = prepare.ballot().equals(promised) ? prepare.firstSlot() : 0;
       timer.onPromised(promised, firstSlot, clock.tick());
@@ -225,13 +273,19 @@ public final class Elections {
     }
   }
 
-  /** Answers a pre-vote (rules E1, E2 and R5). */
+  /**
+   * Answers a pre-vote (rules E1, E2 and R5). A node that grants one gives up its early pre-vote.
+   * If two nodes ask each other, only the one with the later turn does (rule E9).
+   */
   public void onPreVoteRequest(NodeId from, Message.PreVoteRequest request, Ballot promised) {
     boolean granted =
         request.ballot().isAbove(promised)
             && !timer.rejectsPreVote(clock.tick(), from)
             && !proposer.isReceivingPromises(clock.tick())
             && !guard.refuses(from, Ballot.NONE, clock.tick());
+    if (granted && (!proposer.isAskingEarly() || early.precedesSelf(from))) {
+      cancelEarly();
+    }
     outbox.send(
         from, new Message.PreVoteResponse(request.ballot(), request.attempt(), granted, promised));
   }
@@ -276,6 +330,8 @@ public final class Elections {
   public void onTick(long passed, Ballot promised, long chosenThrough, boolean isFarBehind) {
     if (passed >= config.timing().electionTicks()) {
       onPause(passed);
+    } else {
+      discountDelay(passed);
     }
     if (config.timing().lease().isGap(passed)) { // rule R6
       proposer.leadership().ifPresent(it -> it.lease().invalidate());
@@ -285,6 +341,19 @@ public final class Elections {
         .ifPresentOrElse(
             leadership -> tickLeader(leadership, chosenThrough),
             () -> tickElection(promised, chosenThrough, isFarBehind));
+  }
+
+  /**
+   * Keeps a late step from counting as silence of the peers, whose messages follow the tick or have
+   * not been read yet (rule E11). A part does count, so that a node that is always late still
+   * notices a dead peer. The lease and the guard keep the real time.
+   */
+  private void discountDelay(long passed) {
+    long heldUp = passed - Math.max(1, config.timing().electionTicks() / STEPS_PER_TIMEOUT);
+    if (heldUp > 0) {
+      timer.onHeldUp(heldUp);
+      proposer.onHeldUp(heldUp);
+    }
   }
 
   /**
@@ -330,13 +399,19 @@ public final class Elections {
       outbox.notice(new Notice.LosesLeader(timer.leader()));
       timer.clearLeader();
     }
+    boolean isIdle = proposer.state() instanceof Follower;
+    // Candidates whose guards end together still take turns: each would refuse the other (rule R5).
+    boolean isFree = !guard.refusesSelf(tick - early.delayTicks());
     if (proposer.hasFailed(tick)) {
       stepDown("not answered");
       timer.backOff(tick);
-    } else if (proposer.state() instanceof Follower
+    } else if ((isIdle || proposer.isAskingEarly())
         && timer.isExpired(isLast ? tick - 2L * config.timing().electionTicks() : tick)
-        && !guard.refusesSelf(tick)) {
-      proposer.startPreVote(promised, tick);
+        && isFree) {
+      cancelEarly();
+      proposer.startPreVote(PreVoteCause.TIMEOUT, promised, tick);
+    } else if (isIdle && !isLast && early.isDue(tick) && isFree) {
+      proposer.startPreVote(early.cause(), promised, tick);
     } else {
       proposer.retransmit(chosenThrough, tick);
     }

@@ -143,7 +143,7 @@ public final class Leadership implements ProposerState {
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
     peers.onVote(from, tick, config.timing().electionTicks());
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
-    inTransit.onVote(from, slot, open.bytes(), tick);
+    inTransit.onVote(from, slot, tick);
     return open.onVote(from, slot);
   }
 
@@ -158,6 +158,7 @@ public final class Leadership implements ProposerState {
 
   void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long chosenThrough, long tick) {
     peers.onAck(from, tick, config.timing().electionTicks());
+    inTransit.onAck(from, ack.round(), tick);
     peers.onConfirmed(from, ack.round(), ack.chosenThrough(), chosenThrough);
     states.onReported(from, ack.state());
     if (config.timing().lease().isOn() && ack.guardMillis() >= config.timing().lease().millis()) {
@@ -199,6 +200,7 @@ public final class Leadership implements ProposerState {
     broadcast(
         new Heartbeat(ballot, rounds.beginRound(), barrierSlot, announcedThrough, states.agreed()));
     lease.onRound(rounds.round(), tick);
+    inTransit.onRound(rounds.round(), tick);
   }
 
   /**
@@ -325,6 +327,12 @@ public final class Leadership implements ProposerState {
   public ReplicationProgress progress(ReplicationProgress own, long tick) {
     return new ReplicationProgress(
         own.knownThrough(), own.hasOpenVote(), behind(tick), change.upgrade().supported(tick));
+  }
+
+  /** Takes these ticks out of the silence of the peers, but not out of the lease (rule E11). */
+  void onHeldUp(long ticks) {
+    peers.onHeldUp(ticks);
+    open.onHeldUp(ticks);
   }
 
   /** Returns whether an accept quorum has responded within the last election timeout (rule E4). */

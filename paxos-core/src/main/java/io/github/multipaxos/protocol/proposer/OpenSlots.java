@@ -131,13 +131,12 @@ final class OpenSlots {
         break;
       }
       if (isFirst || tick - open.sentTick >= (long) open.timeouts * retransmitTicks) {
-        int before = due.size();
-        for (NodeId voter : membership.voters()) {
-          if (isFirst || (!voter.equals(self) && isLost(voter, entry.getKey(), open, tick))) {
-            due.add(new Resend(voter, entry.getKey(), open.decree));
-          }
+        Set<NodeId> targets =
+            isFirst ? membership.voters() : lostBy(self, entry.getKey(), open, tick);
+        for (NodeId voter : targets) {
+          due.add(new Resend(voter, entry.getKey(), open.decree));
         }
-        if (due.size() > before) {
+        if (!targets.isEmpty()) {
           open.onSent(tick);
           budget -= open.decree.bytes();
           sentBytes += isFirst ? open.decree.bytes() : 0;
@@ -147,9 +146,35 @@ final class OpenSlots {
     return due;
   }
 
-  private boolean isLost(NodeId voter, long slot, OpenSlot open, long tick) {
-    return !open.voters.contains(voter)
-        && !inTransit.contains(voter, slot, open.firstSentTick, sentBytes, tick);
+  /**
+   * Returns the voters to which an accept is sent again: none while the copies in transit can still
+   * make a quorum. Repeating it to a dead voter meanwhile would also use up the short intervals.
+   */
+  private Set<NodeId> lostBy(NodeId self, long slot, OpenSlot open, long tick) {
+    Set<NodeId> lost = new TreeSet<>();
+    Set<NodeId> expected = new TreeSet<>();
+    boolean isInTransit = false;
+    for (NodeId voter : membership.voters()) {
+      if (voter.equals(self) || open.voters.contains(voter)) {
+        expected.add(voter);
+      } else if (inTransit.contains(voter, slot, open.firstSentTick, sentBytes, tick)) {
+        expected.add(voter);
+        isInTransit = true;
+      } else {
+        lost.add(voter);
+      }
+    }
+    if (isInTransit && membership.isAcceptQuorum(expected)) {
+      lost.clear();
+    }
+    return lost;
+  }
+
+  /** Delays the retransmissions, because the votes may be waiting for this node (rule E11). */
+  void onHeldUp(long ticks) {
+    for (OpenSlot open : slots.values()) {
+      open.sentTick += ticks;
+    }
   }
 
   /** Returns the decree proposed in a slot that is not chosen yet, or null. */

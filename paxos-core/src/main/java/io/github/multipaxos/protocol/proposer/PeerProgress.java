@@ -74,6 +74,13 @@ final class PeerProgress {
     }
   }
 
+  /** Takes ticks in which this node could read no answer out of every silence (rule E11). */
+  void onHeldUp(long ticks) {
+    for (MemberProgress peer : peers.values()) {
+      peer.lastContactTick += ticks;
+    }
+  }
+
   /**
    * Returns when the member last came back after an absence, or else when this leadership began.
    */

@@ -16,12 +16,26 @@ import java.util.TreeSet;
  */
 final class PreVote implements ProposerState {
 
-  private final Membership membership;
-  private final PreVoteRequest request;
-  private final long endTick;
-  private final Set<NodeId> supporters = new TreeSet<>();
+  /**
+   * An early pre-vote is repeated after this fraction of its age, because the voters that refuse it
+   * or are not connected yet will probably grant it a moment later.
+   */
+  private static final int EARLY_REPEAT_DIVISOR = 8;
 
-  PreVote(ProtocolConfig config, Ballot ballot, long attempt, long tick) {
+  private final Membership membership;
+  private final PreVoteCause cause;
+  private final int retransmitTicks;
+  private final long startTick;
+  private final PreVoteRequest request;
+  private final Set<NodeId> supporters = new TreeSet<>();
+  private long endTick;
+  private long sentTick;
+
+  PreVote(ProtocolConfig config, Ballot ballot, long attempt, PreVoteCause cause, long tick) {
+    this.cause = cause;
+    this.retransmitTicks = config.timing().retransmitTicks();
+    this.startTick = tick;
+    this.sentTick = tick;
     this.membership = config.membership();
     this.request = new PreVoteRequest(ballot, attempt);
     this.endTick = tick + config.timing().electionTicks();
@@ -30,6 +44,10 @@ final class PreVote implements ProposerState {
 
   PreVoteRequest request() {
     return request;
+  }
+
+  PreVoteCause cause() {
+    return cause;
   }
 
   void onPreVoteResponse(NodeId from, PreVoteResponse answer) {
@@ -45,10 +63,29 @@ final class PreVote implements ProposerState {
   }
 
   boolean isSupported() {
-    return membership.isPrepareQuorum(supporters);
+    return cause == PreVoteCause.RESTART
+        ? supporters.containsAll(membership.voters())
+        : membership.isPrepareQuorum(supporters);
   }
 
+  /** Returns whether it is time to send the request again, and if so, restarts that time. */
+  boolean isDue(long tick) {
+    long early = Math.max(1, (tick - startTick) / EARLY_REPEAT_DIVISOR);
+    long interval =
+        cause == PreVoteCause.TIMEOUT ? retransmitTicks : Math.min(early, retransmitTicks);
+    boolean isDue = tick - sentTick >= interval;
+    if (isDue) {
+      sentTick = tick;
+    }
+    return isDue;
+  }
+
+  void onHeldUp(long ticks) {
+    endTick += ticks;
+  }
+
+  /** An early pre-vote does not fail: the one after the election timeout replaces it. */
   boolean isExpired(long tick) {
-    return tick >= endTick;
+    return cause == PreVoteCause.TIMEOUT && tick >= endTick;
   }
 }

@@ -192,6 +192,10 @@ public final class Preparation implements ProposerState {
     return recovered;
   }
 
+  void onHeldUp(long ticks) {
+    endTick += ticks;
+  }
+
   boolean isExpired(long tick) {
     return tick >= endTick;
   }

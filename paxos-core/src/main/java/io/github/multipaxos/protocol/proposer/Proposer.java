@@ -38,7 +38,6 @@ public final class Proposer {
   private ProposerState state = Follower.INSTANCE;
   private Ballot highestSeen = Ballot.NONE;
   private long attempts;
-  private long preVoteTick;
 
   public Proposer(
       ProtocolConfig config,
@@ -63,7 +62,14 @@ public final class Proposer {
     if (state instanceof Leadership) {
       return Role.LEADER;
     }
-    return state instanceof Follower ? Role.FOLLOWER : Role.CANDIDATE;
+    // Most restarts are those of one follower, which is about to hear its leader.
+    boolean isStarting = state instanceof PreVote it && it.cause() == PreVoteCause.RESTART;
+    return state instanceof Follower || isStarting ? Role.FOLLOWER : Role.CANDIDATE;
+  }
+
+  /** Returns whether this node runs a pre-vote before its election timeout (rules E9 and E10). */
+  public boolean isAskingEarly() {
+    return state instanceof PreVote preVote && preVote.cause() != PreVoteCause.TIMEOUT;
   }
 
   public Optional<Leadership> leadership() {
@@ -85,14 +91,13 @@ public final class Proposer {
    * Starts a pre-vote, which does not raise any node's promised ballot (rule E1). Does nothing
    * while this node may not vote (rule N4).
    */
-  public void startPreVote(Ballot promised, long tick) {
+  public void startPreVote(PreVoteCause cause, Ballot promised, long tick) {
     if (!votingRight.mayCampaign(promised)) {
       return;
     }
     Ballot ballot = nextBallot(promised);
-    PreVote preVote = new PreVote(config, ballot, ++attempts, tick);
+    PreVote preVote = new PreVote(config, ballot, ++attempts, cause, tick);
     state = preVote;
-    preVoteTick = tick;
     outbox.notice(new Notice.AsksForPreVotes(ballot));
     for (NodeId voter : config.membership().voters()) {
       if (!voter.equals(config.self())) {
@@ -154,6 +159,9 @@ public final class Proposer {
     onBallotSeen(answer.promised());
     if (state instanceof PreVote preVote) {
       preVote.onPreVoteResponse(from, answer);
+      if (isAskingEarly() && !preVote.request().ballot().isAbove(answer.promised())) {
+        state = Follower.INSTANCE; // the next tick asks for a higher ballot
+      }
     }
   }
 
@@ -272,9 +280,7 @@ public final class Proposer {
     if (state instanceof Preparation preparation
         && preparation.isDue(tick, config.timing().retransmitTicks())) {
       resendPrepares(preparation, chosenThrough);
-    } else if (state instanceof PreVote preVote
-        && tick - preVoteTick >= config.timing().retransmitTicks()) {
-      preVoteTick = tick;
+    } else if (state instanceof PreVote preVote && preVote.isDue(tick)) {
       for (NodeId voter : config.membership().voters()) {
         if (!preVote.isSupportedBy(voter)) {
           outbox.send(voter, preVote.request());
@@ -288,6 +294,17 @@ public final class Proposer {
     preparation.faultToReport(chosenThrough).ifPresent(outbox::notice);
     for (NodeId voter : preparation.missing()) {
       sendPrepare(preparation, voter); // also this node: it may have been unable to read its votes
+    }
+  }
+
+  /** Waits longer for answers, because this node could not read any for so long (rule E11). */
+  public void onHeldUp(long ticks) {
+    if (state instanceof Leadership leadership) {
+      leadership.onHeldUp(ticks);
+    } else if (state instanceof Preparation preparation) {
+      preparation.onHeldUp(ticks);
+    } else if (state instanceof PreVote preVote) {
+      preVote.onHeldUp(ticks);
     }
   }
 

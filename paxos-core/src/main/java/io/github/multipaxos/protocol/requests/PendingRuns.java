@@ -66,6 +66,11 @@ final class PendingRuns {
     return waiting.isEmpty() ? null : waiting.firstEntry().getValue();
   }
 
+  /** Returns whether no entry is older than this one. */
+  boolean isFirst(Pending pending) {
+    return byFirst.firstKey() == pending.run.firstSequence();
+  }
+
   /** Returns a copy of the list of entries, in order. */
   List<Pending> all() {
     return new ArrayList<>(byFirst.values());

@@ -57,6 +57,9 @@ public final class Proposals {
   /** No probe is sent before this tick, so that large ones take a small share of a slow line. */
   private long nextProbeTick;
 
+  /** The tick of the latest call of {@link #expire}, which is called in every tick. */
+  private long currentTick;
+
   /**
    * Pending commands that were forwarded in or before this tick are considered lost, because a
    * command that was forwarded later has been committed.
@@ -130,6 +133,9 @@ public final class Proposals {
         probe = NO_PROBE;
         lostThroughTick = probeTick;
       }
+      if (runs.isFirst(pending)) { // the later ones are probably right behind it
+        nextProbeTick = Math.max(nextProbeTick, currentTick + retransmitTicks);
+      }
       runs.remove(pending);
     }
   }
@@ -191,6 +197,7 @@ public final class Proposals {
 
   /** Fails the commands whose deadline has passed (rule C5). */
   void expire(long tick) {
+    currentTick = tick;
     if (tick < earliestDeadline) {
       return;
     }
@@ -217,7 +224,8 @@ public final class Proposals {
    * may still be queued at the leader, or may have been lost. To avoid needless traffic, only the
    * newest batch of overdue commands is forwarded again at first. Once that batch is chosen, any
    * older pending command is considered lost, because the leader handles commands in arrival order.
-   * The lost commands are then forwarded again at once.
+   * The lost commands are then forwarded again at once. Nothing is overdue while the commands are
+   * being chosen in their order.
    */
   public List<List<CommandRun>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;

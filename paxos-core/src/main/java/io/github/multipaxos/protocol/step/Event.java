@@ -212,11 +212,17 @@ public sealed interface Event {
 
   /**
    * The transport has evidence that a peer's process has ended. This is only a hint, and may be
-   * false.
+   * false (rule E9).
    *
    * @param peer the peer
    */
   record PeerGone(NodeId peer) implements Event {}
+
+  /**
+   * This node has run before, and has just started again. Perhaps all the others have too (rule
+   * E10). Precedes all messages.
+   */
+  record Restarted() implements Event {}
 
   /**
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.

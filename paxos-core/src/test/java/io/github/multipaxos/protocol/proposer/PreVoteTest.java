@@ -22,7 +22,8 @@ class PreVoteTest {
   private static final Ballot BALLOT = ballot(4, 1);
   private static final long ATTEMPT = 3;
 
-  private final PreVote preVote = new PreVote(config(1, 3), BALLOT, ATTEMPT, 0);
+  private final PreVote preVote =
+      new PreVote(config(1, 3), BALLOT, ATTEMPT, PreVoteCause.TIMEOUT, 0);
 
   private static PreVoteResponse answer(Ballot ballot, long attempt, boolean granted) {
     return new PreVoteResponse(ballot, attempt, granted, Ballot.NONE);
@@ -54,12 +55,14 @@ class PreVoteTest {
 
   @Test
   void isGrantedByItselfInAClusterOfOne() {
-    assertThat(new PreVote(config(1, 1), BALLOT, 1, 0).isSupported()).isTrue();
+    assertThat(new PreVote(config(1, 1), BALLOT, 1, PreVoteCause.TIMEOUT, 0).isSupported())
+        .isTrue();
   }
 
   @Test
   void needsAPrepareQuorumOfDifferentNodes() {
-    PreVote ofFive = new PreVote(config(1, members(5, 4, 2)), BALLOT, ATTEMPT, 0);
+    PreVote ofFive =
+        new PreVote(config(1, members(5, 4, 2)), BALLOT, ATTEMPT, PreVoteCause.TIMEOUT, 0);
     ofFive.onPreVoteResponse(NODE_2, answer(BALLOT, ATTEMPT, true));
     ofFive.onPreVoteResponse(NODE_2, answer(BALLOT, ATTEMPT, true));
     ofFive.onPreVoteResponse(NODE_3, answer(BALLOT, ATTEMPT, true));

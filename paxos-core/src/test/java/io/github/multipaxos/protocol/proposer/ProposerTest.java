@@ -51,7 +51,7 @@ class ProposerTest {
 
   private void bringTo(State state) {
     if (state == State.PRE_VOTE) {
-      proposer.startPreVote(PROMISED, 0);
+      proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 0);
     } else if (state != State.FOLLOWING) {
       proposer.campaign(PROMISED, 0, 0);
     }
@@ -175,7 +175,7 @@ class ProposerTest {
 
   @Test
   void startsAPreVoteBeforeItUsesUpABallot() {
-    proposer.startPreVote(PROMISED, 0);
+    proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 0);
 
     Effects effects = outbox.drain();
     assertThat(effects.messages())
@@ -189,11 +189,11 @@ class ProposerTest {
 
   @Test
   void numbersItsAttempts() {
-    proposer.startPreVote(PROMISED, 0);
+    proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 0);
     proposer.stepDown("test");
     outbox.drain();
 
-    proposer.startPreVote(PROMISED, 20);
+    proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 20);
 
     proposer.onPreVoteResponse(NODE_1, new PreVoteResponse(MINE, 1, true, PROMISED));
     assertThat(proposer.isSupported()).isFalse();

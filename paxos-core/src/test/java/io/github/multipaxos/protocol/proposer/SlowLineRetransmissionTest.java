@@ -38,7 +38,7 @@ class SlowLineRetransmissionTest {
   }
 
   private void vote(long slot, long tick) {
-    inTransit.onVote(NODE_2, slot, open.bytes(), tick);
+    inTransit.onVote(NODE_2, slot, tick);
     open.onVote(NODE_2, slot);
   }
 

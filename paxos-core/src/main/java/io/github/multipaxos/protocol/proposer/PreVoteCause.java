@@ -1,0 +1,13 @@
+package io.github.multipaxos.protocol.proposer;
+
+/** The reason for a pre-vote, which decides who must grant it and how often it is repeated. */
+public enum PreVoteCause {
+  /** The election timeout has expired (rule E3). */
+  TIMEOUT,
+
+  /** The leader's process seems to have ended (rule E9). */
+  LEADER_GONE,
+
+  /** This node has restarted, and needs the grant of every voter (rule E10). */
+  RESTART
+}
