@@ -26,12 +26,15 @@ public enum Fault {
   CORRUPTION,
   /**
    * Processes are killed, and restarted after a while. With {@link #LOSS}, a node may also miss all
-   * decrees for some seconds, and is killed when it has installed a snapshot instead.
+   * decrees for some seconds, and is killed when it has installed a snapshot instead. Unless the
+   * power fails too, most peers get a hint that the process has ended.
    */
   CRASH,
   /** The power of all nodes fails at once. */
   POWER_CUT,
-  /** Processes are paused for up to a minute, while their clocks run. */
+  /**
+   * Processes are paused while their clocks run: for up to a minute, or briefly again and again.
+   */
   PAUSE,
   /** Everything that a node does takes long. */
   SLOW_NODE,
@@ -72,7 +75,8 @@ public enum Fault {
    * when the other nodes lose the leader too, while their answers to the leader are late or they
    * restart. In all runs, elections happen at the worst moments: a leader is elected again while
    * votes of its earlier term are held back, does not hear of its successor, or, with {@link
-   * #LOG_ROT}, disappears when another voter has lost the latest votes.
+   * #LOG_ROT}, disappears when another voter has lost the latest votes. Followers get false hints
+   * that their leader's process has ended.
    */
   COMPETING_CANDIDATE,
   /**

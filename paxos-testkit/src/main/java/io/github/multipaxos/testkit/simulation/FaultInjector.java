@@ -23,6 +23,7 @@ final class FaultInjector<C, R> {
   private final World<C, R> world;
   private final RandomSource random;
   private final MembershipChanger<C, R> members;
+  private final HintFaults hints;
   private NodeId starved = NodeId.NOBODY;
   private boolean isOver;
 
@@ -30,6 +31,7 @@ final class FaultInjector<C, R> {
     this.world = world;
     this.random = random;
     this.members = members;
+    this.hints = new HintFaults(world, random.fork());
   }
 
   void start() {
@@ -38,6 +40,8 @@ final class FaultInjector<C, R> {
     every(SECONDS, Fault.PARTITION, this::partition);
     every(SECONDS, Fault.CLOG, this::clog);
     every(2 * SECONDS, Fault.PAUSE, this::pause);
+    every(5 * SECONDS, Fault.PAUSE, () -> holdUp(pick(), random.below(12)));
+    every(3 * SECONDS, Fault.COMPETING_CANDIDATE, this::slanderLeader);
     every(5 * SECONDS, Fault.SLOW_NODE, this::slow);
     every(5 * SECONDS, Fault.DISK_STALL, this::stall);
     every(10 * SECONDS, Fault.DISK_FAILURE, () -> pick().failDisk());
@@ -115,7 +119,11 @@ final class FaultInjector<C, R> {
 
   private void crash() {
     SimulatedNode<C, R> node = pick();
-    node.crash(random.chance(0.5));
+    boolean isPowerLost = random.chance(0.5);
+    node.crash(isPowerLost);
+    if (!isPowerLost) {
+      hints.onKilled(node.id());
+    }
     node.startAfter(random.tailed(20 * MILLIS, random.chance(0.2) ? 10 * SECONDS : 500 * MILLIS));
   }
 
@@ -188,6 +196,23 @@ final class FaultInjector<C, R> {
   private void pause() {
     long most = random.chance(0.05) ? 60 * SECONDS : 3 * SECONDS;
     pick().pause(world.timeline().nanos() + random.between(MILLIS, most));
+  }
+
+  /** Makes several steps in a row late, each by less than an election timeout (rule E11). */
+  private void holdUp(SimulatedNode<C, R> node, int more) {
+    long nanos = random.below(world.config().electionTimeout().toNanos());
+    world.coverage().mark("loop held up");
+    node.pause(world.timeline().nanos() + nanos);
+    if (more > 0) {
+      after(nanos + MILLIS, () -> holdUp(node, more - 1));
+    }
+  }
+
+  private void slanderLeader() {
+    world.nodes().stream()
+        .filter(SimulatedNode::isLeading)
+        .findFirst()
+        .ifPresent(leader -> hints.slander(leader.id()));
   }
 
   private void slow() {

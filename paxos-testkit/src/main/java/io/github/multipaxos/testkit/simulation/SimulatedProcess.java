@@ -41,6 +41,7 @@ final class SimulatedProcess<C, R> {
   private final SimulatedNode<C, R> machine;
   private final CheckedStateMachine<C, R> stateMachine;
   private final SteppedNode<NumberedCommand<C>, PlacedResult<R>> node;
+  private final WatchedTransport transport;
   private final DelayCheck delays;
   private final TransferCheck transfers;
   private final FoundingCheck founding;
@@ -69,6 +70,13 @@ final class SimulatedProcess<C, R> {
     this.delays = new DelayCheck(machine.id(), world.config());
     this.founding = new FoundingCheck(machine.id(), world.config(), world.coverage());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
+    this.transport =
+        new WatchedTransport(
+            machine.id(),
+            world.network().transport(machine.id()),
+            machine.memory(),
+            world,
+            this::wake);
     this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
@@ -102,12 +110,7 @@ final class SimulatedProcess<C, R> {
             world,
             this::callBack,
             machine::isReadable),
-        new WatchedTransport(
-            machine.id(),
-            world.network().transport(machine.id()),
-            machine.memory(),
-            world,
-            this::wake),
+        transport,
         world.config(),
         event -> world.coverage().mark("event " + event.getClass().getSimpleName()),
         machine.clock(),
@@ -145,6 +148,12 @@ final class SimulatedProcess<C, R> {
       transfers.request(node, target, world.coverage()::mark);
     }
     wake();
+  }
+
+  /** Makes the transport report for a few ticks that the process of a peer has ended. */
+  void hint(NodeId peer) {
+    transport.beginHint(peer);
+    after(4 * world.config().tick().toNanos(), () -> transport.endHint(peer));
   }
 
   /** Asks the node to change the members, as {@code PaxosNode} does. */
@@ -402,6 +411,13 @@ final class SimulatedProcess<C, R> {
     machine.memory().requirePromised(core.promised());
     machine.requireBoundedMemory(core.heldBytes());
     founding.onStep(events, effects);
+    for (Event event : events) {
+      if (event instanceof Event.PeerGone gone) {
+        boolean isUp =
+            world.nodes().stream().anyMatch(it -> it.id().equals(gone.peer()) && it.isUp());
+        world.coverage().mark(isUp ? "false hint" : "true hint");
+      }
+    }
     delays.onStep(events, effects, core.chosenThrough());
     for (Effects.ChosenDecree chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);

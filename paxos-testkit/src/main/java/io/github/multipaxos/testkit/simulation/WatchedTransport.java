@@ -10,6 +10,8 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Wraps a transport. Compares the messages that a node sends with the content of the disks. */
 final class WatchedTransport extends ForwardingTransport {
@@ -18,6 +20,8 @@ final class WatchedTransport extends ForwardingTransport {
   private final DurableMemory memory;
   private final World<?, ?> world;
   private final Runnable wake;
+  private final Set<NodeId> open = new TreeSet<>();
+  private final Set<NodeId> hidden = new TreeSet<>(); // open, but reported as closed
 
   /**
    * Wraps a transport.
@@ -112,6 +116,36 @@ final class WatchedTransport extends ForwardingTransport {
     boolean hasRoom = super.receive(from, message);
     wake.run();
     return hasRoom;
+  }
+
+  /** Reports that the link with a peer has closed and its process has ended, true or not. */
+  void beginHint(NodeId peer) {
+    if (open.contains(peer) && hidden.add(peer)) {
+      super.disconnected(peer, "closed by the peer");
+    }
+    super.gone(peer);
+  }
+
+  /** Reports the link as open again, if it is. */
+  void endHint(NodeId peer) {
+    if (hidden.remove(peer)) {
+      super.connected(peer);
+    }
+  }
+
+  @Override
+  public void connected(NodeId peer) {
+    open.add(peer);
+    hidden.remove(peer);
+    super.connected(peer);
+  }
+
+  @Override
+  public void disconnected(NodeId peer, String reason) {
+    open.remove(peer);
+    if (!hidden.remove(peer)) {
+      super.disconnected(peer, reason);
+    }
   }
 
   @Override

@@ -18,7 +18,7 @@ class SampledRecoveriesTest {
   @Test
   void recoverGivesAPrefixAroundStopSigns() {
     Coverage coverage = new Coverage();
-    for (long number = 1; number <= SEEDS; number++) {
+    for (long number = 1; number <= SEEDS || (number <= 40 && !hasLoss(coverage)); number++) {
       coverage.add(
           Suite.of(Suite.stopSigns(number).withTier(Tier.FULL).withDuration(Duration.ofSeconds(15)))
               .run()
@@ -30,5 +30,10 @@ class SampledRecoveriesTest {
       assertThat(coverage.counts())
           .containsKeys("recovery keeps everything", "recovery after a stop sign");
     }
+  }
+
+  /** Few runs have this case, and any change of the protocol changes which ones. */
+  private static boolean hasLoss(Coverage coverage) {
+    return coverage.counts().containsKey("recovery gives a prefix");
   }
 }

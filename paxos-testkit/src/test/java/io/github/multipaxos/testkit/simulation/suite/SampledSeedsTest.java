@@ -60,7 +60,8 @@ class SampledSeedsTest {
     RunTotals totals = run(Suite::elections, Math.max(6, SEEDS / 4));
 
     assertThat(totals.coverage())
-        .contains("votes are held back", "bare majority damaged", "leader does not see end");
+        .contains("votes are held back", "bare majority damaged", "leader does not see end")
+        .contains("false hint");
   }
 
   @Test
