@@ -21,11 +21,13 @@ final class GonePeers {
 
   /** The latest loss of the link with a peer. */
   private static final class Loss {
+    private final NodeId peer;
     private final Set<NodeId> stayed; // this node, and the peers whose links have outlasted it
     private long tick = NEXT_TICK; // the first one after it
     private boolean isHinted;
 
-    private Loss(Set<NodeId> stayed) {
+    private Loss(NodeId peer, Set<NodeId> stayed) {
+      this.peer = peer;
       this.stayed = stayed;
     }
   }
@@ -51,14 +53,13 @@ final class GonePeers {
     connected.remove(peer);
     Set<NodeId> stayed = new TreeSet<>(connected);
     stayed.add(self);
-    losses.forEach(
-        (other, earlier) -> {
-          earlier.stayed.remove(peer);
-          if (earlier.tick > tick - heartbeatTicks) { // the same reset, even if it is back already
-            stayed.remove(other);
-          }
-        });
-    losses.put(peer, new Loss(stayed));
+    for (Loss earlier : losses.values()) {
+      earlier.stayed.remove(peer);
+      if (earlier.tick > tick - heartbeatTicks) { // the same reset, even if it is back already
+        stayed.remove(earlier.peer);
+      }
+    }
+    losses.put(peer, new Loss(peer, stayed));
   }
 
   /** Notes a hint, unless the link broke so long ago that relays or an election have taken over. */
@@ -79,17 +80,18 @@ final class GonePeers {
       return List.of();
     }
     List<NodeId> credible = new ArrayList<>();
-    losses.forEach(
-        (peer, loss) -> {
-          loss.tick = Math.min(loss.tick, now);
-          if (loss.isHinted && loss.tick < now) {
-            loss.isHinted = false;
-            if (!connected.contains(peer) && membership.canServe(loss.stayed)) {
-              credible.add(peer);
-            }
-          }
-        });
-    losses.values().removeIf(loss -> now - loss.tick > electionTicks);
+    for (Loss loss : List.copyOf(losses.values())) { // linking a lambda would delay a failover
+      loss.tick = Math.min(loss.tick, now);
+      if (loss.isHinted && loss.tick < now) {
+        loss.isHinted = false;
+        if (!connected.contains(loss.peer) && membership.canServe(loss.stayed)) {
+          credible.add(loss.peer);
+        }
+      }
+      if (now - loss.tick > electionTicks) {
+        losses.remove(loss.peer);
+      }
+    }
     return credible;
   }
 }
