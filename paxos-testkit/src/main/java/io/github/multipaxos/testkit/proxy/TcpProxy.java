@@ -56,6 +56,7 @@ public final class TcpProxy implements AutoCloseable {
   private boolean dropsRequests;
   private boolean dropsReplies;
   private boolean holds;
+  private boolean isDown;
 
   private TcpProxy(InetAddress address, int port, int target, long bytesPerSecond, Duration delay) {
     try {
@@ -117,6 +118,12 @@ public final class TcpProxy implements AutoCloseable {
     List.copyOf(sockets).forEach(this::end);
   }
 
+  /** Closes the present connections, and each new one unanswered, as if the target had died. */
+  public synchronized void down() {
+    isDown = true;
+    cut();
+  }
+
   /**
    * Passes everything on again, and delivers what was held back, however old it is. After {@link
    * #drop} it cuts the connections, because they may lack bytes.
@@ -127,6 +134,7 @@ public final class TcpProxy implements AutoCloseable {
     }
     drop(false, false);
     holds = false;
+    isDown = false;
     notifyAll();
   }
 
@@ -145,7 +153,7 @@ public final class TcpProxy implements AutoCloseable {
   private synchronized void connect(Socket caller, Socket called) {
     sockets.add(caller);
     sockets.add(called);
-    if (listener.isClosed()) {
+    if (listener.isClosed() || isDown) {
       cut();
     } else {
       carry(caller, called, true);
