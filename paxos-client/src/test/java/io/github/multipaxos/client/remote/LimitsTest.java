@@ -337,6 +337,33 @@ class LimitsTest {
   }
 
   @Test
+  void theUpkeepOfSessionsPassesTheCommandsThatWaitInTheNode() throws Exception {
+    ClientServer server = serve(it -> it.maxRequestsInFlight(200, 200));
+    RawClient client = site.raw(server).welcomed();
+    Wire.SessionId session = client.open();
+    long lastCommand = client.post(exec(session, 1, "block"));
+    for (int sequence = 2; sequence <= 200; sequence++) {
+      lastCommand = client.post(exec(session, sequence, "add"));
+    }
+
+    long keepAlive = client.post(request().setKeepAlive(session));
+    long open = client.post(request().setOpen(Wire.Open.newBuilder().setTtlMillis(60_000)));
+    client.watch(1, "after all of them", 1);
+    until(() -> server.watches() == 1);
+    site.unblocked.complete(true);
+
+    List<Long> answered = new ArrayList<>();
+    while (answered.size() < 202) {
+      Wire.ToClient frame = client.next();
+      if (frame.hasReply()) {
+        assertThat(frame.getReply().hasFailure()).isFalse();
+        answered.add(frame.getReply().getId());
+      }
+    }
+    assertThat(answered).containsSubsequence(keepAlive, open, lastCommand);
+  }
+
+  @Test
   void admitsTwoEssentialWatchesBeyondTheLimit() throws Exception {
     ClientServer server = serve(it -> it.maxWatches(1, 1));
     RawClient client = site.raw(server).welcomed();
