@@ -22,13 +22,6 @@ public final class CallQueue {
 
   private static final int MAX_WAITING = 65_536;
 
-  private static final RejectedException OVERLOADED = // has no stack trace, so one serves all
-      new RejectedException(
-          RejectionReason.OVERLOADED,
-          "more requests wait than can finish in time, and this one was not sent; retry after a"
-              + " pause",
-          Duration.ofNanos(Shedding.SHORT_WAIT_NANOS));
-
   private final RetryTimer timer;
   private final Supplier<String> timedOut;
 
@@ -132,7 +125,7 @@ public final class CallQueue {
         await(call);
         return;
       } else if (why == null) {
-        why = OVERLOADED;
+        why = overloaded();
       }
     }
     if (why == null) {
@@ -194,7 +187,14 @@ public final class CallQueue {
       return new RejectedException(RejectionReason.DEADLINE, timedOut.get());
     }
     shedding.onShed(call.timeoutNanos, nowNanos);
-    return OVERLOADED;
+    return overloaded();
+  }
+
+  private static RejectedException overloaded() {
+    return new RejectedException(
+        RejectionReason.OVERLOADED,
+        "more requests wait than can finish in time, and this one was not sent; retry after a pause",
+        Duration.ofNanos(Shedding.SHORT_WAIT_NANOS));
   }
 
   /**

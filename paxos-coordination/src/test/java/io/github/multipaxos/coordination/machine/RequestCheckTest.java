@@ -33,6 +33,16 @@ class RequestCheckTest {
     return Request.newBuilder().setName("a");
   }
 
+  @Test
+  void callsReleasesAndTheWorkOfAtomicCommitUrgent() {
+    Request release = named().setRelease(Request.Release.getDefaultInstance()).build();
+
+    assertThat(List.of(release, put("xa/open/tx/1", value(1))))
+        .allMatch(CoordinationService.SERVICE::isUrgent);
+    assertThat(List.of(acquire("a", waiting(1, 1)), put("xanadu", value(1)), ids(1)))
+        .noneMatch(CoordinationService.SERVICE::isUrgent);
+  }
+
   static List<Arguments> invalid() {
     UnknownFieldSet unknown =
         UnknownFieldSet.newBuilder()
