@@ -157,7 +157,7 @@ final class Admission {
     return waitingCount.get() == 0;
   }
 
-  /** Sends the waiting operations for which there is room. Called by the protocol thread. */
+  /** Sends the waiting operations for which there is room, in order if one thread calls this. */
   void admit(Supplier<PaxosException> timedOut) {
     int count = waitingCount.get();
     long now = count == 0 ? 0 : clock.getAsLong();
@@ -172,6 +172,7 @@ final class Admission {
         next.send.run();
         waitingCount.decrementAndGet();
       } else {
+        waitingCount.decrementAndGet();
         drop(operation, now, window.hasAnsweredSince(operation.beganNanos()), timedOut);
       }
     }
@@ -183,7 +184,6 @@ final class Admission {
 
   private void drop(
       PendingOperation<?> operation, long now, boolean isBusy, Supplier<PaxosException> timedOut) {
-    waitingCount.decrementAndGet();
     boolean isShed = isBusy || operation.remainingNanos(now) > 0;
     if (isShed) {
       onShed(operation.timeoutNanos(), now);
@@ -218,6 +218,7 @@ final class Admission {
         long remaining = next.operation.remainingNanos(nanos);
         if (remaining <= 0) {
           due.add(next.operation);
+          waitingCount.decrementAndGet(); // or the protocol thread would spin during callbacks
         } else {
           waiting.add(next);
           least = Math.min(least, remaining);

@@ -98,6 +98,11 @@ public final class Admissions {
     }
   }
 
+  /** Sends the waiting reads that need no step of the protocol. Called by any thread. */
+  public void admitLocalReads() {
+    localReads.admit(readTimedOut);
+  }
+
   private Supplier<PaxosException> timedOut(Admission kind) {
     return kind == commands ? commandTimedOut : readTimedOut;
   }
@@ -145,6 +150,7 @@ public final class Admissions {
     for (Admission kind : all) {
       kind.onTick(now, appliedSlot, chosenSlot, timedOut(kind));
     }
+    admitLocalReads(); // the protocol thread may be blocked
   }
 
   /** Returns whether operations were shed in the last second. */

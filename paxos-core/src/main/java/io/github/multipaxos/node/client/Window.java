@@ -136,10 +136,14 @@ final class Window {
     }
     answeredNanos = clock.getAsLong();
     long took = Math.max(1, answeredNanos - probeSentNanos);
-    leastNanos = Math.min(leastNanos, took);
+    long line = probeDueNanos > took - took / 8 ? probeDueNanos : 0; // if it hardly waited
+    // So few operations do not slow the consensus, so the line or the disk has become slower.
+    leastNanos = Math.max(Math.min(leastNanos, took), probeRank <= FIRST_LIMIT ? line : 0);
     long target = target(operation, took);
     long most = Math.max(FIRST_LIMIT, (long) probeRank * (carefulProbes > 0 ? 2 : MAX_GROWTH));
-    int fitting = (int) Math.min(most, fitting(target, took));
+    // More operations would not lengthen the line.
+    long fixed = took < target ? Math.min(leastNanos, line) : 0;
+    int fitting = (int) Math.min(most, fitting(target - fixed, Math.max(1, took - fixed)));
     // A probe with few ahead of it says little about what else would fit.
     limit = took < target ? Math.max(fitting, limit - limit / 8) : fitting;
     slowProbes = took >= target - target / 4 ? slowProbes + 1 : 0;

@@ -132,6 +132,7 @@ public final class Stepper {
   /** Leaves the events in the inbox, but records that the protocol thread is not blocked. */
   public void skip() {
     lastTurn.lazySet(ticks.now());
+    admissions.admitLocalReads();
     scheduler.applyReady(); // the last step may have left decrees for this one
   }
 
