@@ -37,6 +37,7 @@ final class Window {
 
   // The rest is guarded by this.
   private long probeSentNanos;
+  private int liveRank; // without the commands that have timed out, which may be applied already
   private long probeDueNanos; // after it was sent; negative until it waits for the state machine
   private long answeredNanos;
   private long leastNanos = Long.MAX_VALUE;
@@ -81,6 +82,7 @@ final class Window {
   private synchronized void beginProbe(PendingOperation<?> operation, int rank, long nowNanos) {
     probe = operation;
     probeRank = rank;
+    liveRank = Math.max(1, rank - timedOut - owed);
     probeSentNanos = nowNanos;
     probeDueNanos = -1;
     if (rank == 1 && nowNanos - answeredNanos > SHORT_WAIT_NANOS) { // the load has ended
@@ -137,8 +139,9 @@ final class Window {
     answeredNanos = clock.getAsLong();
     long took = Math.max(1, answeredNanos - probeSentNanos);
     long line = probeDueNanos > took - took / 8 ? probeDueNanos : 0; // if it hardly waited
+    long alone = probeDueNanos < 0 ? took : probeDueNanos + (took - probeDueNanos) / probeRank;
     // So few operations do not slow the consensus, so the line or the disk has become slower.
-    leastNanos = Math.max(Math.min(leastNanos, took), probeRank <= FIRST_LIMIT ? line : 0);
+    leastNanos = Math.max(Math.min(leastNanos, alone), probeRank <= FIRST_LIMIT ? line : 0);
     long target = target(operation, took);
     long most = Math.max(FIRST_LIMIT, (long) probeRank * (carefulProbes > 0 ? 2 : MAX_GROWTH));
     // More operations would not lengthen the line.
@@ -174,7 +177,7 @@ final class Window {
 
   /** The root lets a node with few operations gain its share from one that keeps the queue full. */
   private int fitting(long target, long took) {
-    return (int) Math.ceil(probeRank * (double) target / took + Math.sqrt(probeRank)); // saturates
+    return (int) Math.ceil(liveRank * (double) target / took + Math.sqrt(liveRank)); // saturates
   }
 
   /**
