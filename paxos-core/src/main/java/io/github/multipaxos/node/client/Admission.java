@@ -3,6 +3,7 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.retry.Shedding;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Admission {
 
-  private static final long CALM_NANOS = 1_000_000_000;
-
   private final LongSupplier clock;
   private final Runnable wake;
   private final Window window;
@@ -38,8 +37,7 @@ final class Admission {
   // The rest is guarded by this.
   private final Queue<Waiting> waiting = new ArrayDeque<>(0);
   private long earliestDeadline;
-  private long shedNanos;
-  private long shedTimeoutNanos = -1; // the longest that was too short; negative if none was
+  private final Shedding shedding = new Shedding();
   private @Nullable Supplier<PaxosException> closed;
 
   private static final class Waiting {
@@ -88,19 +86,11 @@ final class Admission {
       onShed(timeoutNanos, now);
       return true;
     }
-    // Callers with much more time than those that were shed may still have only a burst.
-    if (isShedding(now)
-        && timeoutNanos / 2 <= shedTimeoutNanos
-        && wait > Math.min(Window.SHORT_WAIT_NANOS, timeoutNanos / 4)) {
-      shedNanos = now;
-      return true;
-    }
-    return false;
+    return shedding.sheds(timeoutNanos, wait, now);
   }
 
   private synchronized void onShed(long timeoutNanos, long nowNanos) {
-    shedTimeoutNanos = Math.max(timeoutNanos, isShedding(nowNanos) ? shedTimeoutNanos : 0);
-    shedNanos = nowNanos;
+    shedding.onShed(timeoutNanos, nowNanos);
   }
 
   /** Reports a refusal by the limits of size, which a long queue reaches before its timeouts. */
@@ -111,7 +101,7 @@ final class Admission {
   }
 
   synchronized boolean isShedding(long nowNanos) {
-    return shedTimeoutNanos >= 0 && nowNanos - shedNanos < CALM_NANOS;
+    return shedding.isShedding(nowNanos);
   }
 
   /** Returns true if the caller is to send the operation now. If not, it calls {@link #await}. */
@@ -202,7 +192,7 @@ final class Admission {
       return;
     }
     boolean isBehind = appliedSlot < chosenSlot;
-    boolean isAnswering = window.hasAnsweredSince(now - CALM_NANOS);
+    boolean isAnswering = window.hasAnsweredSince(now - Shedding.CALM_NANOS);
     for (PendingOperation<?> late : removeDueBy(now + (isAnswering ? window.expectedNanos() : 0))) {
       boolean isBusy = isBehind || (isAnswering && window.hasAnsweredSince(late.beganNanos()));
       drop(late, now, isBusy, timedOut);

@@ -1,5 +1,7 @@
 package io.github.multipaxos.node.client;
 
+import static io.github.multipaxos.retry.Shedding.SHORT_WAIT_NANOS;
+
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * sets the limit anew, so a pause or an election is forgotten after one round trip.
  */
 final class Window {
-
-  /** How long operations may wait for the state machine, and under overload also for a place. */
-  static final long SHORT_WAIT_NANOS = 250_000_000;
 
   private static final int FIRST_LIMIT = 16;
 
