@@ -39,7 +39,8 @@ final class ClaimPolicy implements RetryPolicy {
             new ClaimPolicy(config),
             timer,
             timeout.isNegative() ? Duration.ZERO : timeout,
-            false)
+            false,
+            null)
         .outcome();
   }
 
