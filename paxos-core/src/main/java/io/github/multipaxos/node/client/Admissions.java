@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -151,6 +152,15 @@ public final class Admissions {
       kind.onTick(now, appliedSlot, chosenSlot, timedOut(kind));
     }
     admitLocalReads(); // the protocol thread may be blocked
+  }
+
+  /** Follows the changes of the leader. */
+  public void observe(NodeEvent event) {
+    if (event instanceof NodeEvent.LeaderChanged) {
+      for (Admission kind : all) {
+        kind.window().onNewLeader();
+      }
+    }
   }
 
   /** Returns whether operations were shed in the last second. */

@@ -91,6 +91,11 @@ final class Window {
     }
   }
 
+  /** Forgets the least delay, because a new leader may be farther away. */
+  synchronized void onNewLeader() {
+    leastNanos = Long.MAX_VALUE;
+  }
+
   /** Returns the operation that is being measured. */
   @Nullable PendingOperation<?> probe() {
     return probe;
@@ -169,9 +174,11 @@ final class Window {
     long rest = took - (queryNanos < 0 ? waited : Math.min(waited, queryNanos * probeRank));
     long least = leastNanos == Long.MAX_VALUE ? 0 : leastNanos;
     long spare = Math.max(0, operation.timeoutNanos() - least);
+    // A stall that outlasts the timeout leaves all that is in flight unknown, so that is kept
+    // small.
+    long queued = Math.min(Math.min(spare / 3, maxDelayNanos), Math.max(spare / 8, 2 * least));
     long consensus = Math.max(0, took - waited);
-    return Math.min(
-        rest + Math.max(SHORT_WAIT_NANOS, consensus), least + Math.min(spare / 3, maxDelayNanos));
+    return Math.min(rest + Math.max(SHORT_WAIT_NANOS, consensus), least + queued);
   }
 
   /** The root lets a node with few operations gain its share from one that keeps the queue full. */

@@ -126,6 +126,7 @@ public final class Group<C, R> {
             settings.self(),
             host.events()
                 .andThen(transfers::observe)
+                .andThen(operations.admissions()::observe)
                 .andThen(this::tellFounding)
                 .andThen(this::handOverAgain));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);

@@ -47,7 +47,14 @@ class AdmissionWithoutOverloadTest {
 
     @Override
     public void send(NodeId to, Message message) {
-      cluster.driver().after(oneWay, () -> super.send(to, message));
+      cluster
+          .driver()
+          .after(
+              oneWay,
+              () -> {
+                super.send(to, message);
+                super.flush();
+              });
     }
   }
 
@@ -92,7 +99,7 @@ class AdmissionWithoutOverloadTest {
 
     offer(5000, () -> cluster.node(1).propose(1L, ofSeconds(3)));
 
-    assertAllDoneAfter(ofMillis(2500));
+    assertAllDoneAfter(ofMillis(1500));
   }
 
   @Test
@@ -109,6 +116,22 @@ class AdmissionWithoutOverloadTest {
     }
 
     assertAllDoneAfter(ofMillis(400));
+  }
+
+  @Test
+  void followsALeaderThatIsFartherAway() {
+    cluster.driver().await(cluster.node(1).propose(1L));
+    oneWay = ofMillis(35);
+    cluster.driver().await(cluster.node(1).transferLeadership(NodeId.of(2)));
+    cluster.advance(ofSeconds(1));
+    offer(1, () -> cluster.node(1).propose(1L));
+
+    for (int i = 0; i < 100; i++) {
+      offer(40, () -> cluster.node(1).propose(1L, ofSeconds(1)));
+      cluster.advance(ofMillis(20));
+    }
+
+    assertAllDoneAfter(ofMillis(200));
   }
 
   @Test
