@@ -128,6 +128,35 @@ class BusyLoopTest {
   }
 
   @Test
+  void repeatsAnAcceptIfTheCopiesInTransitMakeNoQuorum() {
+    Solo leader = new Solo(config(1, 5, LeaseTerms.OFF, Samples.BOOT), List.of());
+    Ballot ballot = leader.leadThroughBarrier(2, 3);
+    leader.ticks(20);
+    leader.receive(2, new HeartbeatAck(ballot, 1, 1));
+    leader.propose(command(1, 1));
+
+    leader.ticks(RETRANSMIT_TICKS);
+
+    assertThat(leader.saidTo(2, Accept.class)).hasSize(1);
+    assertThat(leader.saidTo(3, Accept.class)).hasSize(2);
+  }
+
+  @Test
+  void repeatsAForwardThatLaterCommandsHaveOvertaken() {
+    node.receive(2, new Heartbeat(LEADER, 1, 0, 0));
+    node.propose(command(1, 1));
+    node.propose(command(1, 2));
+    node.ticks(RETRANSMIT_TICKS - 1);
+    node.receive(2, new Accept(LEADER, 1, Samples.batch(command(1, 2)), 0));
+    node.receive(2, new Heartbeat(LEADER, 2, 0, 1));
+    assertThat(node.said(Forward.class)).hasSize(2);
+
+    node.ticks(1);
+
+    assertThat(node.said(Forward.class)).hasSize(3);
+  }
+
+  @Test
   void repeatsNoForwardWhileItsCommandsAreChosenInOrder() {
     node.receive(2, new Heartbeat(LEADER, 1, 0, 0));
     for (int i = 1; i <= 5; i++) {

@@ -228,6 +228,10 @@ class ProtocolFailoverTest {
 
     assertThat(cluster.leaders()).hasSize(2);
     assertThat(campaigns()).isOne();
+    assertThat(List.of(cluster.node(2), cluster.node(3)))
+        .as("the second candidate's turn counts from the end of its guard")
+        .flatMap(node -> node.noticed(Notice.AsksForPreVotes.class))
+        .hasSize(1);
   }
 
   @ParameterizedTest
