@@ -92,8 +92,9 @@ public final class Service<C, R, E> {
 
   /**
    * Returns a copy in which some commands and queries pass an overload, because they end work or
-   * let an operator see it. They overtake the requests that wait in clients and members. A member
-   * lets 64 pass at a time, and treats more like any others.
+   * let an operator see it. They overtake the requests that wait in a member, but a command does so
+   * only if all earlier ones of its client have ended. A member lets 64 pass at a time, and treats
+   * more like any others.
    *
    * @param urgent selects them. It must be quick and thread-safe, and must not read the state
    * @since 0.1.0

@@ -249,7 +249,8 @@ final class Acquisition {
     } else if (stage == Stage.CLAIMED) {
       stage = Stage.RELEASING;
       holdings.order(name()).onReleasing();
-      sendRelease();
+      // An overloaded member may reject a write and take the release, which has more time.
+      calls.afterWritesIfHeld(token, this::sendRelease);
     }
     if (stage == Stage.OVER) {
       holdings.remove(this);

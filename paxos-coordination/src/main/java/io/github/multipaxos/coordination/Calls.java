@@ -19,6 +19,7 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.task.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class Calls {
   private final Executor taskThreads;
   private final Set<Registration> open = new LinkedHashSet<>();
   private final Map<Grant, ClientSession<?, ?>> terms = new WeakHashMap<>();
+  private final Map<Long, CompletableFuture<?>> writesByToken = new HashMap<>();
   private volatile boolean isClosed;
 
   /**
@@ -95,6 +97,24 @@ final class Calls {
   /** Runs a serial task after a delay, unless the result is closed first. */
   Registration after(Duration delay, Runnable task) {
     return clock.after(ClientClock.bounded(delay), () -> serial.execute(task));
+  }
+
+  /** Notes a write that needs the permit with this token. Called in a serial task. */
+  void onWriteIfHeld(long token, CompletableFuture<?> write) {
+    CompletableFuture<?> earlier = writesByToken.get(token);
+    CompletableFuture<?> all = earlier == null ? write : CompletableFuture.allOf(earlier, write);
+    writesByToken.put(token, all);
+    var unused = all.whenCompleteAsync((done, failure) -> writesByToken.remove(token, all), serial);
+  }
+
+  /** Runs a serial task once the writes so far that need this token have ended. Called in one. */
+  void afterWritesIfHeld(long token, Runnable task) {
+    CompletableFuture<?> writes = writesByToken.get(token);
+    if (writes == null) {
+      task.run();
+    } else {
+      var unused = writes.whenComplete((done, failure) -> serial.execute(task));
+    }
   }
 
   /** Returns a request that a member will accept, or throws an IllegalArgumentException. */

@@ -58,6 +58,12 @@ final class Writes {
           count + " writes with " + (bytes >> 20) + " MiB are in flight; retry later");
       return;
     }
+    Request request = write.request();
+    if (request.getPut().hasIfHeld()) {
+      calls.onWriteIfHeld(request.getPut().getIfHeld(), write.result());
+    } else if (request.getDelete().hasIfHeld()) {
+      calls.onWriteIfHeld(request.getDelete().getIfHeld(), write.result());
+    }
     Queue<Write> queue =
         byKey.computeIfAbsent(write.request().getName(), key -> new ArrayDeque<>());
     queue.add(write);

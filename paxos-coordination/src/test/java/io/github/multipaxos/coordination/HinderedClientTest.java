@@ -10,6 +10,8 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.logic.Link;
@@ -21,6 +23,7 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -63,6 +66,7 @@ class HinderedClientTest {
   private final class Hindered implements Link<Request, Reply, Event> {
     final Semaphore refusals = new Semaphore(0);
     volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
+    final Semaphore writesToShed = new Semaphore(0);
     volatile Runnable onOtherCluster;
 
     @Override
@@ -74,6 +78,12 @@ class HinderedClientTest {
     @SuppressWarnings("unchecked") // the types of every endpoint's node
     public CompletableFuture<SessionResponse<Reply>> propose(
         SessionRequest<Request> request, Duration timeout) {
+      if (request.command().orElse(null) instanceof SessionCommand.Exec<Request> exec
+          && exec.command().hasPut()
+          && writesToShed.tryAcquire()) {
+        return CompletableFuture.failedFuture(
+            new RejectedException(RejectionReason.OVERLOADED, "shed"));
+      }
       var node = (PaxosNode<SessionRequest<Request>, SessionResponse<Reply>>) member.node();
       return gate.thenComposeAsync(open -> node.propose(request, timeout));
     }
@@ -120,6 +130,20 @@ class HinderedClientTest {
 
   private static void assertFails(CompletableFuture<?> future, String message) {
     assertThat(future).failsWithin(PATIENCE).withThrowableThat().withMessageContaining(message);
+  }
+
+  @Test
+  void releasesALockAfterTheWritesThatNeedItEvenIfOneIsShed() {
+    Permit held = acquire(client, "a");
+    Config<String> guarded = client.config(Codec.strings()).ifHeld(held);
+    link.writesToShed.release(3);
+
+    var writes = List.of(guarded.put("k", "1"), guarded.put("k", "2"), guarded.put("l", "3"));
+    var released = held.release();
+
+    assertThat(released.join()).isTrue();
+    assertThat(writes.stream().map(CompletableFuture::join)).doesNotHaveDuplicates();
+    assertThat(other.config(Codec.strings()).get("k").join().orElseThrow().value()).isEqualTo("2");
   }
 
   @Test

@@ -64,7 +64,6 @@ public final class CallQueue {
     private @Nullable Registration expiry;
     private long startedNanos;
     private boolean wasRetried;
-    private boolean hasYielded;
 
     /** Creates a call whose time runs from now. An urgent one waits only behind its like. */
     protected Call(CallQueue queue, long timeoutNanos, boolean isUrgent) {
@@ -119,7 +118,9 @@ public final class CallQueue {
     synchronized (this) {
       call.onAdded();
       why = closed;
-      if (why == null && urgent.isEmpty() && lineOf(call).isEmpty() && call.takeRoom()) {
+      // While the queue is drained, an earlier call may have left its line and not started yet.
+      boolean isFirst = !isDraining && urgent.isEmpty() && lineOf(call).isEmpty();
+      if (why == null && isFirst && call.takeRoom()) {
         call.startedNanos = call.beganNanos;
       } else if (why == null && !sheds(call)) {
         await(call);
@@ -201,18 +202,12 @@ public final class CallQueue {
    * Reports the end of a call whose place is free again, and starts the next ones.
    *
    * @param failure null if the call has succeeded
-   * @return false if the call has only made way for an urgent one, and waits again
    */
-  public boolean onEnd(Call call, @Nullable Throwable failure) {
+  public void onEnd(Call call, @Nullable Throwable failure) {
     long now = timer.nanos();
-    boolean isOver;
     boolean isWaitedFor;
     synchronized (this) {
-      isOver = !call.hasYielded || closed != null;
-      call.hasYielded = false;
-      if (!isOver) {
-        await(call);
-      } else if (failure == null) {
+      if (failure == null) {
         onSuccess(call, now);
       } else if (Retry.isOverload(failure)) {
         answeredNanos = now;
@@ -223,7 +218,6 @@ public final class CallQueue {
     if (isWaitedFor) {
       drain();
     }
-    return isOver;
   }
 
   private void onSuccess(Call call, long nowNanos) {
@@ -327,9 +321,6 @@ public final class CallQueue {
     long now = timer.nanos();
     if (call.isUrgent) {
       return Turn.RETRY;
-    } else if (!urgent.isEmpty() && !mayBeApplied) {
-      call.hasYielded = true;
-      return Turn.GIVE_UP;
     } else if (budget.take(now)) {
       call.wasRetried = true;
       return Turn.RETRY;

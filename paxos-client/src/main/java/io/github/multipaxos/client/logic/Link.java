@@ -57,8 +57,7 @@ public interface Link<C, R, E> {
   }
 
   /**
-   * Returns whether a command or a query is {@linkplain
-   * io.github.multipaxos.client.Service#withUrgent urgent}.
+   * Returns whether a query is {@linkplain io.github.multipaxos.client.Service#withUrgent urgent}.
    */
   default boolean isUrgent(C request) {
     return false;

@@ -105,9 +105,7 @@ final class Queries<R> {
         int step = failure == null && queue.wantsMoreRoom() ? 1 : -1;
         window.updateAndGet(it -> Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, it + step)));
       }
-      if (!queue.onEnd(this, failure)) {
-        return;
-      }
+      queue.onEnd(this, failure);
       if (failure == null) {
         result.complete(answer);
       } else {

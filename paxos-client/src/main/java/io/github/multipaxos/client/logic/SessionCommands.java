@@ -53,7 +53,7 @@ final class SessionCommands<C, R> {
     long sequence;
 
     Call(C command, long timeoutNanos) {
-      super(queue, timeoutNanos, context.link().isUrgent(command));
+      super(queue, timeoutNanos, false); // no command overtakes another of its session
       this.command = command;
     }
 
@@ -147,9 +147,8 @@ final class SessionCommands<C, R> {
           }
         },
         failure -> {
-          if (onCompleted(call, failure)) {
-            call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
-          }
+          onCompleted(call, failure);
+          call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
         });
   }
 
@@ -173,14 +172,13 @@ final class SessionCommands<C, R> {
         .withCodeOf(last);
   }
 
-  /** Frees the number of a command. Returns false if the command waits for another. */
-  private boolean onCompleted(Call call, @Nullable Throwable failure) {
+  private void onCompleted(Call call, @Nullable Throwable failure) {
     inFlight.remove(call.sequence);
     completedThrough = inFlight.isEmpty() ? next - 1 : inFlight.firstKey() - 1;
     if (inFlight.isEmpty()) {
       giveUp.close();
     }
-    return queue.onEnd(call, failure);
+    queue.onEnd(call, failure);
   }
 
   private PaxosException failureOf(SessionReply<R> reply, boolean mayBeApplied) {

@@ -11,13 +11,16 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,6 +52,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   private final Semaphore urgentCommands = new Semaphore(MAX_URGENT);
   private final Semaphore urgentQueries = new Semaphore(MAX_URGENT);
   private final Semaphore upkeep = new Semaphore(MAX_URGENT);
+  private final Map<SessionId, Integer> commandsInNode = new ConcurrentHashMap<>();
 
   private Endpoint(
       Service<C, R, E> service,
@@ -140,22 +144,41 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
 
   CompletableFuture<SessionResponse<R>> proposeChecked(
       SessionRequest<C> request, Duration timeout) {
-    if (!isUrgent(request)) {
-      return node.propose(request, timeout);
+    if (!(request.command().orElse(null) instanceof SessionCommand.Exec<C> exec)) {
+      return isUrgent(request)
+          ? passing(upkeep, it -> it.propose(request, timeout))
+          : node.propose(request, timeout);
     }
-    boolean isExec = request.command().orElse(null) instanceof SessionCommand.Exec;
-    return passing(isExec ? urgentCommands : upkeep, it -> it.propose(request, timeout));
+    CompletableFuture<SessionResponse<R>> result =
+        isUrgent(request)
+            ? passing(urgentCommands, it -> it.propose(request, timeout))
+            : node.propose(request, timeout);
+    SessionId session = exec.session();
+    commandsInNode.merge(session, 1, Integer::sum);
+    var unused =
+        result.whenComplete(
+            (response, failure) ->
+                commandsInNode.computeIfPresent(session, (id, n) -> n == 1 ? null : n - 1));
+    return result;
   }
 
   /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
   CompletableFuture<SessionResponse<R>> proposeReserved(
       SessionRequest<C> request, Duration timeout) {
-    return node.urgent().propose(request, timeout);
+    return (isUrgent(request) ? node.urgent() : node).propose(request, timeout);
   }
 
+  /**
+   * Returns whether a request may overtake those that wait. Only a keep-alive may overtake the
+   * commands of its own session, because programs write and then release or close without waiting.
+   */
   boolean isUrgent(SessionRequest<C> request) {
-    return !(request.command().orElse(null) instanceof SessionCommand.Exec<C> exec)
-        || service.isUrgent(exec.command());
+    SessionCommand<C> command = request.command().orElse(null);
+    if (command instanceof SessionCommand.Exec<C> exec) {
+      return exec.sequence() - 1 == exec.acknowledgedThrough() && service.isUrgent(exec.command());
+    }
+    return !(command instanceof SessionCommand.Close<C> close
+        && commandsInNode.containsKey(close.session()));
   }
 
   /** Lets a request pass the queue of the node, unless too many of its kind are doing so. */

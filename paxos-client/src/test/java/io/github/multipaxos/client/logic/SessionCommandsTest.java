@@ -144,21 +144,16 @@ class SessionCommandsTest extends WithFakeLink {
   }
 
   @Test
-  void sendsAnUrgentCommandFirstAndFreesNumbersThatTheMemberRejects() {
+  void sendsAnUrgentCommandInItsTurn() {
     open();
-    var ordinary = execMany(WINDOW + 1);
+    execMany(WINDOW + 1);
     var unused = client.exec("urgent");
 
-    link.pending(Exec.class).forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
-    clock.advance(20);
+    link.pending(Exec.class).forEach(it -> it.reply(new Applied<>("done")));
 
     assertThat(link.pending(Exec.class))
         .extracting(FakeLink.Proposal::command)
-        .contains(new Exec<>(ID, 4, 1, "urgent"));
-    for (int round = 0; round < 3; round++) {
-      link.pending(Exec.class).forEach(it -> it.reply(new Applied<>("done")));
-    }
-    assertThat(ordinary).allSatisfy(it -> assertThat(it).isCompletedWithValue("done"));
+        .containsExactly(new Exec<>(ID, 4, 1, "c4"), new Exec<>(ID, 5, 2, "urgent"));
   }
 
   @Test

@@ -26,8 +26,10 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
@@ -52,6 +54,7 @@ class ClientOverloadTest {
   private final List<SessionStatus> statuses = new ArrayList<>();
   private final BitSet applied = new BitSet();
   private final BitSet rejected = new BitSet();
+  private final Set<Long> order = new LinkedHashSet<>();
   private int numbered;
   private long keys;
 
@@ -82,6 +85,7 @@ class ClientOverloadTest {
 
     @Override
     public Long apply(Long command, Moment at) {
+      order.add(command);
       applied.set(Math.abs(command.intValue()));
       return query(command, at);
     }
@@ -251,6 +255,36 @@ class ClientOverloadTest {
     assertThat(query).isCompleted();
     assertThat(beats).hasSize(1);
     assertThat(ordinary).isNotDone();
+  }
+
+  @Test
+  void keepsTheOrderOfOneClientsCommandsUrgentOrNot() {
+    var client = client(2);
+    driver.advance(ofMillis(200));
+    List<Long> sent = new ArrayList<>();
+
+    for (long i = 1; i <= 100; i++) {
+      sent.add(i % 10 < 2 ? -i : i);
+    }
+    var results = sent.stream().map(client::exec).toList();
+    driver.advance(ofSeconds(2));
+
+    assertThat(results).allSatisfy(it -> assertThat(it).isCompleted());
+    assertThat(order).containsExactlyElementsOf(sent);
+  }
+
+  @Test
+  void closesASessionAfterTheCommandsThatItHasSent() {
+    var client = client(2);
+    driver.advance(ofMillis(200));
+
+    var results = IntStream.range(0, 32).mapToObj(i -> exec(client, TIMEOUT)).toList();
+    var closed = client.closeAsync();
+    driver.advance(ofSeconds(1));
+
+    assertThat(results).allSatisfy(it -> assertThat(it).isCompleted());
+    assertThat(closed).isCompleted();
+    statuses.remove(SessionStatus.ENDED);
   }
 
   @Test

@@ -13,12 +13,12 @@ import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ public final class Session<C, R> {
   private final SessionId id;
   private final SequenceTracker sequences;
   private final boolean isResumed;
-  private final int window;
+  private final AtomicInteger window;
   private final CallQueue queue;
 
   private Session(
@@ -58,10 +58,10 @@ public final class Session<C, R> {
       long firstSequence,
       int window,
       boolean isResumed) {
-    this.window = window;
+    this.window = new AtomicInteger(window);
     this.queue =
         new CallQueue(timer, () -> "the command timed out behind earlier commands of this session");
-    this.cluster = cluster;
+    this.cluster = isResumed ? new WindowFinder<>(cluster, this.window) : cluster;
     this.timer = timer;
     this.timeout = timeout;
     this.id = id;
@@ -137,8 +137,39 @@ public final class Session<C, R> {
     if (firstSequence < 1) {
       throw new IllegalArgumentException("firstSequence must be at least 1, was " + firstSequence);
     }
-    int window = SessionLimits.defaults().maxInFlightCommands(); // only an Open tells the real one
-    return new Session<>(cluster, timer, timeout, id, firstSequence, window, true);
+    return new Session<>(cluster, timer, timeout, id, firstSequence, Integer.MAX_VALUE, true);
+  }
+
+  /** Narrows the window of a resumed session to what is not refused. Only an Open tells it. */
+  private static final class WindowFinder<C, R> implements ClusterClient<C, R> {
+    private final ClusterClient<C, R> cluster;
+    private final AtomicInteger window;
+
+    WindowFinder(ClusterClient<C, R> cluster, AtomicInteger window) {
+      this.cluster = cluster;
+      this.window = window;
+    }
+
+    @Override
+    public CompletableFuture<SessionReply<R>> propose(SessionCommand<C> command, Duration timeout) {
+      CompletableFuture<SessionReply<R>> answer = cluster.propose(command, timeout);
+      var unused =
+          answer.thenAccept(
+              reply -> {
+                if (reply instanceof SessionReply.Rejected<R> refused
+                    && refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT
+                    && command instanceof SessionCommand.Exec<C> exec) {
+                  long most = Math.max(1, exec.sequence() - exec.acknowledgedThrough() - 1);
+                  window.updateAndGet(it -> (int) Math.min(it, most));
+                }
+              });
+      return answer;
+    }
+
+    @Override
+    public boolean hasOtherNodes() {
+      return cluster.hasOtherNodes();
+    }
   }
 
   /**
@@ -174,7 +205,7 @@ public final class Session<C, R> {
 
     @Override
     protected boolean takeRoom() {
-      return sequence - sequences.completedThrough() <= window;
+      return sequence - sequences.completedThrough() <= window.get();
     }
 
     @Override

@@ -12,8 +12,10 @@ record SingleNodeClient<C, R>(PaxosNode<SessionCommand<C>, SessionReply<R>> node
 
   @Override
   public CompletableFuture<SessionReply<R>> propose(SessionCommand<C> command, Duration timeout) {
-    return (command instanceof SessionCommand.Exec ? node : node.urgent())
-        .propose(command, timeout);
+    // A Close must not overtake the commands of its session.
+    boolean isUrgent =
+        command instanceof SessionCommand.Open || command instanceof SessionCommand.KeepAlive;
+    return (isUrgent ? node.urgent() : node).propose(command, timeout);
   }
 
   @Override

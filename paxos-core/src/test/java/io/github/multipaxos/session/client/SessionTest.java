@@ -372,6 +372,33 @@ class SessionTest {
   }
 
   @Test
+  void usesTheWholeWindowOfItsClusterWhenResumed() {
+    SessionLimits limits = SessionLimits.defaults().withMaxInFlightCommands(100);
+    var wide = new SessionMachine<>(tally, Codec.strings(), limits);
+    ClusterClient<String, String> distant =
+        (command, timeout) -> {
+          proposed.add(command);
+          CompletableFuture<SessionReply<String>> reply = new CompletableFuture<>();
+          timer.after(1_000_000, () -> reply.complete(wide.apply(command, new Moment(++slot, 0))));
+          return reply;
+        };
+    var opening = Session.open(distant, timer, TTL, TIMEOUT);
+    timer.pass(TIMEOUT);
+    var session = Session.resume(distant, timer, opening.join().id(), 1, TIMEOUT);
+
+    for (int burst = 0; burst < 2; burst++) {
+      proposed.clear();
+      for (int i = 0; i < 150; i++) {
+        var unused = session.exec("a");
+      }
+      assertThat(proposed).as("a refusal tells the limit").hasSize(burst == 0 ? 150 : 100);
+      timer.pass(TIMEOUT);
+    }
+
+    assertThat(tally.applied()).isEqualTo(300);
+  }
+
+  @Test
   void waitsAsLongAsTheNodeAsks() {
     Session<String, String> session = open();
     Duration pause = Duration.ofMillis(300);

@@ -147,7 +147,7 @@ public final class KvNode implements KvStore, AutoCloseable {
   public CompletableFuture<SessionReply<Reply>> propose(
       SessionCommand<KvCommand> command, Duration timeout) {
     boolean isUpkeep =
-        !(command instanceof SessionCommand.Exec || command instanceof SessionCommand.Plain);
+        command instanceof SessionCommand.Open || command instanceof SessionCommand.KeepAlive;
     return (isUpkeep ? node.urgent() : node).propose(command, timeout);
   }
 
