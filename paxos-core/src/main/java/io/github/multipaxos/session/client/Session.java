@@ -218,15 +218,19 @@ public final class Session<C, R> {
               Duration.ofNanos(leftNanos),
               isResumed,
               this);
-      attempts
-          .outcome()
-          .whenComplete(
-              (reply, failure) -> {
-                sequences.complete(sequence);
-                queue.onEnd(this, failure);
-                complete(
-                    result, reply, failure, it -> answer(it, sequence, attempts.mayBeApplied()));
-              });
+      var unused =
+          attempts
+              .outcome()
+              .whenComplete(
+                  (reply, failure) -> {
+                    sequences.complete(sequence);
+                    queue.onEnd(this, failure);
+                    complete(
+                        result,
+                        reply,
+                        failure,
+                        it -> answer(it, sequence, attempts.mayBeApplied()));
+                  });
     }
 
     @Override
@@ -303,7 +307,7 @@ public final class Session<C, R> {
   private static <T, U extends @Nullable Object> CompletableFuture<U> after(
       CompletableFuture<T> outcome, Function<T, U> then) {
     CompletableFuture<U> result = new CompletableFuture<>();
-    outcome.whenComplete((value, failure) -> complete(result, value, failure, then));
+    var unused = outcome.whenComplete((value, failure) -> complete(result, value, failure, then));
     return result;
   }
 
