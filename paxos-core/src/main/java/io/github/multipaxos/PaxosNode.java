@@ -120,9 +120,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied,
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
    * applied. The future fails with no other exception, and completes within a tick of the timeout;
-   * while the protocol thread is stuck, within three ticks and 0.2 seconds. A codec exception is
-   * thrown directly by this method, a refusal as an {@link InvalidCommandException}. The library
-   * retries until the timeout, across leader changes, and applies the command at most once.
+   * while the protocol thread is stuck or the state machine busy, within three ticks and 0.2
+   * seconds. A codec exception is thrown directly by this method, a refusal as an {@link
+   * InvalidCommandException}. The library retries until the timeout, across leader changes, and
+   * applies the command at most once.
    *
    * <p>Under more load than the cluster can take, commands wait on this node. One that cannot
    * finish in time is rejected as {@link RejectionReason#OVERLOADED}, which is safe to retry after

@@ -371,7 +371,8 @@ public final class ClientOperations<C, R> {
   private PaxosException readFailure() {
     return new RejectedException(
         RejectionReason.DEADLINE,
-        "the read timed out before a leader confirmed it; " + timeoutAdvice());
+        "the read timed out before a leader confirmed it, or behind a busy state machine; "
+            + timeoutAdvice());
   }
 
   /**

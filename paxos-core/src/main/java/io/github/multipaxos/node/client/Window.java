@@ -4,6 +4,7 @@ import static io.github.multipaxos.retry.Shedding.SHORT_WAIT_NANOS;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.retry.Shedding;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,9 @@ final class Window {
       lastNanos = 0;
       expectedNanos = 0;
       slowProbes = 0;
+      if (nowNanos - answeredNanos > Shedding.CALM_NANOS) { // as TCP does after idleness
+        limit = Math.min(limit, FIRST_LIMIT);
+      }
     }
   }
 
@@ -147,7 +151,8 @@ final class Window {
     // So few operations do not slow the consensus, so the line or the disk has become slower.
     leastNanos = Math.max(Math.min(leastNanos, alone), probeRank <= FIRST_LIMIT ? line : 0);
     long target = target(operation, took);
-    long most = Math.max(FIRST_LIMIT, (long) probeRank * (carefulProbes > 0 ? 2 : MAX_GROWTH));
+    boolean isTooSmall = probeRank >= limit && carefulProbes == 0;
+    long most = Math.max(FIRST_LIMIT, (long) probeRank * (isTooSmall ? MAX_GROWTH : 2));
     // More operations would not lengthen the line.
     long fixed = took < target ? Math.min(leastNanos, line) : 0;
     int fitting = (int) Math.min(most, fitting(target - fixed, Math.max(1, took - fixed)));
@@ -174,8 +179,7 @@ final class Window {
     long rest = took - (queryNanos < 0 ? waited : Math.min(waited, queryNanos * probeRank));
     long least = leastNanos == Long.MAX_VALUE ? 0 : leastNanos;
     long spare = Math.max(0, operation.timeoutNanos() - least);
-    // A stall that outlasts the timeout leaves all that is in flight unknown, so that is kept
-    // small.
+    // Little, because a stall that outlasts the timeout leaves all that is in flight unknown.
     long queued = Math.min(Math.min(spare / 3, maxDelayNanos), Math.max(spare / 8, 2 * least));
     long consensus = Math.max(0, took - waited);
     return Math.min(rest + Math.max(SHORT_WAIT_NANOS, consensus), least + queued);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
@@ -239,11 +240,15 @@ class AdmissionTest {
     reads.assertAllDoneWithin(ofSeconds(2));
   }
 
-  @Test
-  void keepsTheBacklogShortWhenSlowCommandsFollowCheapOnes() {
-    costs[1] = 1000;
-    offer(CAPACITY, 2, i -> propose(1, TIMEOUT));
-    costs[1] = COST;
+  @ParameterizedTest
+  @CsvSource({"1,0", "64,0", "2000,2000"})
+  void keepsTheBacklogShortWhenSlowCommandsFollowCheapOnes(int atOnce, int idleMillis) {
+    Arrays.fill(costs, 1000);
+    for (int i = 0; i < 3; i++) {
+      burst(1, atOnce, TIMEOUT).assertAllDoneWithin(ofMillis(100));
+    }
+    cluster.advance(ofMillis(idleMillis));
+    Arrays.fill(costs, COST);
     Tally batch = burst(1, 10 * CAPACITY, ofSeconds(60));
 
     offer(2, 5, i -> propose(cluster.node(1).urgent(), TIMEOUT)).assertAllDoneWithin(ofSeconds(1));
