@@ -48,7 +48,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.record;
   exports io.github.multipaxos.register;
   exports io.github.multipaxos.retry to
-      io.github.multipaxos.client;
+      io.github.multipaxos.client,
+      io.github.multipaxos.coordination;
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;

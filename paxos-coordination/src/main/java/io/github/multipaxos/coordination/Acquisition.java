@@ -51,6 +51,8 @@ final class Acquisition {
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private Stage stage = Stage.UNSENT;
   private Registration timer = () -> {};
+  private long begunNanos;
+  private long patienceNanos = Long.MAX_VALUE;
   private long token;
   private @Nullable Permit permit;
   private boolean isWanted = true;
@@ -79,8 +81,14 @@ final class Acquisition {
     return request.getAcquire().getWaits();
   }
 
+  boolean givesUpWithin(long nanos) {
+    return patienceNanos - (calls.nanos() - begunNanos) < nanos;
+  }
+
   void begin(Duration timeout) {
+    begunNanos = calls.nanos();
     if (timeout.compareTo(ClientClock.FOREVER) < 0) {
+      patienceNanos = Math.max(ClientClock.bounded(timeout), FIRST_ANSWER.toNanos());
       timer = calls.after(timeout, () -> onTimeout(FIRST_ANSWER.minus(timeout)));
     }
     holdings.add(this);

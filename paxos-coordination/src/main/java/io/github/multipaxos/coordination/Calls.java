@@ -39,7 +39,7 @@ final class Calls {
   /** The pause before something that was refused is tried again. */
   static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
 
-  private final Serial serial = Serial.inline();
+  private final Serial serial;
   private final PaxosClient<Request, Reply, Event> client;
   private final Executor callbacks;
   private final Executor signals;
@@ -59,6 +59,7 @@ final class Calls {
     this.client = client.on(Serial.DIRECT);
     this.callbacks = clock.callbacks(client.options().executor());
     this.signals = clock.signals();
+    this.serial = Serial.inline(signals);
     this.clock = clock;
     this.taskThreads = Daemons.withCallersLoader(taskThreads);
   }

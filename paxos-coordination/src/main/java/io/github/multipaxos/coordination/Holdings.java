@@ -52,7 +52,14 @@ final class Holdings implements Follower.View {
       ClientSession<Request, Reply> session = calls.client().session();
       if (last == null || !last.session.equals(session)) {
         Holdings next = new Holdings(calls, session);
-        session.onStatus(status -> calls.serial().execute(() -> next.onStatus(status)));
+        session.onStatus(
+            status -> {
+              if (status == SessionStatus.JEOPARDY) {
+                calls.serial().executeFirst(() -> next.onStatus(status));
+              } else {
+                calls.serial().execute(() -> next.onStatus(status));
+              }
+            });
         last = next;
       }
       return last;
@@ -86,7 +93,8 @@ final class Holdings implements Follower.View {
 
   /** Returns the order of a name, which removes itself as soon as it has nothing to do. */
   NameOrder order(String name) {
-    return orders.computeIfAbsent(name, any -> new NameOrder(session, () -> orders.remove(name)));
+    return orders.computeIfAbsent(
+        name, any -> new NameOrder(calls, session, () -> orders.remove(name)));
   }
 
   /** Tells an entry if it is replaced, and when this session ends. */

@@ -15,13 +15,20 @@ import java.util.Set;
  */
 final class NameOrder {
 
+  private final Calls calls;
   private final ClientSession<?, ?> session;
   private final Runnable onIdle;
   private final Set<Acquisition> unsent = new LinkedHashSet<>();
   private boolean isAcquiring;
   private int releasing;
+  private long sentNanos;
+  private long lastNanos;
 
-  NameOrder(ClientSession<?, ?> session, Runnable onIdle) {
+  /** How long an answer takes: the better of two, because an election delays only one. */
+  private long usualNanos;
+
+  NameOrder(Calls calls, ClientSession<?, ?> session, Runnable onIdle) {
+    this.calls = calls;
     this.session = session;
     this.onIdle = onIdle;
   }
@@ -37,6 +44,9 @@ final class NameOrder {
   }
 
   void onAnswered() {
+    long took = isAcquiring ? calls.nanos() - sentNanos : 0;
+    usualNanos = Math.min(took, lastNanos);
+    lastNanos = took;
     isAcquiring = false;
     sendNext();
   }
@@ -58,9 +68,15 @@ final class NameOrder {
       }
     } else if (!isAcquiring && session.status() == SessionStatus.SAFE) {
       Acquisition next = unsent.iterator().next();
+      // One whose caller will be gone by the answer is left to its timer, or all would be late.
+      while (unsent.size() > 1 && next.givesUpWithin(usualNanos + usualNanos / 2)) {
+        unsent.remove(next);
+        next = unsent.iterator().next();
+      }
       if (next.waits() || releasing == 0) {
         unsent.remove(next);
         isAcquiring = true;
+        sentNanos = calls.nanos();
         next.send();
       }
     }

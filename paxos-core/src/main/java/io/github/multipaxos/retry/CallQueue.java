@@ -46,6 +46,10 @@ public final class CallQueue {
   private long expectedNanos;
   private long nanosEach;
 
+  // The most time that was too little for a call sent late, since the last success. After an
+  // outage every call would else be sent just before its deadline, and none would ever succeed.
+  private long tooLittleNanos;
+
   /** What follows the pause of a call that a member has rejected as overloaded. */
   enum Turn {
     RETRY,
@@ -212,6 +216,9 @@ public final class CallQueue {
       } else if (Retry.isOverload(failure)) {
         answeredNanos = now;
         shedding.onShed(call.timeoutNanos, now);
+      } else if (call.leftNanos(call.startedNanos) < call.timeoutNanos / 2
+          && call.leftNanos(now) < Shedding.shortWaitNanos(call.timeoutNanos)) {
+        tooLittleNanos = Math.max(tooLittleNanos, now - call.startedNanos);
       }
       isWaitedFor = !isEmpty();
     }
@@ -222,6 +229,7 @@ public final class CallQueue {
 
   private void onSuccess(Call call, long nowNanos) {
     answeredNanos = nowNanos;
+    tooLittleNanos = 0;
     budget.onSuccess(call.wasRetried);
     roundSuccesses++;
     if (call.startedNanos - roundNanos < 0) {
@@ -298,7 +306,8 @@ public final class CallQueue {
     long needed =
         expectedNanos + (hasShedOldest ? Shedding.shortWaitNanos(call.timeoutNanos) / 2 : 0);
     hasShedOldest =
-        left <= 0 || (left <= needed && isAnswering(now) && answeredNanos - call.beganNanos > 0);
+        left <= Math.min(2 * tooLittleNanos, call.timeoutNanos / 2)
+            || (left <= needed && isAnswering(now) && answeredNanos - call.beganNanos > 0);
     if (hasShedOldest) {
       RuntimeException why = late(call, now);
       return () -> call.reject(why);

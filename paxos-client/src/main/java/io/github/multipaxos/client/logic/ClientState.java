@@ -52,7 +52,7 @@ final class ClientState<C, R, E> {
             link,
             clock,
             new Attempts(link, clock),
-            Serial.inline(),
+            Serial.inline(clock.signals()),
             new AtomicLong(),
             new AtomicLong());
     this.options = options;

@@ -168,7 +168,9 @@ final class LiveSession<C, R> {
       SessionCommand<C> command, Duration timeout) {
     return Futures.map(
         sendUnlessEnded(command, timeout),
-        context.serial(),
+        command instanceof SessionCommand.KeepAlive
+            ? context.serial()::executeFirst
+            : context.serial(),
         timed -> {
           onReply(timed);
           return timed.response();
@@ -193,7 +195,7 @@ final class LiveSession<C, R> {
   void renewAtOnce() {
     context
         .serial()
-        .execute(
+        .executeFirst(
             () -> {
               isRenewalDue = id != null;
               check();
@@ -227,7 +229,7 @@ final class LiveSession<C, R> {
             .clock()
             .after(
                 renewals > 0 ? wait : Math.min(wait, untilRenewal),
-                () -> context.serial().execute(this::check));
+                () -> context.serial().executeFirst(this::check));
   }
 
   private void renew(SessionId session) {
@@ -236,7 +238,7 @@ final class LiveSession<C, R> {
     Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
     Futures.when(
         attempt(new SessionCommand.KeepAlive<>(session), timeout),
-        context.serial(),
+        context.serial()::executeFirst,
         response -> {
           renewals--;
           check();

@@ -20,25 +20,49 @@ public final class Serial implements Executor {
   /** Runs the library's own callbacks, which are quick, on the calling thread. */
   public static final Executor DIRECT = Runnable::run;
 
+  /** How many tasks a thread runs that has other work, such as a connection or timers. */
+  private static final int INLINE_TASKS = 64;
+
   private final Executor threads;
+  private final int inlineTasks;
+  private final Queue<Runnable> first = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
 
   /** Creates an executor that runs its tasks on {@code threads}. */
   public Serial(Executor threads) {
-    this.threads = threads;
+    this(threads, 0);
   }
 
-  /** Returns an executor whose tasks run on the thread that finds it idle; they must be quick. */
-  public static Serial inline() {
-    return new Serial(Runnable::run);
+  private Serial(Executor threads, int inlineTasks) {
+    this.threads = threads;
+    this.inlineTasks = inlineTasks;
+  }
+
+  /**
+   * Returns an executor whose tasks run on the thread that finds it idle; they must be quick.
+   *
+   * @param relief takes over if tasks keep coming, so that a flood cannot capture that thread
+   */
+  public static Serial inline(Executor relief) {
+    return new Serial(relief, INLINE_TASKS);
   }
 
   @Override
   public void execute(Runnable task) {
     tasks.add(task);
-    if (waiting.getAndIncrement() == 0) {
-      handOver(threads, this::runAll);
+    onAdded();
+  }
+
+  /** Runs a task ahead of those that wait, except for earlier ones of this method. */
+  public void executeFirst(Runnable task) {
+    first.add(task);
+    onAdded();
+  }
+
+  private void onAdded() {
+    if (waiting.getAndIncrement() == 0 && !run(inlineTasks)) {
+      handOver(threads, () -> run(Long.MAX_VALUE));
     }
   }
 
@@ -52,13 +76,18 @@ public final class Serial implements Executor {
     }
   }
 
-  private void runAll() {
-    do {
+  /** Runs at most so many tasks, and returns whether none is left. */
+  private boolean run(long limit) {
+    for (long i = 0; i < limit; i++) {
       try {
-        tasks.remove().run();
+        (first.isEmpty() ? tasks : first).remove().run();
       } catch (Exception | Error e) { // even a checked one must not stop the later tasks
         LOG.error("a callback of a client threw", e);
       }
-    } while (waiting.decrementAndGet() > 0);
+      if (waiting.decrementAndGet() == 0) {
+        return true;
+      }
+    }
+    return false;
   }
 }
