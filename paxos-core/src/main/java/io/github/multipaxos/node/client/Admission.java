@@ -157,7 +157,7 @@ final class Admission {
         return;
       }
       PendingOperation<?> operation = next.operation;
-      if (operation.remainingNanos(now) > window.expectedNanos()) {
+      if (operation.remainingNanos(now) > window.expectedUnderLoadNanos()) {
         window.enter(operation, now);
         next.send.run();
         waitingCount.decrementAndGet();

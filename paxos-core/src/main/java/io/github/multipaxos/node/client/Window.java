@@ -85,7 +85,8 @@ final class Window {
     liveRank = Math.max(1, rank - timedOut - owed);
     probeSentNanos = nowNanos;
     probeDueNanos = -1;
-    if (rank == 1 && nowNanos - answeredNanos > SHORT_WAIT_NANOS) { // the load has ended
+    boolean isAlone = rank == 1 && nowNanos == operation.beganNanos(); // it has not waited
+    if (isAlone && nowNanos - answeredNanos > SHORT_WAIT_NANOS) { // the load has ended
       lastNanos = 0;
       expectedNanos = 0;
       slowProbes = 0;
@@ -142,6 +143,9 @@ final class Window {
     }
     probe = null;
     if (!isAnswered) {
+      if (probeDueNanos >= 0) {
+        onProbeOverdue(operation);
+      }
       return;
     }
     answeredNanos = clock.getAsLong();
@@ -167,6 +171,16 @@ final class Window {
     nanosEach = Math.min(took / probeRank, lastNanosEach);
     lastNanos = took;
     lastNanosEach = took / probeRank;
+  }
+
+  /**
+   * Distrusts the measurements, because the probe has timed out while it waited for the state
+   * machine. Otherwise each next probe would be sent too late as well, and none would correct them.
+   */
+  private void onProbeOverdue(PendingOperation<?> operation) {
+    expectedNanos = Math.max(expectedNanos, Math.min(operation.timeoutNanos() / 2, maxDelayNanos));
+    lastNanos = Long.MAX_VALUE;
+    lastNanosEach = Long.MAX_VALUE;
   }
 
   /**
@@ -224,6 +238,11 @@ final class Window {
   /** Returns how much time an operation needs if it is sent now, with a margin. */
   long expectedNanos() {
     return inFlight.get() == 0 ? 0 : expectedNanos;
+  }
+
+  /** Returns the same for an operation that has waited, and that others will follow at once. */
+  long expectedUnderLoadNanos() {
+    return expectedNanos;
   }
 
   /** Returns the time between the ends of two operations. */

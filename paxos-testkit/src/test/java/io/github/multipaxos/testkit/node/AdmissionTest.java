@@ -181,6 +181,19 @@ class AdmissionTest {
     assertThat(cluster.node(1).status().ballot()).isEqualTo(ballot);
   }
 
+  /** The first windows of three nodes hold more work than fits the timeout. */
+  @Test
+  void recoversWhenTheOperationsThatItMeasuresTimeOut() {
+    Arrays.fill(costs, 100_000_000);
+    IntFunction<CompletableFuture<?>> command = i -> propose(1 + i % 3, ofSeconds(2));
+    offer(100, 8, command);
+
+    Tally flood = offer(100, 10, command);
+
+    assertThat(flood.done).isGreaterThan(85);
+    assertThat(flood.other).isZero();
+  }
+
   @Test
   void servesItsCapacityOfSlowQueriesAndStillWrites() {
     Tally writes = new Tally();
