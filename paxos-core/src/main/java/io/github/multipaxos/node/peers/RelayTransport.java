@@ -48,6 +48,7 @@ public final class RelayTransport extends ForwardingTransport {
   private long reportedTick;
   private long introducedTick;
   private long tick = -1;
+  private long listenedTicks = -1; // without the delays of the protocol thread (rule E11)
 
   /**
    * Wraps a transport.
@@ -93,11 +94,12 @@ public final class RelayTransport extends ForwardingTransport {
     if (now == tick) {
       return;
     }
+    listenedTicks += Math.min(now - tick, Math.max(1, electionTicks / 10));
     tick = now;
     for (NodeId peer : gonePeers.takeCredible(now, routes.membership())) {
       super.gone(peer);
     }
-    Reachability reached = routes.update(now);
+    Reachability reached = routes.update(listenedTicks);
     boolean hasChanged = !Objects.equals(reached, reported);
     if (hasChanged || now - reportedTick >= heartbeatTicks) {
       reported = reached;

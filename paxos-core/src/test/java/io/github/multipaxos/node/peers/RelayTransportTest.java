@@ -184,6 +184,25 @@ class RelayTransportTest {
     assertThat(heardWhenSaid(4, 2)).containsExactly("4 " + HELLO);
   }
 
+  /** Rule E11. The messages of its neighbour may be waiting for it. */
+  @Test
+  void keepsItsRoutesAfterALateStep() {
+    nodes.get(1).relays.onTick(tick + 8);
+
+    assertThat(nodes.get(1).relays.unreachable()).isEmpty();
+    assertThat(heardWhenSaid(1, 4)).containsExactly("1 " + HELLO);
+  }
+
+  /** Rule E11. */
+  @Test
+  void noticesASilentLinkAlthoughEveryStepIsLate() {
+    for (int step = 1; step <= 5; step++) {
+      nodes.get(1).relays.onTick(tick + 8L * step);
+    }
+
+    assertThat(nodes.get(1).relays.unreachable()).contains(NodeId.of(2));
+  }
+
   @Test
   void returnsToALinkThatWorksAgain() {
     links.addAll(Set.of("14", "41"));
