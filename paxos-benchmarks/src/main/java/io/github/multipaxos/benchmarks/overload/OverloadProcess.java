@@ -61,7 +61,7 @@ final class OverloadProcess implements Answers {
         new Timeline(warmup + MOST_ROUNDS * measured + USUAL_SLOTS + slots + WATCHED_SLOTS);
     OpenLoop loop = new OpenLoop(target::call, timeline);
 
-    loop.keep(row.window(groups), warmup);
+    loop.keep(row.window(groups, 0), warmup);
     double capacity = capacity(loop, timeline, measured);
     target.useTimeoutOfRow();
     int from = loop.offer(capacity / 2, USUAL_SLOTS, row.retries());
@@ -101,13 +101,15 @@ final class OverloadProcess implements Answers {
   /** Measures the closed loop until its rate stops rising, and returns the highest. */
   private double capacity(OpenLoop loop, Timeline timeline, int slots) throws IOException {
     double highest = 0;
+    int steady = 0;
     for (int round = 0; round < MOST_ROUNDS; round++) {
-      int end = loop.keep(row.window(groups), slots);
+      int end = loop.keep(row.window(groups, highest), slots);
       double rate = timeline.perSecond(Count.ANSWERED, end - slots, end);
-      if (rate < 1.1 * highest) {
-        return Math.max(rate, highest);
+      steady = rate < 1.1 * highest ? steady + 1 : 0;
+      highest = Math.max(rate, highest);
+      if (steady == row.steadyRounds()) {
+        return highest;
       }
-      highest = rate;
     }
     throw new IOException("the closed loop found no steady rate; use a longer --warmup");
   }

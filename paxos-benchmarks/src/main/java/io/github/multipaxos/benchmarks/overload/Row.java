@@ -53,10 +53,18 @@ enum Row {
     return this == BRIEF_TIMEOUT ? 2048 : 128;
   }
 
-  /** Returns how many operations are outstanding while the capacity is measured. */
-  int window(int groups) {
+  /** Returns for how many rounds the rate must not rise. Hosts warm up in fits and starts. */
+  int steadyRounds() {
+    return this == GROUPS ? 4 : 1;
+  }
+
+  /**
+   * Returns how many operations are outstanding while the capacity is measured. Groups need those
+   * of a second to fill their batches, as they do under overload.
+   */
+  int window(int groups, double perSecond) {
     return switch (this) {
-      case GROUPS -> 16 * groups;
+      case GROUPS -> Math.max(16 * groups, (int) Math.min(perSecond, 512 * groups));
       case BRIEF_TIMEOUT -> 512;
       default -> 128;
     };

@@ -7,8 +7,9 @@ import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /** This library's {@code PaxosHost}, whose default heartbeat is that of the comparison. */
 public final class PaxosGroups implements GroupSystem {
@@ -59,13 +60,16 @@ public final class PaxosGroups implements GroupSystem {
   }
 
   static List<PaxosReplica> startGroups(PaxosHost host, int groups) throws IOException {
-    List<PaxosReplica> replicas = new ArrayList<>();
-    for (int number = 0; number < groups; number++) {
-      CommandCounter counter = new CommandCounter();
-      PaxosNode.Builder<byte[], Long> node = PaxosNode.builder(counter, CommandCounter.codec());
-      host.group("group-" + number).accept(node);
-      replicas.add(new PaxosReplica(node.start(), counter));
-    }
-    return replicas;
+    List<String> names = IntStream.range(0, groups).mapToObj(it -> "group-" + it).toList();
+    Map<String, PaxosReplica> started =
+        host.startGroups(
+            names,
+            (name, group) -> {
+              CommandCounter counter = new CommandCounter();
+              var node = PaxosNode.builder(counter, CommandCounter.codec());
+              group.accept(node);
+              return new PaxosReplica(node.start(), counter);
+            });
+    return names.stream().map(started::get).toList();
   }
 }
