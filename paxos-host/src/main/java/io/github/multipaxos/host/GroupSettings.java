@@ -4,8 +4,12 @@ import io.github.multipaxos.text.Settings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 
 /**
  * Gives each group its own settings. A key may spell a name loosely, so whom it means depends on
@@ -15,6 +19,7 @@ final class GroupSettings {
 
   private final Settings settings;
   private final Set<String> known = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
+  private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
 
   GroupSettings(Settings settings) {
     this.settings = settings;
@@ -25,6 +30,17 @@ final class GroupSettings {
     return settings.group(group, known);
   }
 
+  /** Derives options from a group's settings; only once for all groups with none of their own. */
+  <T> T derive(String group, Class<T> type, Supplier<T> options) {
+    if (!of(group).givenKeys().isEmpty()) {
+      return options.get();
+    }
+    if (!common.containsKey(type)) { // one derivation may ask for another
+      common.putIfAbsent(type, options.get());
+    }
+    return type.cast(Objects.requireNonNull(common.get(type)));
+  }
+
   /** Notes the groups on the disk, and throws if a key may mean two of them. */
   void declareStored(Collection<String> groups) {
     known.addAll(groups);
@@ -33,6 +49,10 @@ final class GroupSettings {
 
   /** Notes a group, and throws if that would take a key from one that runs. */
   synchronized void declare(String group, Collection<String> running) {
+    if (settings.givenKeys().stream().noneMatch(key -> key.startsWith("groups."))) {
+      known.add(group); // saves the comparison of each name with every other
+      return;
+    }
     List<String> all = new ArrayList<>(known);
     all.add(group);
     for (String other : running) {

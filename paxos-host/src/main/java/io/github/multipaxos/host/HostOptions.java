@@ -97,7 +97,9 @@ record HostOptions(
   }
 
   PaxosConfig configOf(String group) {
-    return isMain(group) ? config.with(of(group)) : sharedConfig(of(group));
+    return isMain(group)
+        ? config.with(of(group))
+        : groups.derive(group, PaxosConfig.class, () -> sharedConfig(of(group)));
   }
 
   /** Returns the configuration of a group without settings of its own. */
@@ -160,11 +162,14 @@ record HostOptions(
 
   /** The port has the options of the main group. */
   NettyOptions transportOf(String group) {
+    return isMain(group)
+        ? transport.with(own(group))
+        : groups.derive(group, NettyOptions.class, () -> sharedTransport(group));
+  }
+
+  private NettyOptions sharedTransport(String group) {
     NettyOptions lone = NettyOptions.defaults();
     Settings own = own(group);
-    if (isMain(group)) {
-      return transport.with(own);
-    }
     PaxosConfig node = configOf(group);
     long needed = Math.max(node.maxCommandBytes(), 4L * node.batchBytes()) + MIB;
     long frame =

@@ -57,6 +57,16 @@ class HostOptionsTest {
   }
 
   @Test
+  void derivesOptionsOnceForTheGroupsWithoutSettings() {
+    HostOptions options = options(PaxosConfig.defaults(), Map.of("groups.b.heartbeat", "100ms"));
+
+    assertThat(options.configOf("a")).isSameAs(options.configOf("c"));
+    assertThat(options.transportOf("a")).isSameAs(options.transportOf("c"));
+    assertThat(options.configOf("b").heartbeat()).isEqualTo(Duration.ofMillis(100));
+    assertThat(options.configOf("d").heartbeat()).isEqualTo(Duration.ofMillis(500));
+  }
+
+  @Test
   void givesTheMainGroupTheDefaultsOfALoneNode() {
     HostOptions options = options(PaxosConfig.defaults(), Map.of("groups.a.tick", "50ms"));
 

@@ -359,7 +359,9 @@ public final class Group<C, R> {
   }
 
   private boolean isReady() {
-    return names.isSettled() && status().health().isReady();
+    return names.isSettled()
+        && statusView.view().leaderNode().isPresent() // saves the status while a host starts
+        && status().health().isReady();
   }
 
   public CompletableFuture<Void> whenReady() {
