@@ -130,7 +130,9 @@ public final class ProtocolCore {
     } else if (event instanceof Event.ClientRead request) {
       clients.onRead(request, clock.tick());
     } else if (event instanceof Event.Tick tick) {
-      onTick(tick);
+      onTick(tick, true);
+    } else if (event instanceof Event.BusyTick busy) {
+      onTick(busy.now(), false);
     } else if (event instanceof Event.TransferLeadership transferLeadership) {
       roles.elections().onTransferLeadership(transferLeadership);
     } else if (event instanceof Event.LinksChanged links) {
@@ -207,12 +209,14 @@ public final class ProtocolCore {
     }
   }
 
-  private void onTick(Event.Tick now) {
+  private void onTick(Event.Tick now, boolean mayBePause) {
     long passed = clock.advance(now);
     if (passed > 0) {
       clients.expire(clock.tick());
       boolean isFarBehind = retainedLog.isFarBehind(); // rule E3
-      roles.elections().onTick(passed, acceptor.promised(), learner.chosenThrough(), isFarBehind);
+      roles
+          .elections()
+          .onTick(passed, mayBePause, acceptor.promised(), learner.chosenThrough(), isFarBehind);
     }
   }
 

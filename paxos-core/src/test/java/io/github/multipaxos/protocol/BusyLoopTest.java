@@ -40,6 +40,28 @@ class BusyLoopTest {
   }
 
   @Test
+  void leadsOnWhileOtherGroupsHaveItsThreadButNotAfterAPause() {
+    node.leadThroughBarrier(2);
+
+    node.jumpWhileBusy(2 * ELECTION_TICKS);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
+
+    node.jump(ELECTION_TICKS);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
+  }
+
+  @Test
+  void noticesDeadPeersAlthoughOtherGroupsAlwaysHaveItsThread() {
+    node.leadThroughBarrier(2);
+
+    for (int i = 0; i < 10; i++) {
+      node.jumpWhileBusy(2 * ELECTION_TICKS);
+    }
+
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
+  }
+
+  @Test
   void followsOnWhileItsOwnStepsAreLate() {
     node.receive(2, new Heartbeat(LEADER, 1, 0, 0));
 

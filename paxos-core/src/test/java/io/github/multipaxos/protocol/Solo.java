@@ -167,6 +167,12 @@ public final class Solo implements EffectHandler {
     }
   }
 
+  /** Lets the given number of ticks pass in one step, while the thread steps other groups. */
+  Effects jumpWhileBusy(long count) {
+    tick += count;
+    return step(new Event.BusyTick(new Event.Tick(tick, tick, wallMillis)));
+  }
+
   /** Lets the given number of ticks pass in one step, as after a pause. */
   Effects jump(long count) {
     tick += count;

@@ -108,6 +108,11 @@ public final class Admissions {
     return kind == commands ? commandTimedOut : readTimedOut;
   }
 
+  /** Reports that this group has missed a tick on a thread that it shares with others. */
+  public void onCrowded() {
+    all.forEach(it -> it.window().onCrowded());
+  }
+
   /** Tells the windows which of their probes now wait for the state machine. */
   public void onDue(Effects effects) {
     PendingOperation<?> command = commands.window().probe();

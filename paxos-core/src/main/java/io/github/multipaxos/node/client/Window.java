@@ -39,6 +39,7 @@ final class Window {
   private long probeSentNanos;
   private int liveRank; // without the commands that have timed out, which may be applied already
   private long probeDueNanos; // after it was sent; negative until it waits for the state machine
+  private boolean isProbeCrowded;
   private long answeredNanos;
   private long leastNanos = Long.MAX_VALUE;
   private long lastNanos;
@@ -85,6 +86,7 @@ final class Window {
     liveRank = Math.max(1, rank - timedOut - owed);
     probeSentNanos = nowNanos;
     probeDueNanos = -1;
+    isProbeCrowded = false;
     boolean isAlone = rank == 1 && nowNanos == operation.beganNanos(); // it has not waited
     if (isAlone && nowNanos - answeredNanos > SHORT_WAIT_NANOS) { // the load has ended
       lastNanos = 0;
@@ -110,6 +112,15 @@ final class Window {
   synchronized void onDue(PendingOperation<?> operation) {
     if (operation == probe && probeDueNanos < 0) {
       probeDueNanos = Math.max(0, clock.getAsLong() - probeSentNanos);
+    }
+  }
+
+  /** Reports that other groups have delayed a step. Their operations count in no rank here. */
+  void onCrowded() {
+    if (probe != null) {
+      synchronized (this) {
+        isProbeCrowded = true;
+      }
     }
   }
 
@@ -152,6 +163,10 @@ final class Window {
     long took = Math.max(1, answeredNanos - probeSentNanos);
     long line = probeDueNanos > took - took / 8 ? probeDueNanos : 0; // if it hardly waited
     long alone = probeDueNanos < 0 ? took : probeDueNanos + (took - probeDueNanos) / probeRank;
+    if (isProbeCrowded) { // or the groups of a host would take each other's load for a slow line
+      line = 0;
+      alone = leastNanos == Long.MAX_VALUE ? 0 : alone;
+    }
     // So few operations do not slow the consensus, so the line or the disk has become slower.
     leastNanos = Math.max(Math.min(leastNanos, alone), probeRank <= FIRST_LIMIT ? line : 0);
     long target = target(operation, took);
@@ -194,7 +209,9 @@ final class Window {
     long least = leastNanos == Long.MAX_VALUE ? 0 : leastNanos;
     long spare = Math.max(0, operation.timeoutNanos() - least);
     // Little, because a stall that outlasts the timeout leaves all that is in flight unknown.
-    long queued = Math.min(Math.min(spare / 3, maxDelayNanos), Math.max(spare / 8, 2 * least));
+    // But a crowded thread needs large batches, since its rounds are long even with small ones.
+    long wanted = isProbeCrowded ? spare : Math.max(spare / 8, 2 * least);
+    long queued = Math.min(Math.min(spare / 3, maxDelayNanos), wanted);
     long consensus = Math.max(0, took - waited);
     return Math.min(rest + Math.max(SHORT_WAIT_NANOS, consensus), least + queued);
   }

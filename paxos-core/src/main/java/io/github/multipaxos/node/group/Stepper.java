@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.LoopWatch;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Ticks;
@@ -39,6 +40,7 @@ public final class Stepper {
   private final Scheduler scheduler;
   private final StepObserver observer;
   private final int electionTicks;
+  private final long pauseNanos;
   private final Inbox inbox;
   private final ProtocolCore core;
   private final EffectDispatcher dispatcher;
@@ -60,6 +62,7 @@ public final class Stepper {
 
   private long workedTick = -1;
   private long tick;
+  private long loopPauses = LoopWatch.UNKNOWN;
   private boolean isRestarting;
   private volatile long steppedTick;
   private volatile boolean isFounding;
@@ -83,6 +86,7 @@ public final class Stepper {
     this.scheduler = host.scheduler();
     this.observer = host.observer();
     this.electionTicks = ticks.of(config.electionTimeout());
+    this.pauseNanos = config.tick().toNanos() * (electionTicks - 1); // can span electionTicks ticks
     this.inbox = inbox;
     this.core = core;
     this.dispatcher = new EffectDispatcher(self, core, host.found().state(), effects);
@@ -117,11 +121,22 @@ public final class Stepper {
     Event.Tick now = ticks.event();
     tick = now.tick();
     lastTurn.lazySet(tick);
-    events.set(0, now);
+    events.set(0, scheduler.isShared() ? onSharedLoop(now) : now);
     run(events);
     if (steppedTick != tick) {
       steppedTick = tick;
     }
+  }
+
+  /** Returns the event for a tick that may be late only because other groups came first. */
+  private Event onSharedLoop(Event.Tick now) {
+    long before = loopPauses;
+    loopPauses = LoopWatch.current().onStep(ticks.nanos(), pauseNanos);
+    if (loopPauses != before || tick - steppedTick <= 1) {
+      return now;
+    }
+    admissions.onCrowded();
+    return new Event.BusyTick(now);
   }
 
   /** Takes the final step, which fails the proposals and reads that have not finished. */
@@ -132,6 +147,7 @@ public final class Stepper {
   /** Leaves the events in the inbox, but records that the protocol thread is not blocked. */
   public void skip() {
     lastTurn.lazySet(ticks.now());
+    loopPauses = LoopWatch.UNKNOWN; // a stalled log is a pause of this group
     admissions.admitLocalReads();
     scheduler.applyReady(); // the last step may have left decrees for this one
   }

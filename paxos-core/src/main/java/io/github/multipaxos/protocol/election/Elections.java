@@ -327,8 +327,9 @@ public final class Elections {
     proposer.leadership().ifPresent(it -> it.transfer().onLinks(links.isolated()));
   }
 
-  public void onTick(long passed, Ballot promised, long chosenThrough, boolean isFarBehind) {
-    if (passed >= config.timing().electionTicks()) {
+  public void onTick(
+      long passed, boolean mayBePause, Ballot promised, long chosenThrough, boolean isFarBehind) {
+    if (mayBePause && passed >= config.timing().electionTicks()) {
       onPause(passed);
     } else {
       discountDelay(passed);

@@ -30,6 +30,14 @@ public sealed interface Event {
   record Tick(long tick, long monotonicMillis, long wallMillis) implements Event {}
 
   /**
+   * A tick that is no pause however late it comes, because the thread has stepped other groups in
+   * the meantime (rule E11).
+   *
+   * @param now the time
+   */
+  record BusyTick(Tick now) implements Event {}
+
+  /**
    * This node has hashed its state after applying the commands of a slot (rule L10).
    *
    * @param state the hash, with its slot
