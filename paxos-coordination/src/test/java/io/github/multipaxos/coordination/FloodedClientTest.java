@@ -91,7 +91,7 @@ class FloodedClientTest {
 
     private SessionReply<Reply> replyTo(SessionCommand<Request> command) {
       if (command instanceof SessionCommand.Open) {
-        return new SessionReply.Opened<>(new SessionId(1, 0), 10_000, 64);
+        return new SessionReply.Opened<>(new SessionId(1, 0), 10_000, 1024);
       } else if (command instanceof SessionCommand.Exec<Request> exec) {
         sent.add(exec.command().getName());
         if (exec.command().hasPut()) {
@@ -199,7 +199,8 @@ class FloodedClientTest {
 
   @Test
   void recoversFromAnOutageThatFilledTheQueueOfAKey() {
-    twentyASecond(1, () -> config.put("k", "v"));
+    var unused = config.put("k", "v");
+    pass(2000);
     isDown = true;
     twentyASecond(7, () -> config.put("k", "v"));
     isDown = false;
