@@ -330,7 +330,8 @@ public final class CallQueue {
     long now = timer.nanos();
     if (call.isUrgent) {
       return Turn.RETRY;
-    } else if (!mayBeApplied && shedding.sheds(call.timeoutNanos, now - call.startedNanos, now)) {
+    } else if (!mayBeApplied
+        && shedding.sheds(call.timeoutNanos, (double) (now - call.startedNanos), now)) {
       return Turn.GIVE_UP; // its retries are a wait too, and hold up the window
     } else if (budget.take(now)) {
       call.wasRetried = true;
