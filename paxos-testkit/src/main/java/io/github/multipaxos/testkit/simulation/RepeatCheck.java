@@ -36,6 +36,8 @@ final class RepeatCheck {
         tick = now.tick();
       } else if (event instanceof Event.Received it && it.message() instanceof Decrees answer) {
         onAnswer(it.from(), answer);
+      } else if (event instanceof Event.PeerGone gone && gone.peer().equals(asked)) {
+        asked = NodeId.NOBODY; // the node cannot know that the hint is false (rule E9)
       }
     }
     for (var sent : effects.messages()) {
