@@ -23,6 +23,16 @@ public final class RefusedException extends RuntimeException implements Coded {
     this.code = defaultCode(isDenied).equals(code) ? null : code;
   }
 
+  /**
+   * Creates an exception with the code {@link ClientCodes#INVALID}.
+   *
+   * @param message what the caller is told
+   * @since 0.1.0
+   */
+  public RefusedException(String message) {
+    this(message, false, null);
+  }
+
   /** Returns an exception for a request that no client may make. */
   public static RefusedException invalid(String message) {
     return new RefusedException(message, false, null);

@@ -7,6 +7,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
@@ -141,7 +142,11 @@ final class SessionCommands<C, R> {
           if (lost != null) {
             call.result.completeExceptionally(lost);
           } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
-            call.result.complete(new Answer<>(applied.result(), response.slot()));
+            if (applied.result() instanceof RefusedException refusal) {
+              call.result.completeExceptionally(refusal);
+            } else {
+              call.result.complete(new Answer<>(applied.result(), response.slot()));
+            }
           } else {
             call.result.completeExceptionally(failureOf(response.reply(), retry.mayBeApplied()));
           }
