@@ -43,7 +43,7 @@ public final class ReplicaCommand implements Callable<Integer> {
       required = true,
       split = ",",
       paramLabel = "ID",
-      description = "The ids of the replicas that run in this process.")
+      description = "The ids of the replicas that run in this process, or 0 for a remote client.")
   private List<Integer> ids = List.of();
 
   @Option(
@@ -119,7 +119,10 @@ public final class ReplicaCommand implements Callable<Integer> {
     ReplicatedSystem started = Systems.named(system);
     SortedMap<Integer, ReplicaAdapter> replicas = new TreeMap<>();
     for (int id : ids) {
-      replicas.put(id, started.start(placement(id)));
+      ReplicaPlacement placement = placement(id);
+      replicas.put(
+          id,
+          id == ReplicaPlacement.CLIENT ? started.connect(placement) : started.start(placement));
     }
     return replicas;
   }

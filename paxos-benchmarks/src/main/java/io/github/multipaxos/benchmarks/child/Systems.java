@@ -2,8 +2,11 @@ package io.github.multipaxos.benchmarks.child;
 
 import io.github.multipaxos.benchmarks.limit.Limit;
 import io.github.multipaxos.benchmarks.paxos.Paxos;
+import io.github.multipaxos.benchmarks.paxos.PaxosExec;
 import io.github.multipaxos.benchmarks.paxos.PaxosFollower;
 import io.github.multipaxos.benchmarks.paxos.PaxosMetrics;
+import io.github.multipaxos.benchmarks.paxos.PaxosRecords;
+import io.github.multipaxos.benchmarks.paxos.PaxosRemote;
 import io.github.multipaxos.benchmarks.paxos.PaxosSpin;
 import io.github.multipaxos.benchmarks.paxos.PaxosTls;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
@@ -21,7 +24,15 @@ public final class Systems {
 
   /** The systems with an adapter in {@code src/peers}, in alphabetical order. */
   static final List<String> PEERS =
-      List.of("aeron", "aeron-backoff", "jgroups", "jraft", "jraft-segments", "ratis", "zookeeper");
+      List.of(
+          "aeron",
+          "aeron-backoff",
+          "jgroups",
+          "jraft",
+          "jraft-segments",
+          "ratis",
+          "zookeeper",
+          "zookeeper-remote");
 
   private Systems() {}
 
@@ -37,8 +48,11 @@ public final class Systems {
         List.of(
             new Limit(),
             new Paxos(),
+            new PaxosExec(),
             new PaxosFollower(),
             new PaxosMetrics(),
+            new PaxosRecords(),
+            new PaxosRemote(),
             new PaxosSpin(),
             new PaxosTls())) {
       systems.put(each.name(), each);

@@ -2,7 +2,6 @@ package io.github.multipaxos.benchmarks.failover;
 
 import io.github.multipaxos.benchmarks.child.Systems;
 import io.github.multipaxos.benchmarks.paxos.PaxosHosted;
-import io.github.multipaxos.benchmarks.paxos.PaxosRemote;
 import io.github.multipaxos.benchmarks.system.Completions;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
@@ -42,10 +41,8 @@ final class WritingMember implements Answers, Completions {
 
   /** Returns a system of {@code replicate}, or one that only this command has. */
   static ReplicatedSystem system(String name) {
-    return Stream.<ReplicatedSystem>of(new PaxosRemote(), new PaxosHosted())
-        .filter(it -> it.name().equals(name))
-        .findFirst()
-        .orElseGet(() -> Systems.named(name));
+    ReplicatedSystem hosted = new PaxosHosted();
+    return hosted.name().equals(name) ? hosted : Systems.named(name);
   }
 
   /** The arguments are the system, the id, the directory and all ports. */

@@ -36,20 +36,24 @@ final class PaxosReplica implements ReplicaAdapter {
 
   static PaxosReplica start(ReplicaPlacement placement, NettyOptions network) throws IOException {
     CommandCounter counter = new CommandCounter(Long.getLong(Paxos.STATE_PROPERTY, 0) << 20);
+    PaxosNode.Builder<byte[], Long> node = PaxosNode.builder(counter, CommandCounter.codec());
+    place(node, placement, network);
+    return new PaxosReplica(node.start(), counter);
+  }
+
+  /** Sets the options that all plain nodes share. */
+  static void place(
+      PaxosNode.Builder<?, ?> node, ReplicaPlacement placement, NettyOptions network) {
     PaxosConfig.Builder config = PaxosConfig.builder().closeTimeout(Duration.ZERO);
     if (Boolean.getBoolean(Paxos.KEEP_LOG_PROPERTY)) {
       config.snapshotBytes(0);
     }
-    PaxosNode<byte[], Long> node =
-        PaxosNode.builder(counter, CommandCounter.codec())
-            .cluster("benchmark")
-            .self(placement.id())
-            .members(members(placement))
-            .config(config.build())
-            .log(FileLog.in(placement.directory(), log(placement.durability())))
-            .transport(NettyTransport.create(network))
-            .start();
-    return new PaxosReplica(node, counter);
+    node.cluster("benchmark")
+        .self(placement.id())
+        .members(members(placement))
+        .config(config.build())
+        .log(FileLog.in(placement.directory(), log(placement.durability())))
+        .transport(NettyTransport.create(network));
   }
 
   PaxosNode<byte[], Long> node() {

@@ -141,6 +141,12 @@ record BenchmarkPlan(
     return systems.stream().filter(Baseline.class::isInstance).findFirst();
   }
 
+  /** Returns the systems that are reported relative to {@code paxos}; none without that. */
+  List<ReplicatedSystem> paths() {
+    boolean hasPaxos = systems.stream().anyMatch(it -> it.name().equals(Baseline.OF));
+    return systems.stream().filter(it -> hasPaxos && it.isComparedWithPaxos()).toList();
+  }
+
   /** Returns the number of measurements, without the warm ones of the {@link #reference}. */
   int measurements() {
     return (setting.isCold() ? systems : compared()).size() * loads.size() * repeats;

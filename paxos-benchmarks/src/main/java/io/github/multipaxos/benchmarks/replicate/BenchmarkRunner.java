@@ -10,6 +10,7 @@ import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs all measurements of a plan, one system after the other. The speed of a machine drifts, so
  * {@code limit} stays up and is measured as close as possible to each measurement of another
- * system. A {@link Baseline} takes turns with {@code paxos}.
+ * system. A {@link Baseline} and the {@linkplain BenchmarkPlan#paths paths} take turns with {@code
+ * paxos}.
  */
 final class BenchmarkRunner {
 
@@ -55,7 +57,7 @@ final class BenchmarkRunner {
       for (ReplicatedSystem system : plan.compared()) {
         if (limit != null && system.spins()) {
           measureBetween(system, limit);
-        } else if (!(system instanceof Baseline)) {
+        } else if (!(system instanceof Baseline) && !plan.paths().contains(system)) {
           measureAll(system, limit);
         }
       }
@@ -95,19 +97,28 @@ final class BenchmarkRunner {
 
   private void measureAll(ReplicatedSystem system, @Nullable MeasuredSystem limit)
       throws IOException, InterruptedException {
-    boolean hasBaseline = system.name().equals(Baseline.OF);
-    try (MeasuredSystem measured = systems.apply(system);
-        MeasuredSystem baseline =
-            plan.baseline().filter(it -> hasBaseline).map(systems).orElse(null)) {
+    List<ReplicatedSystem> turns = new ArrayList<>(List.of(system));
+    if (system.name().equals(Baseline.OF)) {
+      plan.baseline().ifPresent(baseline -> turns.add(0, baseline));
+      turns.addAll(plan.paths());
+    }
+    Map<String, MeasuredSystem> measured = new LinkedHashMap<>();
+    turns.forEach(each -> measured.put(each.name(), systems.apply(each)));
+    try {
       for (int repeat = 1; repeat <= plan.repeats(); repeat++) {
         for (LoadParameters load : plan.loads()) {
-          if (baseline != null) {
-            prepare(measured, load); // so that its warm-up does not separate the two
-            measureBeside(Baseline.NAME, baseline, limit, load, repeat);
+          if (measured.size() > 1) {
+            for (MeasuredSystem each : measured.values()) {
+              prepare(each, load); // so that no warm-up separates the turns
+            }
           }
-          measureBeside(system.name(), measured, limit, load, repeat);
+          for (Map.Entry<String, MeasuredSystem> each : measured.entrySet()) {
+            measureBeside(each.getKey(), each.getValue(), limit, load, repeat);
+          }
         }
       }
+    } finally {
+      measured.values().forEach(MeasuredSystem::close);
     }
   }
 

@@ -88,7 +88,7 @@ final class ColdRunner {
       cluster.usage(cluster.host(1)); // loads classes, which the first interval must not count
       int first = cluster.awaitLeader();
       int driven = measurement.driven(first);
-      ReplicaProcess driver = cluster.host(driven);
+      ReplicaProcess driver = cluster.driver(driven);
       Usage before = cluster.usage(driver);
       measurement.drive(driven);
       List<Interval> intervals = intervals(cluster, driver, before, System.nanoTime(), 0);

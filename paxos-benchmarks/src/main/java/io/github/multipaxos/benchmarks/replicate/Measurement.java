@@ -91,13 +91,10 @@ final class Measurement {
   ReplicaProcess drive(int driven) throws InterruptedException, FailedRunException {
     Line request =
         Line.of("drive")
-            .with("id", driven)
             .with("payload", load.payloadBytes())
             .with("window", load.window())
             .with("reads", setting.readPercent());
-    ReplicaProcess driver = cluster.host(driven);
-    driver.call(request, "driving");
-    return driver;
+    return cluster.drive(driven, request);
   }
 
   private static void drain(ReplicaProcess driver) throws InterruptedException, FailedRunException {
@@ -172,7 +169,7 @@ final class Measurement {
         used.cpuSeconds() * each * OPERATIONS,
         isWhole ? used.compilerSeconds() / used.cpuSeconds() : Double.NaN,
         used.allocatedBytes() / operations,
-        used.writtenBytes() * each / cluster.alive().size(),
+        used.writtenBytes() * each / cluster.aliveHosts(),
         cluster.peakBytes(),
         line.number("gap") / NANOS_PER_MILLI,
         line.number("failed"),

@@ -3,6 +3,7 @@ package io.github.multipaxos.benchmarks.replicate;
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.Usage;
+import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.Jvm;
@@ -23,8 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Starts and stops the replica processes of one system. */
+/** Starts and stops the processes of one system: its replicas, and perhaps a remote client. */
 final class ProcessCluster implements AutoCloseable {
 
   private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
@@ -36,6 +38,7 @@ final class ProcessCluster implements AutoCloseable {
   private final Site site;
   private final ThreadCounters threads = new ThreadCounters();
   private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor();
+  private @Nullable ReplicaProcess client;
   private long peakBytes;
 
   private ProcessCluster(String system, Site site) {
@@ -66,11 +69,17 @@ final class ProcessCluster implements AutoCloseable {
         Stream.generate(() -> freePorts(started.portsPerReplica())).limit(setting.nodes()).toList();
     Path memory = site.newDirectory(setting.memoryDirectory());
     List<Integer> all = IntStream.rangeClosed(1, setting.nodes()).boxed().toList();
-    for (List<Integer> ids :
-        setting.isInOneJvm() ? List.of(all) : all.stream().map(List::of).toList()) {
+    List<List<Integer>> hosted =
+        new ArrayList<>(setting.isInOneJvm() ? List.of(all) : all.stream().map(List::of).toList());
+    boolean hasClient = started.hasRemoteClient() && !setting.isInOneJvm();
+    if (hasClient) {
+      hosted.add(List.of(ReplicaPlacement.CLIENT));
+    }
+    for (List<Integer> ids : hosted) {
       Jvm jvm = command(started, setting, ids, ports).add("--memory", memory);
       processes.add(site.start(system + "-" + joined(ids), jvm));
     }
+    client = hasClient ? processes.get(processes.size() - 1) : null;
     processes.forEach(process -> threads.add(Path.of("/proc", String.valueOf(process.pid()))));
     long period = ThreadCounters.PERIOD_MILLIS;
     watch.scheduleAtFixedRate(threads::compilerSeconds, period, period, TimeUnit.MILLISECONDS);
@@ -181,6 +190,23 @@ final class ProcessCluster implements AutoCloseable {
   /** Returns the process that hosts a replica. */
   ReplicaProcess host(int id) {
     return processes.get(processes.size() == 1 ? 0 : id - 1);
+  }
+
+  /** Starts a load at a replica, or at the remote client if there is one. Returns its process. */
+  ReplicaProcess drive(int id, Line request) throws InterruptedException, FailedRunException {
+    ReplicaProcess driver = driver(id);
+    driver.call(request.with("id", client == null ? id : ReplicaPlacement.CLIENT), "driving");
+    return driver;
+  }
+
+  /** Returns the process in which {@link #drive} starts a load. */
+  ReplicaProcess driver(int id) {
+    return client == null ? host(id) : client;
+  }
+
+  /** Returns the number of processes with replicas that have not been killed. */
+  int aliveHosts() {
+    return alive().size() - (client == null ? 0 : 1);
   }
 
   /** Returns the processes that have not been killed. */

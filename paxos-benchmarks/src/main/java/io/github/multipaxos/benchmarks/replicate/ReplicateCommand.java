@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
         "Starts and warms up the replica processes of several systems in turn, keeps a fixed number"
             + " of operations in flight at one replica, and reports throughput and latency. limit"
             + " is measured before each measurement of another system; if that system spins while"
-            + " idle, before it starts and after it ends. r+w calls are the system calls that /proc counts: reads and"
+            + " idle, before it starts and after it ends. The other paths of a command, such as"
+            + " paxos-exec, take turns with paxos and are reported relative to it. r+w calls are the system calls that /proc counts: reads and"
             + " writes, but no send, recv, sync or wait. Wake-ups are voluntary context switches. JIT is"
             + " the CPU time of the compilers.",
     footerHeading = "%nExit codes: 0 success, 1 all measurements failed, 2 invalid options.%n")
@@ -128,6 +129,12 @@ public final class ReplicateCommand implements Callable<Integer> {
     if (plan.baseline().isPresent()) {
       lines.add("");
       lines.addAll(Table.ratios(runs, Baseline.OF, Baseline.NAME));
+    }
+    if (!plan.paths().isEmpty()) {
+      lines.add("");
+      lines.addAll(
+          Table.paths(
+              runs, plan.paths().stream().map(ReplicatedSystem::name).toList(), Baseline.OF));
     }
     report(plan, lines);
     return runs;

@@ -30,6 +30,9 @@ public final class Table {
   private static final int TEXT_COLUMNS = 2;
   private static final double MEBI = 1 << 20;
 
+  /** Converts seconds for 100,000 operations to microseconds for one. */
+  private static final double MICROS_EACH = 10;
+
   private Table() {}
 
   /** Returns the lines of the table. The figures are medians of all repeats. */
@@ -60,6 +63,33 @@ public final class Table {
       }
     }
     return aligned(rows, 1);
+  }
+
+  /** Returns a table of the rates and CPU times of some systems beside those of another. */
+  public static List<String> paths(List<BenchmarkRun> runs, List<String> systems, String other) {
+    ToDoubleFunction<BenchmarkRun.Figures> rate = BenchmarkRun.Figures::operationsPerSecond;
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        List.of(
+            "payload, window",
+            "system",
+            "operations/s",
+            "of " + other,
+            "CPU µs/op",
+            "without JIT"));
+    for (Summary summary : Summary.of(runs)) {
+      if (summary.system().equals(other) || systems.contains(summary.system())) {
+        rows.add(
+            List.of(
+                summary.load().toString(),
+                summary.system(),
+                number("%,.0f", summary, rate),
+                ratio(summary.runs().stream().map(run -> quotient(run, runs, other, rate))),
+                number("%,.2f", summary, it -> it.cpuSecondsPer100k() * MICROS_EACH),
+                number("%,.2f", summary, it -> it.ownCpuSecondsPer100k() * MICROS_EACH)));
+      }
+    }
+    return aligned(rows, TEXT_COLUMNS);
   }
 
   private static double quotient(

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The id, ports and directories of a replica. All replicas use the loopback address.
  *
- * @param id the id of the replica, starting at 1
+ * @param id the id of the replica, starting at 1, or {@link #CLIENT}
  * @param ports the ports of all replicas, ordered by id
  * @param directory an empty directory for this replica
  * @param memoryDirectory a directory in memory, if available, for files that processes share and
@@ -25,6 +25,9 @@ public record ReplicaPlacement(
 
   /** The address of every replica. */
   public static final String HOST = "127.0.0.1";
+
+  /** The id of a process that has a remote client and no replica. */
+  public static final int CLIENT = 0;
 
   /** Copies the lists. */
   public ReplicaPlacement {

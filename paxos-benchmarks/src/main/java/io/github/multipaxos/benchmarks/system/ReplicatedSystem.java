@@ -62,6 +62,21 @@ public interface ReplicatedSystem {
     return false;
   }
 
+  /** Returns whether the system takes turns with {@code paxos}, and is reported relative to it. */
+  default boolean isComparedWithPaxos() {
+    return false;
+  }
+
+  /** Returns whether the load comes from a process of its own, which calls {@link #connect}. */
+  default boolean hasRemoteClient() {
+    return false;
+  }
+
+  /** Returns a client of all replicas, which never leads. The replicas may not have started yet. */
+  default ReplicaAdapter connect(ReplicaPlacement placement) {
+    throw new UnsupportedOperationException(name() + " is driven at a replica");
+  }
+
   /**
    * Starts a replica. Returns when it accepts connections, possibly before a leader is elected.
    *

@@ -17,7 +17,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
 /** ZooKeeper with writes through its own client, which knows all servers. */
-public final class ZookeeperWrites implements ReplicatedSystem {
+public class ZookeeperWrites implements ReplicatedSystem {
 
   @Override
   public String name() {
@@ -45,6 +45,7 @@ public final class ZookeeperWrites implements ReplicatedSystem {
     System.setProperty(
         "zookeeper.forceSync", placement.durability() == DurabilityMode.FSYNC ? "yes" : "no");
     LockServer server = QuorumServer.start(placement);
+    ReplicaAdapter remote = hasRemoteClient() ? connect(placement) : null;
     return new ReplicaAdapter() {
       @Override
       public boolean leads() {
@@ -53,8 +54,11 @@ public final class ZookeeperWrites implements ReplicatedSystem {
 
       @Override
       public Driver driver(Workload workload) {
+        if (remote != null) {
+          return remote.driver(workload);
+        }
         byte[] payload = workload.payload();
-        ZooKeeper client = connect(placement);
+        ZooKeeper client = open(placement);
         return Driver.ofWrites(workload, () -> write(client, payload));
       }
 
@@ -63,7 +67,7 @@ public final class ZookeeperWrites implements ReplicatedSystem {
     };
   }
 
-  private static ZooKeeper connect(ReplicaPlacement placement) {
+  static ZooKeeper open(ReplicaPlacement placement) {
     StringJoiner servers = new StringJoiner(",");
     for (int id = 1; id <= placement.replicas(); id++) {
       servers.add(ReplicaPlacement.HOST + ":" + placement.port(id, LockService.CLIENT_PORT));
@@ -76,7 +80,7 @@ public final class ZookeeperWrites implements ReplicatedSystem {
     }
   }
 
-  private static CompletableFuture<?> write(ZooKeeper client, byte[] payload) {
+  static CompletableFuture<?> write(ZooKeeper client, byte[] payload) {
     CompletableFuture<Boolean> written = new CompletableFuture<>();
     client.setData(
         "/",

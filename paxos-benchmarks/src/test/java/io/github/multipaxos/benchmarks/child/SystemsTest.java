@@ -10,21 +10,30 @@ import org.junit.jupiter.api.Test;
 
 class SystemsTest {
 
+  private static final Set<String> BUILT_IN =
+      Set.of(
+          "limit",
+          "paxos",
+          "paxos-exec",
+          "paxos-follower",
+          "paxos-metrics",
+          "paxos-records",
+          "paxos-remote",
+          "paxos-spin",
+          "paxos-tls");
+
   @Test
   void hasEachSystemUnderItsName() {
     Map<String, ReplicatedSystem> all = Systems.all();
 
-    assertThat(all)
-        .containsKeys(
-            "limit", "paxos", "paxos-follower", "paxos-metrics", "paxos-spin", "paxos-tls");
+    assertThat(all.keySet()).containsAll(BUILT_IN);
     assertThat(all).allSatisfy((name, system) -> assertThat(system.name()).isEqualTo(name));
   }
 
   @Test
   void supportsEitherAllAdaptersOrNone() {
     Set<String> adapters = new TreeSet<>(Systems.all().keySet());
-    adapters.removeAll(
-        Set.of("limit", "paxos", "paxos-follower", "paxos-metrics", "paxos-spin", "paxos-tls"));
+    adapters.removeAll(BUILT_IN);
 
     assertThat(adapters).isIn(Set.of(), new TreeSet<>(Systems.PEERS));
   }
@@ -36,6 +45,7 @@ class SystemsTest {
     assertThat(message)
         .isEqualTo(
             "unknown system 'ratis'; this build supports jraft, limit, paxos; a build with -Ppeers"
-                + " also supports aeron, aeron-backoff, jgroups, jraft-segments, ratis, zookeeper");
+                + " also supports aeron, aeron-backoff, jgroups, jraft-segments, ratis, zookeeper,"
+                + " zookeeper-remote");
   }
 }

@@ -111,7 +111,24 @@ class BenchmarkRunnerTest {
     run("--systems paxos --loads 8x1 --repeat 2 --baseline " + jars, 1, 2, 3, 4);
 
     assertThat(String.join(" ", events))
-        .isEqualTo("+paxos +baseline baseline/1 paxos/1 baseline/1 paxos/1 -baseline -paxos");
+        .isEqualTo("+baseline +paxos baseline/1 paxos/1 baseline/1 paxos/1 -baseline -paxos");
+  }
+
+  @Test
+  void letsThePathsTakeTurnsWithPaxosAfterOneWarmUpEach() throws Exception {
+    run("--systems paxos-exec,paxos,paxos-tls --window 1,2 --repeat 1", 1, 2, 3, 4, 5, 6);
+
+    assertThat(String.join(" ", events))
+        .isEqualTo(
+            "+paxos +paxos-exec paxos/1 paxos-exec/1 paxos/2 paxos-exec/2 -paxos -paxos-exec"
+                + " +paxos-tls paxos-tls/1 paxos-tls/2 -paxos-tls");
+  }
+
+  @Test
+  void measuresAPathWithoutPaxos() throws Exception {
+    run("--systems paxos-exec --window 1 --repeat 1", 1);
+
+    assertThat(events).containsExactly("+paxos-exec", "paxos-exec/1", "-paxos-exec");
   }
 
   @Test

@@ -44,6 +44,21 @@ class TableTest {
   }
 
   @Test
+  void showsEachPathBesideTheReferenceWithItsCpuTime() {
+    List<BenchmarkRun> runs =
+        List.of(
+            run("limit", SMALL, 1, 900),
+            run("paxos", SMALL, 1, 400),
+            run("paxos-exec", SMALL, 1, 100));
+
+    List<String> lines = Table.paths(runs, List.of("paxos-exec"), "paxos");
+
+    assertThat(lines).hasSize(4);
+    assertThat(lines.get(3).replaceAll(" +", " "))
+        .isEqualTo("| 128 B, W=1 | paxos-exec | 100 | 0.25 (0.25..0.25) | 1.23 | 1.16 |");
+  }
+
+  @Test
   void linesUp() {
     List<String> lines =
         Table.lines(Summary.of(List.of(run("paxos", SMALL, 1, 5), run("x", LARGE, 1, 5))));

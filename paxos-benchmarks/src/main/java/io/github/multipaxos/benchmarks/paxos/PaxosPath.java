@@ -1,0 +1,48 @@
+package io.github.multipaxos.benchmarks.paxos;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.benchmarks.system.Driver;
+import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
+import io.github.multipaxos.benchmarks.system.Workload;
+import io.github.multipaxos.model.Role;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** A way for an application's records into this library, to be compared with that of bytes. */
+abstract class PaxosPath extends Paxos {
+
+  @Override
+  public boolean isComparedWithPaxos() {
+    return true;
+  }
+
+  @Override
+  public boolean reads() {
+    return false;
+  }
+
+  static Driver driver(Workload workload, Function<Order, CompletableFuture<?>> write) {
+    Order order = Order.ofSize(workload.payloadBytes());
+    return Driver.ofWrites(workload, () -> write.apply(order));
+  }
+
+  static ReplicaAdapter adapter(
+      PaxosNode<?, ?> node, Function<Workload, Driver> drivers, Runnable close) {
+    return new ReplicaAdapter() {
+      @Override
+      public boolean leads() {
+        return node.status().role() == Role.LEADER;
+      }
+
+      @Override
+      public Driver driver(Workload workload) {
+        return drivers.apply(workload);
+      }
+
+      @Override
+      public void close() {
+        close.run();
+      }
+    };
+  }
+}
