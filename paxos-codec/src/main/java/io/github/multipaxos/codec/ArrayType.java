@@ -56,4 +56,14 @@ record ArrayType(Class<?> component, Element element) implements StoredType {
   public String describe(TypeNames names) {
     return names.list(element);
   }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    for (int i = 0; i < Array.getLength(value); i++) {
+      if (!parts.visit(i, element.type(), Array.get(value, i))) {
+        return false;
+      }
+    }
+    return true;
+  }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
@@ -18,8 +19,8 @@ import java.util.function.Function;
  * Codec<JobCommand> codec = CborCodec.of(JobCommand.class);
  * }</pre>
  *
- * <p>The class is a record, an enum, or a sealed interface of these. The components of records may
- * have the same types again, also recursively, and these types:
+ * <p>It supports records, enums and sealed interfaces of these, also recursive and generic ones,
+ * and the following types. Each may be a component, or the whole value:
  *
  * <ul>
  *   <li>the primitive types and their wrappers, {@code String}, {@code BigInteger}, {@code
@@ -101,19 +102,19 @@ public final class CborCodec<T> implements Codec<T> {
   /** The maximum depth of records, collections and maps within each other. */
   public static final int MAX_DEPTH = 100;
 
-  private final Class<T> type;
+  private final Class<?> type;
   private final StoredType stored;
   private final boolean hasNulls;
 
-  private CborCodec(Class<T> type, StoredType stored, boolean hasNulls) {
+  private CborCodec(Class<?> type, StoredType stored, boolean hasNulls) {
     this.type = type;
     this.stored = stored;
     this.hasNulls = hasNulls;
   }
 
   /**
-   * Creates a codec for a record, an enum, or a sealed interface of these. Examines all classes
-   * that belong to it, so create it once and keep it.
+   * Creates a codec for a supported class. Examines all classes that belong to it, so create it
+   * once and keep it.
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
@@ -127,7 +128,20 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if one of the classes is not supported
    */
   public static <T> Codec<T> of(Class<T> type, Converter<?>... converters) {
-    return new CborCodec<>(type, TypeResolver.command(type, converters), /* hasNulls= */ false);
+    return ofType(type, converters);
+  }
+
+  /**
+   * Creates a codec for a type with arguments, such as {@code Result<String>} or {@code List<Job>}.
+   * Reflection returns such types, for instance {@code Field.getGenericType()}. The caller must see
+   * to it that {@code T} is that type.
+   *
+   * @throws IllegalArgumentException if one of the classes is not supported
+   * @since 0.1.0
+   */
+  public static <T> Codec<T> ofType(Type type, Converter<?>... converters) {
+    return new CborCodec<>(
+        Declared.erased(type), TypeResolver.command(type, converters), /* hasNulls= */ false);
   }
 
   /**
@@ -153,14 +167,15 @@ public final class CborCodec<T> implements Codec<T> {
    * @throws IllegalArgumentException if the bytes are damaged or do not fit the classes
    */
   @Override
-  @SuppressWarnings("NullAway") // only withNulls() returns null, for the null that it was given
+  // The stored form is that of T, and returns null only for the null that it was given.
+  @SuppressWarnings({"unchecked", "NullAway"})
   public T decode(ByteBuffer bytes) {
     CborReader in =
         new CborReader(bytes.slice(), new ValuePath("decode", type).withNulls(hasNulls));
     Object command = hasNulls && in.skipNull() ? null : stored.read(in);
     in.finish();
     bytes.position(bytes.limit());
-    return type.cast(command);
+    return (T) command;
   }
 
   /** Returns a codec with the same names that carries every null, also in place of the value. */

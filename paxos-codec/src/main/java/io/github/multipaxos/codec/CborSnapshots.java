@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Writes and reads the snapshots of a state machine whose state is a record:
@@ -49,19 +51,19 @@ import java.util.Set;
  */
 public final class CborSnapshots<T> {
 
-  private final Class<T> type;
+  private final Class<?> type;
   private final StoredType stored;
   private final Set<String> names;
 
-  private CborSnapshots(Class<T> type, Converter<?>[] converters) {
-    this.type = type;
+  CborSnapshots(Type type, Converter<?>[] converters) {
+    this.type = Declared.erased(type);
     this.stored = TypeResolver.state(type, converters);
     this.names = TypeNames.of(stored, /* isState= */ true);
   }
 
   /**
-   * Creates an instance for a record, an enum, or a sealed interface of these. Examines all classes
-   * that belong to it, so create it once and keep it.
+   * Creates an instance for a class that {@link CborCodec} supports. Examines all classes that
+   * belong to it, so create it once and keep it.
    *
    * @throws IllegalArgumentException if one of the classes is not supported
    */
@@ -79,7 +81,11 @@ public final class CborSnapshots<T> {
    *     or null while the cluster of the calling node is below level 7
    */
   public Snapshot capture(T state) {
-    ValuePath path = path("write a snapshot of");
+    return capture(state, ValuePath.Order.CANONICAL);
+  }
+
+  Snapshot capture(T state, ValuePath.Order order) {
+    ValuePath path = path("write a snapshot of").inOrder(order);
     Object captured = stored.capture(state, path);
     SnapshotContext context = SnapshotContext.current();
     if (context != null && path.firstNull() != null && !context.hasNulls()) {
@@ -89,7 +95,8 @@ public final class CborSnapshots<T> {
               + " library, wait for upgradeDelay or run 'paxos members upgrade'");
     }
     return out -> {
-      CborWriter writer = new CborWriter(new ValuePath("write a snapshot of", type), out);
+      CborWriter writer =
+          new CborWriter(new ValuePath("write a snapshot of", type).inOrder(order), out);
       try {
         stored.write(captured, writer);
         writer.flush();
@@ -97,6 +104,10 @@ public final class CborSnapshots<T> {
         throw e.getCause();
       }
     };
+  }
+
+  StoredType stored() {
+    return stored;
   }
 
   private ValuePath path(String action) {
@@ -121,16 +132,25 @@ public final class CborSnapshots<T> {
    * @since 0.1.0
    */
   public long digest(T value) {
+    return digestLater(value).getAsLong();
+  }
+
+  LongSupplier digestLater(T value) {
+    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest();
+    Object captured = stored.capture(value, path);
+    return () -> hash(captured, path);
+  }
+
+  private long hash(Object captured, ValuePath path) {
     MessageDigest sha;
     try {
       sha = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }
-    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest();
     CborWriter writer =
         new CborWriter(path, new DigestOutputStream(OutputStream.nullOutputStream(), sha));
-    stored.write(stored.capture(value, path), writer);
+    stored.write(captured, writer);
     writer.flush();
     long hash = ByteBuffer.wrap(sha.digest()).getLong();
     return hash == StateMachine.NO_DIGEST ? 0 : hash;
@@ -142,10 +162,11 @@ public final class CborSnapshots<T> {
    *
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
    */
+  @SuppressWarnings("unchecked") // the stored form is that of T
   public T restore(InputStream in) throws IOException {
     CborReader reader = new CborReader(in, path("restore"));
     try {
-      return type.cast(stored.read(reader));
+      return (T) stored.read(reader);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (IllegalArgumentException e) {

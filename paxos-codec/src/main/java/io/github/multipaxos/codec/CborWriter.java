@@ -63,6 +63,13 @@ final class CborWriter {
     return Arrays.copyOf(bytes, size);
   }
 
+  /** Returns what was written, and begins anew. */
+  byte[] take() {
+    byte[] written = toByteArray();
+    size = 0;
+    return written;
+  }
+
   void writeInteger(long value) {
     if (value >= 0) {
       writeHead(MajorType.UNSIGNED, value);

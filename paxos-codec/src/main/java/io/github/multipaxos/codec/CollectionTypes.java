@@ -1,8 +1,6 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Timers;
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,13 +34,13 @@ final class CollectionTypes {
 
   private final TypeResolver resolver;
   private final Class<?> raw;
-  private final AnnotatedType[] arguments;
+  private final List<Declared> arguments;
   private final String place;
 
-  CollectionTypes(TypeResolver resolver, AnnotatedParameterizedType type, String place) {
+  CollectionTypes(TypeResolver resolver, Declared type, String place) {
     this.resolver = resolver;
-    this.raw = TypeResolver.raw(type.getType());
-    this.arguments = type.getAnnotatedActualTypeArguments();
+    this.raw = type.raw();
+    this.arguments = type.arguments();
     this.place = place;
   }
 
@@ -95,7 +93,7 @@ final class CollectionTypes {
   }
 
   private StoredType list(Function<List<@Nullable Object>, Object> create) {
-    return new ListType(resolver.element(arguments[0], place), create);
+    return new ListType(resolver.element(arguments.get(0), place), create);
   }
 
   private StoredType set(KeyOrder order, Supplier<Set<@Nullable Object>> create) {
@@ -105,15 +103,15 @@ final class CollectionTypes {
   private StoredType map(KeyOrder order, Supplier<Map<@Nullable Object, @Nullable Object>> create) {
     return new MapType(
         key(order),
-        resolver.element(arguments[1], place),
+        resolver.element(arguments.get(1), place),
         order,
         create,
         raw == Map.class && resolver.isReadOnly());
   }
 
   private Element key(KeyOrder order) {
-    Element stored = resolver.element(arguments[0], place);
-    Class<?> keys = TypeResolver.raw(arguments[0].getType());
+    Element stored = resolver.element(arguments.get(0), place);
+    Class<?> keys = arguments.get(0).raw();
     if (keys.isArray()) {
       throw TypeResolver.rejected(
           place,
@@ -129,11 +127,11 @@ final class CollectionTypes {
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that it is an enum
   private Set<@Nullable Object> enumSet() {
-    return EnumSet.noneOf((Class) arguments[0].getType());
+    return EnumSet.noneOf((Class) arguments.get(0).raw());
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that it is an enum
   private Map<@Nullable Object, @Nullable Object> enumMap() {
-    return new EnumMap((Class) arguments[0].getType());
+    return new EnumMap((Class) arguments.get(0).raw());
   }
 }

@@ -93,6 +93,11 @@ public final class Converter<T> {
       }
 
       @Override
+      public boolean visitParts(Object value, Parts parts) {
+        return parts.visit(null, stored, convert(toStored, value, new ValuePath("examine", type)));
+      }
+
+      @Override
       public String describe(TypeNames names) {
         return stored.describe(names);
       }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.codec;
 
-import java.lang.reflect.AnnotatedElement;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,16 +19,11 @@ record Element(StoredType type, Nulls nulls) {
     /** Also in commands. */
     DECLARED;
 
-    /** Returns what the annotations of a place say. Any library's {@code Nullable} counts. */
-    static Nulls of(Class<?> type, AnnotatedElement... places) {
-      if (type.isPrimitive()) {
+    static Nulls of(Declared type) {
+      if (type.raw().isPrimitive()) {
         return NEVER;
       }
-      return Arrays.stream(places)
-              .flatMap(it -> Arrays.stream(it.getAnnotations()))
-              .anyMatch(it -> it.annotationType().getSimpleName().equals("Nullable"))
-          ? DECLARED
-          : UNDECLARED;
+      return type.isNullable() || type.raw() == Void.class ? DECLARED : UNDECLARED;
     }
   }
 

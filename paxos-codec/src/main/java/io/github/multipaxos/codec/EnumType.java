@@ -84,4 +84,9 @@ final class EnumType implements StoredType {
           removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
         });
   }
+
+  @Override
+  public boolean isLeaf() {
+    return true;
+  }
 }

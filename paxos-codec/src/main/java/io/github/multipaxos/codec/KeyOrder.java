@@ -1,9 +1,17 @@
 package io.github.multipaxos.codec;
 
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.Spliterator;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The order in which the keys of a map or the elements of a set are stored. */
 enum KeyOrder {
@@ -19,15 +27,94 @@ enum KeyOrder {
     if (this != NATURAL) {
       return;
     }
-    Comparator<?> comparator =
-        collection instanceof SortedMap<?, ?> map
-            ? map.comparator()
-            : ((SortedSet<?>) collection).comparator();
+    Comparator<?> comparator = comparator(collection);
     if (comparator != null && !comparator.equals(Comparator.naturalOrder())) {
       throw path.error(
           "the collection has a comparator, which cannot be stored, so it would be read in another"
               + " order; use keys whose natural order is the wanted one, or copy it into a"
               + " component that is a LinkedHashMap or a List");
+    }
+  }
+
+  /** Returns the comparator of a sorted map or set, if it has one. */
+  static @Nullable Comparator<?> comparator(Object collection) {
+    if (collection instanceof SortedMap<?, ?> map) {
+      return map.comparator();
+    }
+    return collection instanceof SortedSet<?> set ? set.comparator() : null;
+  }
+
+  boolean isSortedAtCapture(Object collection, ValuePath path) {
+    return this == ENCODED && path.order() == ValuePath.Order.DEFINED && !isDefined(collection);
+  }
+
+  boolean isSortedAtWrite(int size, ValuePath path) {
+    return this == ENCODED && size > 1 && path.order() == ValuePath.Order.CANONICAL;
+  }
+
+  private static boolean isDefined(Object collection) {
+    return isOfEnums(collection)
+        || keys(collection).spliterator().hasCharacteristics(Spliterator.ORDERED);
+  }
+
+  /**
+   * Returns whether a map or set does not keep its keys as the one that is restored for it does.
+   * The spliterator tells that also through an unmodifiable view.
+   */
+  static boolean isLost(Object collection, Object restored) {
+    if (isOfEnums(restored)) {
+      return false;
+    }
+    Set<?> keys = keys(collection);
+    int traits = keys.spliterator().characteristics();
+    boolean isInserted =
+        (traits & (Spliterator.ORDERED | Spliterator.SORTED)) == Spliterator.ORDERED;
+    boolean mayGrow = collection instanceof Cloneable || collection instanceof ConcurrentMap;
+    return !isInserted && (keys.size() > 1 || mayGrow);
+  }
+
+  private static boolean isOfEnums(Object collection) {
+    return collection instanceof EnumMap || collection instanceof EnumSet;
+  }
+
+  private static Set<?> keys(Object collection) {
+    return collection instanceof Map<?, ?> map ? map.keySet() : (Set<?>) collection;
+  }
+
+  /**
+   * Sorts captured entries by the bytes of their keys, and returns those.
+   *
+   * @param width 1 for the elements of a set, 2 for keys that are followed by their values
+   */
+  static byte[][] sort(Element key, @Nullable Object[] entries, int width, ValuePath path) {
+    Encoded[] sorted = new Encoded[entries.length / width];
+    CborWriter out = new CborWriter(path);
+    for (int i = 0; i < sorted.length; i++) {
+      key.write(entries[i * width], out);
+      sorted[i] = new Encoded(out.take(), i * width);
+    }
+    Arrays.sort(sorted, (one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));
+    @Nullable Object[] unsorted = entries.clone();
+    byte[][] keys = new byte[sorted.length][];
+    for (int i = 0; i < sorted.length; i++) {
+      keys[i] = sorted[i].bytes;
+      System.arraycopy(unsorted, sorted[i].index, entries, i * width, width);
+      if (i > 0 && Arrays.equals(keys[i - 1], keys[i])) {
+        throw path.error(
+            (width == 1 ? "the set contains two elements" : "the map contains two keys")
+                + " with the same content; use a type whose equals compares the content");
+      }
+    }
+    return keys;
+  }
+
+  private static final class Encoded {
+    final byte[] bytes;
+    final int index;
+
+    Encoded(byte[] bytes, int index) {
+      this.bytes = bytes;
+      this.index = index;
     }
   }
 

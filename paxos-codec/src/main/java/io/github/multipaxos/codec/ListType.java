@@ -76,4 +76,19 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
   public String describe(TypeNames names) {
     return names.list(element);
   }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    return visitAll(element, (Collection<?>) value, parts);
+  }
+
+  static boolean visitAll(Element element, Collection<?> values, Parts parts) {
+    int index = 0;
+    for (Object each : values) {
+      if (!parts.visit(index++, element.type(), each)) {
+        return false;
+      }
+    }
+    return true;
+  }
 }

@@ -3,7 +3,6 @@ package io.github.multipaxos.codec;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,45 +27,48 @@ record MapType(
   @Override
   public Object capture(Object map, ValuePath path) {
     order.requireRestorable(map, path);
-    Map.Entry<?, ?>[] entries = ((Map<?, ?>) map).entrySet().toArray(new Map.Entry<?, ?>[0]);
-    @Nullable Object[] pairs = new Object[2 * entries.length];
-    for (int i = 0; i < entries.length; i++) {
-      pairs[2 * i] = key.capture(entries[i].getKey(), path);
-      pairs[2 * i + 1] = value.capture(entries[i].getValue(), path);
+    @Nullable Object[] pairs = pairs((Map<?, ?>) map);
+    for (int i = 0; i < pairs.length; i += 2) {
+      pairs[i] = key.capture(pairs[i], path);
+      pairs[i + 1] = value.capture(pairs[i + 1], path);
+    }
+    if (order.isSortedAtCapture(map, path)) {
+      KeyOrder.sort(key, pairs, 2, path);
     }
     return pairs;
+  }
+
+  /** Returns each key followed by its value. A concurrent map may change its size meanwhile. */
+  static @Nullable Object[] pairs(Map<?, ?> map) {
+    @Nullable Object[] pairs = new Object[2 * map.size()];
+    int size = 0;
+    for (Map.Entry<?, ?> entry : map.entrySet()) {
+      if (size == pairs.length) {
+        pairs = Arrays.copyOf(pairs, 2 * size + 2);
+      }
+      pairs[size++] = entry.getKey();
+      pairs[size++] = entry.getValue();
+    }
+    return size == pairs.length ? pairs : Arrays.copyOf(pairs, size);
   }
 
   @Override
   public void write(Object captured, CborWriter out) {
     Object[] pairs = (Object[]) captured;
     out.startMap(pairs.length / 2);
-    if (order == KeyOrder.ENCODED) {
-      writeSorted(pairs, out);
-    } else {
-      for (int i = 0; i < pairs.length; i += 2) {
+    byte[][] sorted =
+        order.isSortedAtWrite(pairs.length / 2, out.path())
+            ? KeyOrder.sort(key, pairs, 2, out.path())
+            : null;
+    for (int i = 0; i < pairs.length; i += 2) {
+      if (sorted == null) {
         key.write(pairs[i], out);
-        value.write(pairs[i + 1], out);
+      } else {
+        out.writeEncoded(sorted[i / 2]);
       }
+      value.write(pairs[i + 1], out);
     }
     out.end();
-  }
-
-  private void writeSorted(Object[] pairs, CborWriter out) {
-    Map<byte[], Object> sorted = new TreeMap<>(Arrays::compareUnsigned);
-    for (int i = 0; i < pairs.length; i += 2) {
-      CborWriter encoded = new CborWriter(out.path());
-      key.write(pairs[i], encoded);
-      sorted.put(encoded.toByteArray(), pairs[i + 1]);
-      if (sorted.size() <= i / 2) {
-        throw out.path().error("the map contains two keys with the same content");
-      }
-    }
-    sorted.forEach(
-        (encoded, each) -> {
-          out.writeEncoded(encoded);
-          value.write(each, out);
-        });
   }
 
   @Override
@@ -96,5 +98,21 @@ record MapType(
   @Override
   public String describe(TypeNames names) {
     return names.map(key, value);
+  }
+
+  @Override
+  public boolean visitParts(Object map, Parts parts) {
+    for (Map.Entry<?, ?> entry : ((Map<?, ?>) map).entrySet()) {
+      if (!parts.visit(null, key.type(), entry.getKey())
+          || !parts.visit(entry, value.type(), entry.getValue())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public boolean losesOrder(Object map) {
+    return order == KeyOrder.ENCODED && KeyOrder.isLost(map, create.get());
   }
 }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.codec;
 
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -32,12 +30,12 @@ enum OptionalKind {
   }
 
   /** Returns the stored form of the value of a component that is declared with this kind. */
-  StoredType valueType(AnnotatedType declared, TypeResolver resolver, String place) {
+  StoredType valueType(Declared declared, TypeResolver resolver, String place) {
     return switch (this) {
       case OBJECT ->
-          declared instanceof AnnotatedParameterizedType generic
-              ? resolver.resolve(generic.getAnnotatedActualTypeArguments()[0], place)
-              : resolver.resolve(Object.class, place);
+          declared.arguments().isEmpty()
+              ? resolver.resolve(Object.class, place)
+              : resolver.resolve(declared.arguments().get(0), place);
       case INT -> resolver.resolve(int.class, place);
       case LONG -> resolver.resolve(long.class, place);
       case DOUBLE -> resolver.resolve(double.class, place);

@@ -43,14 +43,7 @@ record RecordField(
 
   /** Captures the value to be stored. Returns null if it is the one that is not stored. */
   @Nullable Object captureIn(Object record, ValuePath path) {
-    Object value;
-    try {
-      value = accessor.invoke(record);
-    } catch (InvocationTargetException e) {
-      throw path.error("the accessor " + place + "() fails: " + e.getCause(), e.getCause());
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the access was granted when the codec was created", e);
-    }
+    Object value = valueIn(record, path);
     if (value == null) {
       return captureNull(path);
     }
@@ -64,6 +57,31 @@ record RecordField(
     Object captured = type().capture(optional == null ? value : optional.unwrap(value), path);
     path.moveTo(outer);
     return isCollection && ((Object[]) captured).length == 0 ? null : captured;
+  }
+
+  private @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
+    try {
+      return accessor.invoke(record);
+    } catch (InvocationTargetException e) {
+      throw (path == null ? new ValuePath("examine", record.getClass()) : path)
+          .error("the accessor " + place + "() fails: " + e.getCause(), e.getCause());
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the access was granted when the codec was created", e);
+    }
+  }
+
+  /** Returns the live value; of an optional its content, or null. */
+  @Nullable Object contentIn(Object record) {
+    Object value = valueIn(record, null);
+    if (optional == null || value == null) {
+      return value;
+    }
+    return value.equals(whenMissing) ? null : optional.unwrap(value);
+  }
+
+  /** Returns this component as a part of a path in Java. */
+  String step() {
+    return accessor.getDeclaringClass() == BareType.Value.class ? "" : "." + accessor.getName();
   }
 
   /** A null is left out only if that cannot be taken for an empty or default value. */

@@ -191,4 +191,14 @@ final class RecordType implements StoredType {
               });
         });
   }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    for (RecordField field : fields) {
+      if (!parts.visit(field, field.type(), field.contentIn(value))) {
+        return false;
+      }
+    }
+    return true;
+  }
 }

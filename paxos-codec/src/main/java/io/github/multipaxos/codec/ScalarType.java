@@ -14,20 +14,29 @@ import org.jspecify.annotations.Nullable;
  * @param writer writes a value
  * @param reader reads what {@code writer} wrote
  * @param parser parses the text of a {@link DefaultValue}, or null if the type has no text form
- * @param copy returns a value that does not change with the given one
+ * @param copy returns a value that does not change with the given one; null if none can change
  */
 record ScalarType<T>(
     Class<T> type,
     BiConsumer<CborWriter, T> writer,
     Function<CborReader, T> reader,
     @Nullable Function<String, T> parser,
-    UnaryOperator<T> copy)
+    @Nullable UnaryOperator<T> copy)
     implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
     path.useValue(value);
-    return copy.apply(type.cast(value));
+    return copyOf(value);
+  }
+
+  Object copyOf(Object value) {
+    T checked = type.cast(value);
+    return copy == null ? checked : copy.apply(checked);
+  }
+
+  boolean isImmutable() {
+    return copy == null;
   }
 
   @Override
@@ -63,5 +72,10 @@ record ScalarType<T>(
 
   String label() {
     return TypeNames.SCALAR + type.getSimpleName();
+  }
+
+  @Override
+  public boolean isLeaf() {
+    return true;
   }
 }

@@ -132,6 +132,13 @@ final class ScalarTypes {
         ScalarTypes::readUri,
         URI::create);
     add(Locale.class, ScalarTypes::writeLocale, in -> Locale.forLanguageTag(in.readText()), null);
+    add(
+        Void.class,
+        (out, value) -> out.writeNull(),
+        in -> {
+          throw in.path().error("a Void has no value; restore the type that it had before");
+        },
+        null);
     ALL.values().forEach(type -> BY_LABEL.put(type.label(), type));
   }
 
@@ -152,7 +159,7 @@ final class ScalarTypes {
       BiConsumer<CborWriter, T> writer,
       Function<CborReader, T> reader,
       @Nullable Function<String, T> parser) {
-    ALL.put(type, new ScalarType<>(type, writer, reader, parser, value -> value));
+    ALL.put(type, new ScalarType<>(type, writer, reader, parser, null));
   }
 
   private static <T> void addMutable(

@@ -1,9 +1,7 @@
 package io.github.multipaxos.codec;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,26 +20,24 @@ record SetType(
   @Override
   public Object capture(Object value, ValuePath path) {
     order.requireRestorable(value, path);
-    return ListType.captureAll(element, (Set<?>) value, path);
+    @Nullable Object[] elements = ListType.captureAll(element, (Set<?>) value, path);
+    if (order.isSortedAtCapture(value, path)) {
+      KeyOrder.sort(element, elements, 1, path);
+    }
+    return elements;
   }
 
   @Override
   public void write(Object captured, CborWriter out) {
     Object[] elements = (Object[]) captured;
-    if (order != KeyOrder.ENCODED) {
+    if (!order.isSortedAtWrite(elements.length, out.path())) {
       ListType.writeAll(element, elements, out);
       return;
     }
     out.startArray(elements.length);
-    Set<byte[]> sorted = new TreeSet<>(Arrays::compareUnsigned);
-    for (Object each : elements) {
-      CborWriter encoded = new CborWriter(out.path());
-      element.write(each, encoded);
-      if (!sorted.add(encoded.toByteArray())) {
-        throw out.path().error("the set contains two elements with the same content");
-      }
+    for (byte[] each : KeyOrder.sort(element, elements, 1, out.path())) {
+      out.writeEncoded(each);
     }
-    sorted.forEach(out::writeEncoded);
     out.end();
   }
 
@@ -65,5 +61,15 @@ record SetType(
   @Override
   public String describe(TypeNames names) {
     return names.list(element);
+  }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    return ListType.visitAll(element, (Set<?>) value, parts);
+  }
+
+  @Override
+  public boolean losesOrder(Object value) {
+    return order == KeyOrder.ENCODED && KeyOrder.isLost(value, create.get());
   }
 }

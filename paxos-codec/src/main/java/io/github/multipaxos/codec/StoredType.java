@@ -17,6 +17,33 @@ interface StoredType {
   /** Reads a value of this type. */
   Object read(CborReader in);
 
+  /** Receives the parts of a value. */
+  interface Parts {
+
+    /**
+     * Receives one part, and returns whether to go on.
+     *
+     * @param step the {@link RecordField}, the index, or the {@code Map.Entry} of a value; null for
+     *     a key, and for another form of the whole value
+     */
+    boolean visit(@Nullable Object step, StoredType type, @Nullable Object part);
+  }
+
+  /** Shows the parts of a live value, in their order. Returns false if that was stopped. */
+  default boolean visitParts(Object value, Parts parts) {
+    return true;
+  }
+
+  /** Returns whether values have no parts, and are compared by {@code equals}. */
+  default boolean isLeaf() {
+    return false;
+  }
+
+  /** Returns whether a map or set would iterate or grow in another order on another replica. */
+  default boolean losesOrder(Object value) {
+    return false;
+  }
+
   /** Adds what this type can read to the names, and returns its label. */
   default String describe(TypeNames names) {
     return TypeNames.ANY;

@@ -21,10 +21,14 @@ record TimersType(StoredType deadlines) implements StoredType {
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that keys are comparable
   public Object read(CborReader in) {
+    return of((Map<?, ?>) deadlines.read(in));
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that keys are comparable
+  static Timers<?> of(Map<?, ?> deadlinesMillis) {
     Timers timers = new Timers();
-    ((Map<Comparable, Long>) deadlines.read(in)).forEach(timers::schedule);
+    ((Map<Comparable, Long>) deadlinesMillis).forEach(timers::schedule);
     return timers;
   }
 
@@ -36,5 +40,10 @@ record TimersType(StoredType deadlines) implements StoredType {
   @Override
   public String describe(TypeNames names) {
     return deadlines.describe(names);
+  }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    return parts.visit(null, deadlines, ((Timers<?>) value).deadlinesMillis());
   }
 }

@@ -22,7 +22,11 @@ final class TokensType implements StoredType {
 
   @Override
   public Object read(CborReader in) {
-    byte[] last = ByteBuffer.allocate(Long.BYTES).putLong(in.readInteger()).array();
+    return of(in.readInteger());
+  }
+
+  static Tokens of(long lastToken) {
+    byte[] last = ByteBuffer.allocate(Long.BYTES).putLong(lastToken).array();
     Tokens tokens = new Tokens();
     try {
       tokens.restore(new ByteArrayInputStream(last));
@@ -41,5 +45,10 @@ final class TokensType implements StoredType {
   @Override
   public String describe(TypeNames names) {
     return names.isState() ? TypeNames.SCALAR + "Long" : TypeNames.ANY;
+  }
+
+  @Override
+  public boolean isLeaf() {
+    return true;
   }
 }

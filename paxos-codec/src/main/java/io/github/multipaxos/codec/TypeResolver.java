@@ -2,22 +2,25 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.watch.Feed;
-import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +32,22 @@ final class TypeResolver {
   private static final String SUPPORTED =
       "; use one that the Javadoc of CborCodec lists, or pass a Converter for it";
 
+  /** Only a type whose arguments grow with each level of itself reaches this. */
+  private static final int MAX_ARGUMENT_DEPTH = 12;
+
   private final Map<Class<?>, Converter<?>> converters = new HashMap<>();
-  private final Map<Class<?>, StoredType> resolved = new HashMap<>();
-  private final Set<Class<?>> unfinished = new HashSet<>();
+  private final Map<Declared, StoredType> resolved = new HashMap<>();
+  private final Set<Declared> unfinished = new HashSet<>();
   private final boolean isReadOnly;
 
   /** A class that contains itself. It is looked up at the first use, when it is finished. */
-  private record RecursiveType(Class<?> type, Map<Class<?>, StoredType> resolved)
-      implements StoredType {
+  private final class RecursiveType implements StoredType {
+
+    private final Declared type;
+
+    RecursiveType(Declared type) {
+      this.type = type;
+    }
 
     private StoredType target() {
       return resolved.get(type);
@@ -58,6 +69,11 @@ final class TypeResolver {
     }
 
     @Override
+    public boolean visitParts(Object value, Parts parts) {
+      return parts.visit(null, target(), value);
+    }
+
+    @Override
     public String describe(TypeNames names) {
       return target().describe(names);
     }
@@ -68,12 +84,12 @@ final class TypeResolver {
   }
 
   /** Returns the stored form of a command, whose List, Set and Map are read as unmodifiable. */
-  static StoredType command(Class<?> type, Converter<?>[] converters) {
+  static StoredType command(Type type, Converter<?>[] converters) {
     return root(type, converters, /* isReadOnly= */ true);
   }
 
   /** Returns the stored form of a state, whose collections are read as mutable. */
-  static StoredType state(Class<?> type, Converter<?>[] converters) {
+  static StoredType state(Type type, Converter<?>[] converters) {
     return root(type, converters, /* isReadOnly= */ false);
   }
 
@@ -82,7 +98,7 @@ final class TypeResolver {
     return isReadOnly;
   }
 
-  private static StoredType root(Class<?> type, Converter<?>[] converters, boolean isReadOnly) {
+  private static StoredType root(Type type, Converter<?>[] converters, boolean isReadOnly) {
     TypeResolver resolver = new TypeResolver(isReadOnly);
     for (Converter<?> converter : converters) {
       if (resolver.converters.put(converter.type(), converter) != null) {
@@ -90,7 +106,11 @@ final class TypeResolver {
       }
     }
     resolver.converters.values().forEach(resolver::requireNoCycle);
-    return resolver.variants(type);
+    Declared root = Declared.of(type);
+    return resolver.isSealed(root.raw()) || resolver.isVariant(root.raw())
+        ? resolver.variants(root)
+        : new BareType(
+            resolver.variants(new Declared(BareType.Value.class, List.of(root), false, null)));
   }
 
   private void requireNoCycle(Converter<?> first) {
@@ -124,27 +144,8 @@ final class TypeResolver {
    *
    * @param place where the type is used, for errors
    */
-  StoredType resolve(AnnotatedType annotated, String place) {
-    Type type = annotated.getType();
-    if (!(type instanceof Class || type instanceof ParameterizedType)) {
-      throw rejected(place, "the type " + type.getTypeName() + " is not a definite class");
-    }
-    Class<?> raw = raw(type);
-    if (converters.containsKey(raw)) {
-      return resolve(raw, place);
-    } else if (annotated instanceof AnnotatedArrayType array && raw != byte[].class) {
-      return new ArrayType(
-          raw.getComponentType(), element(array.getAnnotatedGenericComponentType(), place));
-    }
-    StoredType collection =
-        annotated instanceof AnnotatedParameterizedType generic
-            ? new CollectionTypes(this, generic, place).resolve()
-            : null;
-    return collection == null ? resolve(raw, place) : collection;
-  }
-
-  /** Returns the stored form of a class without annotations. */
-  StoredType resolve(Class<?> type, String place) {
+  StoredType resolve(Declared declared, String place) {
+    Class<?> type = declared.raw();
     Converter<?> converter = converters.get(type);
     if (converter != null) {
       return converter.around(resolve(converter.storedType(), place));
@@ -152,80 +153,131 @@ final class TypeResolver {
     StoredType scalar = ScalarTypes.of(type);
     if (scalar != null) {
       return scalar;
+    } else if (type.isArray()) {
+      return new ArrayType(type.getComponentType(), element(declared.arguments().get(0), place));
+    } else if (OptionalKind.of(type) != null) {
+      throw rejected(
+          place,
+          "an Optional must be a component by itself, not part of another type; declare the element"
+              + " as @Nullable, or put the Optional into a record");
+    } else if (declared.depth() > MAX_ARGUMENT_DEPTH) {
+      throw rejected(place, "its type arguments grow without end; give it a definite type");
     }
-    if (type.isArray()) {
-      Class<?> part = type.getComponentType();
-      return new ArrayType(part, new Element(resolve(part, place), Element.Nulls.of(part)));
+    StoredType collection =
+        declared.arguments().isEmpty()
+            ? null
+            : new CollectionTypes(this, declared, place).resolve();
+    if (collection != null) {
+      return collection;
     }
-    if (OptionalKind.of(type) != null) {
-      throw rejected(place, "an Optional must be a component by itself, not part of another type");
-    }
-    StoredType known = resolved.get(type);
+    // Arguments that only mark a type, as in Id<User>, must not give it further names.
+    List<Declared> arguments =
+        storesVariable(type, new HashSet<>()) ? declared.arguments() : List.of();
+    Declared key = new Declared(type, arguments, false, null);
+    StoredType known = resolved.get(key);
     if (known != null) {
       return known;
     }
-    if (!unfinished.add(type)) {
-      return new RecursiveType(type, resolved);
+    if (!unfinished.add(key)) {
+      return new RecursiveType(key);
     }
-    StoredType created = create(type, place);
-    resolved.put(type, created);
+    StoredType created = create(declared, place);
+    resolved.put(key, created);
     return created;
   }
 
+  /** Returns the stored form of a class without annotations. */
+  StoredType resolve(Class<?> type, String place) {
+    return resolve(Declared.of(type), place);
+  }
+
   /** Returns the stored form of the elements, keys or values of a collection. */
-  Element element(AnnotatedType type, String place) {
-    return new Element(resolve(type, place), Element.Nulls.of(raw(type.getType()), type));
+  Element element(Declared type, String place) {
+    return new Element(resolve(type, place), Element.Nulls.of(type));
   }
 
-  /** Returns the class of a type that is a class, with or without arguments. */
-  static Class<?> raw(Type type) {
-    return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+  /** Returns whether a type can contain a value whose declared type is a variable. */
+  private boolean storesVariable(Type type, Set<Class<?>> seen) {
+    Class<?> raw = Declared.erased(type);
+    Stream<? extends Type> parts;
+    if (type instanceof TypeVariable || type instanceof WildcardType) {
+      return true;
+    } else if (type instanceof GenericArrayType array) {
+      return storesVariable(array.getGenericComponentType(), seen);
+    } else if (converters.containsKey(raw)) {
+      return false;
+    } else if (raw.isRecord()) {
+      parts = Arrays.stream(raw.getRecordComponents()).map(RecordComponent::getGenericType);
+    } else if (isSealed(raw)) {
+      parts = Arrays.stream(raw.getPermittedSubclasses());
+    } else {
+      return type instanceof ParameterizedType generic
+          && Arrays.stream(generic.getActualTypeArguments())
+              .anyMatch(it -> storesVariable(it, seen));
+    }
+    return seen.add(raw) && parts.anyMatch(it -> storesVariable(it, seen));
   }
 
-  private StoredType create(Class<?> type, String place) {
+  private StoredType create(Declared declared, String place) {
+    Class<?> type = declared.raw();
     if (type.isRecord()) {
-      return recordType(type);
+      return recordType(declared);
     } else if (type.isEnum()) {
       return enumType(type);
-    } else if (type.isInterface() && type.isSealed()) {
-      return variants(type);
+    } else if (isSealed(type)) {
+      return variants(declared);
     } else if (type == Tokens.class) {
       return new TokensType();
     } else if (type == Feed.class) {
       throw rejected(place, "a Feed is no part of the state; keep it in a field beside the record");
+    } else if (declared.indefinite() != null) {
+      throw rejected(
+          place,
+          "the type "
+              + declared.indefinite()
+              + " is not a definite class; name the type arguments where the generic type is used,"
+              + " as in Result<String>, and pass such a type to CborCodec.ofType");
     }
     throw rejected(place, "the type " + type.getTypeName() + " is not supported" + SUPPORTED);
   }
 
-  private VariantType variants(Class<?> type) {
-    Map<String, Class<?>> byName = new TreeMap<>();
+  private VariantType variants(Declared type) {
+    Map<String, Declared> byName = new TreeMap<>();
     Set<String> removed = new HashSet<>();
     addVariants(type, byName, removed);
     List<String> names = new ArrayList<>(removed);
-    byName.forEach((name, variant) -> addName(names, name, variant.getName()));
-    return new VariantType(type, byName, removed, this);
+    byName.forEach((name, variant) -> addName(names, name, variant.raw().getName()));
+    return new VariantType(type.raw(), byName, removed, this);
   }
 
-  private void addVariants(Class<?> type, Map<String, Class<?>> byName, Set<String> removed) {
-    if (type.isInterface() && type.isSealed() && !converters.containsKey(type)) {
+  private void addVariants(Declared declared, Map<String, Declared> byName, Set<String> removed) {
+    Class<?> type = declared.raw();
+    if (isSealed(type)) {
       removed.addAll(removedFrom(type));
       for (Class<?> permitted : type.getPermittedSubclasses()) {
-        addVariants(permitted, byName, removed);
+        addVariants(declared.subtype(permitted), byName, removed);
       }
-    } else if (type.isRecord() || type.isEnum() || isConvertedVariant(type)) {
-      Class<?> other = byName.put(storedName(type, type.getSimpleName()), type);
-      if (other != null && other != type) {
+    } else if (isVariant(type)) {
+      Declared other = byName.put(storedName(type, type.getSimpleName()), declared);
+      if (other != null && other.raw() != type) {
         throw rejected(
-            type.getName(), "it has the same stored name as " + other.getName() + addStoredName());
+            type.getName(),
+            "it has the same stored name as " + other.raw().getName() + addStoredName());
       }
     } else {
       throw rejected(type.getName(), "it is not a record, an enum or a sealed interface of these");
     }
   }
 
+  private boolean isSealed(Class<?> type) {
+    return type.isInterface() && type.isSealed() && !converters.containsKey(type);
+  }
+
   /** A variant is recognized by the exact class of its values, so it must have no subclasses. */
-  private boolean isConvertedVariant(Class<?> type) {
-    return converters.containsKey(type) && Modifier.isFinal(type.getModifiers());
+  private boolean isVariant(Class<?> type) {
+    return type.isRecord()
+        || type.isEnum()
+        || (converters.containsKey(type) && Modifier.isFinal(type.getModifiers()));
   }
 
   private StoredType enumType(Class<?> type) {
@@ -248,20 +300,22 @@ final class TypeResolver {
     return annotation == null ? List.of() : List.of(annotation.value());
   }
 
-  private StoredType recordType(Class<?> type) {
+  private StoredType recordType(Declared declared) {
+    Class<?> type = declared.raw();
     RecordComponent[] components = type.getRecordComponents();
     List<String> removed = removedFrom(type);
     List<String> names = new ArrayList<>(removed);
     List<RecordField> fields = new ArrayList<>();
-    Class<?>[] parameters = new Class<?>[components.length];
     for (int i = 0; i < components.length; i++) {
-      String place = type.getSimpleName() + "." + components[i].getName();
+      String place =
+          type == BareType.Value.class
+              ? declared.arguments().get(0).raw().getSimpleName()
+              : type.getSimpleName() + "." + components[i].getName();
       String name = storedName(components[i], components[i].getName());
       addName(names, name, place);
-      fields.add(field(components[i], i, name, place));
-      parameters[i] = components[i].getType();
+      fields.add(field(components[i], declared, i, name, place));
     }
-    return new RecordType(constructor(type, parameters), fields, removed);
+    return new RecordType(constructor(type), fields, removed);
   }
 
   private static void addName(List<String> names, String name, String place) {
@@ -276,12 +330,12 @@ final class TypeResolver {
     return "; put @StoredName with another name on one of them, but not on one that was stored";
   }
 
-  private RecordField field(RecordComponent component, int index, String name, String place) {
-    if (!component.getAccessor().trySetAccessible()) {
-      throw closed(component.getDeclaringRecord());
-    }
-    OptionalKind optional = OptionalKind.of(component.getType());
-    AnnotatedType declared = component.getAnnotatedType();
+  private RecordField field(
+      RecordComponent component, Declared owner, int index, String name, String place) {
+    Method accessor = accessor(component);
+    Declared declared =
+        Declared.of(component.getGenericType(), component.getAnnotatedType(), owner.variables());
+    OptionalKind optional = OptionalKind.of(declared.raw());
     StoredType type =
         optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
     Object whenMissing = optional == null ? type.empty() : optional.empty();
@@ -291,22 +345,18 @@ final class TypeResolver {
         index,
         name,
         encoded(name),
-        component.getAccessor(),
-        new Element(type, nulls(component)),
+        accessor,
+        new Element(type, Element.Nulls.of(isNullable(component) ? declared.nullable() : declared)),
         optional,
         value == null ? whenMissing : parse(value.value(), type, whenMissing, place));
   }
 
   /** The compiler passes an annotation on to those parts of the record that its targets allow. */
-  private static Element.Nulls nulls(RecordComponent component) {
+  private static boolean isNullable(RecordComponent component) {
     Class<?> owner = component.getDeclaringRecord();
     try {
-      return Element.Nulls.of(
-          component.getType(),
-          component,
-          component.getAnnotatedType(),
-          component.getAccessor(),
-          owner.getDeclaredField(component.getName()));
+      return Declared.saysNullable(
+          component, component.getAccessor(), owner.getDeclaredField(component.getName()));
     } catch (NoSuchFieldException e) {
       throw new IllegalStateException(owner + " has no field for a component", e);
     }
@@ -324,7 +374,19 @@ final class TypeResolver {
     }
   }
 
-  private static Constructor<?> constructor(Class<?> type, Class<?>[] parameters) {
+  static Method accessor(RecordComponent component) {
+    Method accessor = component.getAccessor();
+    if (!accessor.trySetAccessible()) {
+      throw closed(component.getDeclaringRecord());
+    }
+    return accessor;
+  }
+
+  static Constructor<?> constructor(Class<?> type) {
+    Class<?>[] parameters =
+        Arrays.stream(type.getRecordComponents())
+            .map(RecordComponent::getType)
+            .toArray(Class<?>[]::new);
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(parameters);
       if (!constructor.trySetAccessible()) {

@@ -17,6 +17,17 @@ final class ValuePath {
       "@Nullable, with an annotation that is visible at run time, such as JSpecify's (those of"
           + " JetBrains, Android and Lombok are not)";
 
+  /** The order in which a map or set is stored whose declared type has none. */
+  enum Order {
+    /** That of the bytes of the keys. */
+    CANONICAL,
+    /** That in which it iterates. */
+    PRESENT,
+    /** The present one if its class defines it, and else the canonical one. */
+    DEFINED
+  }
+
+  private Order order = Order.CANONICAL;
   private final String action;
   private final Class<?> type;
   private String field = "";
@@ -43,6 +54,16 @@ final class ValuePath {
   ValuePath withNulls(boolean isAllowed) {
     hasNulls = isAllowed;
     return this;
+  }
+
+  /** Sets the order of plain maps and sets, and returns this path. */
+  ValuePath inOrder(Order wanted) {
+    order = wanted;
+    return this;
+  }
+
+  Order order() {
+    return order;
   }
 
   /** Reports to the node that is calling, if any, and returns this path. */

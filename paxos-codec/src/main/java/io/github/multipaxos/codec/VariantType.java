@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sealed interface, stored as an array of the name of the record or enum that the value belongs
@@ -37,16 +38,16 @@ final class VariantType implements StoredType {
    */
   VariantType(
       Class<?> type,
-      Map<String, Class<?>> classByName,
+      Map<String, Declared> classByName,
       Set<String> removed,
       TypeResolver resolver) {
     this.removed = removed;
     this.type = type;
     classByName.forEach(
         (name, each) -> {
-          StoredType stored = resolver.resolve(each, each.getSimpleName());
+          StoredType stored = resolver.resolve(each, each.raw().getSimpleName());
           variantByClass.put(
-              each,
+              each.raw(),
               new Variant(
                   TypeResolver.encoded(name), TypeGraph.use(type.getSimpleName(), name), stored));
           typeByName.put(name, stored);
@@ -55,12 +56,9 @@ final class VariantType implements StoredType {
 
   @Override
   public Object capture(Object value, ValuePath path) {
-    // A constant of an enum may have a class of its own.
-    Class<?> actual =
-        value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-    Variant variant = variantByClass.get(actual);
+    Variant variant = variantOf(value);
     if (variant == null) {
-      throw path.error(actual.getName() + " is not a " + type.getSimpleName());
+      throw path.error(value.getClass().getName() + " is not a " + type.getSimpleName());
     }
     path.use(variant.use());
     String outer = path.usePart(variant.use()); // a converter may make it a scalar
@@ -116,5 +114,17 @@ final class VariantType implements StoredType {
               .forEach((name, it) -> names.add("variant", label, it.describe(names), name));
           removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
         });
+  }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    Variant variant = variantOf(value);
+    return variant == null || parts.visit(null, variant.type(), value);
+  }
+
+  private @Nullable Variant variantOf(Object value) {
+    // A constant of an enum may have a class of its own.
+    return variantByClass.get(
+        value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
   }
 }

@@ -80,7 +80,7 @@ class UnsupportedTypeTest {
         Arguments.of(Unordered.class, "Unordered.points: a comparator cannot be stored, so Point"),
         Arguments.of(Anything.class, "Anything.value: the type java.lang.Object is not supported"),
         Arguments.of(Generic.class, "Generic.value: the type T is not a definite class"),
-        Arguments.of(Wildcard.class, "Wildcard.values: the type ? extends java.lang.Number is not"),
+        Arguments.of(Wildcard.class, "Wildcard.values: the type java.lang.Number is not"),
         Arguments.of(Raw.class, "Raw.values: the type java.util.List is not supported"),
         Arguments.of(
             OptionalInList.class, "OptionalInList.values: an Optional must be a component"),
@@ -95,8 +95,8 @@ class UnsupportedTypeTest {
         Arguments.of(BadConstant.class, "@DefaultValue(\"BLUE\"): Color has no constant 'BLUE'"),
         Arguments.of(NeedlessDefault.class, "NeedlessDefault.a: it is empty in older commands"),
         Arguments.of(DefaultRecord.class, "DefaultRecord.a: @DefaultValue(\"a\"): its type cannot"),
-        Arguments.of(Open.class, "Open: it is not a record, an enum or a sealed interface"),
-        Arguments.of(String.class, "java.lang.String: it is not a record"),
+        Arguments.of(Open.class, "Open is not supported"),
+        Arguments.of(Object.class, "the type java.lang.Object is not supported"),
         Arguments.of(WithClass.class, "NoRecord: it is not a record"),
         Arguments.of(Twins.class, "it has the same stored name as"),
         Arguments.of(Constants.class, "Constants.B: the stored name 'A' is in use"));

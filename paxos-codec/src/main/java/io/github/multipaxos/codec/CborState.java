@@ -1,0 +1,146 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.Snapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores, compares and copies the state of a state machine, given only its type. An application
+ * needs this class only to write a base class for state machines of its own.
+ *
+ * <p>The types and their safe changes are those of {@link CborCodec}. Unlike {@link CborSnapshots},
+ * it keeps the order of a plain {@code Map} or {@code Set}, so a state that began with {@link
+ * #initial} iterates alike on replicas that were restored and on those that were not. Each of the
+ * two classes reads the snapshots of the other.
+ *
+ * <p>Instances are thread-safe. A state must not change during a call that it is passed to.
+ *
+ * @param <S> the type of the state
+ * @since 0.1.0
+ */
+public final class CborState<S> {
+
+  private final CborSnapshots<S> snapshots;
+  private final String name;
+  private final Copies copies;
+
+  private CborState(Type type, Converter<?>[] converters) {
+    snapshots = new CborSnapshots<>(type, converters);
+    name = Declared.erased(type).getSimpleName();
+    copies = new Copies(converters);
+  }
+
+  /**
+   * Creates an instance for any type that {@link CborCodec#ofType} takes. Examines all classes that
+   * belong to it, so create it once and keep it.
+   *
+   * @throws IllegalArgumentException if one of the classes is not supported
+   */
+  public static <S> CborState<S> of(Type type, Converter<?>... converters) {
+    return new CborState<>(type, converters);
+  }
+
+  /**
+   * Returns a copy of a value that is as a restored state would be: its collections are mutable,
+   * and its plain maps and sets add new keys at the end. Those that had a defined order, such as a
+   * {@code LinkedHashMap}, keep it. The others get one that is the same in every process.
+   *
+   * @throws IllegalArgumentException if the value cannot be stored
+   */
+  public S initial(S value) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      snapshots.capture(value, ValuePath.Order.DEFINED).writeTo(bytes);
+      return restore(new ByteArrayInputStream(bytes.toByteArray()));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns a snapshot as {@link CborSnapshots#capture} does, with the present order of all maps
+   * and sets.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   */
+  public Snapshot capture(S state) {
+    return snapshots.capture(state, ValuePath.Order.PRESENT);
+  }
+
+  /**
+   * Reads a state as {@link CborSnapshots#restore} does.
+   *
+   * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
+   */
+  public S restore(InputStream in) throws IOException {
+    return snapshots.restore(in);
+  }
+
+  /**
+   * Estimates the cost of {@link #digest} in entries: elements of collections, nested records, and
+   * each 64 bytes of a long text or array. Equal states have the same size in any order.
+   *
+   * @return the size, or {@code limit + 1} if it is larger; the time is in proportion to that
+   */
+  public long size(S state, long limit) {
+    return StateWalk.size(snapshots.stored(), state, limit);
+  }
+
+  /**
+   * Returns the hash of {@link CborSnapshots#digest}. It depends neither on the order of plain maps
+   * and sets nor on components that are empty.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   */
+  public long digest(S state) {
+    return snapshots.digest(state);
+  }
+
+  /**
+   * Copies the state, and returns what computes its {@link #digest} once, on any thread. The state
+   * may change meanwhile.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored; the supplier may throw it too
+   */
+  public LongSupplier digestLater(S state) {
+    return snapshots.digestLater(state);
+  }
+
+  /**
+   * Returns the path, such as {@code Bank.accounts[*].tags}, of a plain map or set whose order
+   * another replica would not share. These are hash collections, {@code Set.of} and its like, and
+   * sorted collections, which are restored as ordered by insertion. The path contains no keys.
+   *
+   * @param limit about how many entries to look at
+   */
+  public Optional<String> unordered(S state, long limit) {
+    return StateWalk.unordered(snapshots.stored(), state, limit).map(path -> name + path);
+  }
+
+  /**
+   * Describes the first difference of two states by its path and both values, which are shortened.
+   * Another order of a map or set is a difference too.
+   */
+  public Optional<String> difference(S one, S other) {
+    return Optional.ofNullable(Difference.of(snapshots.stored(), one, other)).map(it -> name + it);
+  }
+
+  /**
+   * Returns a value that later changes of the state do not affect. Collections and their views, map
+   * entries, arrays, optionals, timers and records that contain any of these are copied deeply,
+   * with their order and comparators. Immutable values, values with a converter, null and objects
+   * of all other classes are returned as they are.
+   *
+   * @throws IllegalArgumentException if the value is or contains a stream, an iterator or the like
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // the copy fits the variable, and is null for null
+  public <T extends @Nullable Object> T detach(T value) {
+    return (T) copies.of(value, 0);
+  }
+}

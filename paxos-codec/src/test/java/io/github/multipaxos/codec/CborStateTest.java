@@ -1,0 +1,264 @@
+package io.github.multipaxos.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.Tokens;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Currency;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.Stack;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+
+// These are the collections that applications use.
+@SuppressWarnings({"JdkObsolete", "ArrayRecordComponent", "NonApiType"})
+class CborStateTest {
+
+  record Account(long balance, Set<String> tags) {}
+
+  record Bank(Map<String, Account> accounts, List<String> log) {}
+
+  @StoredName("Bank")
+  record Later(
+      Map<String, Account> accounts,
+      List<String> log,
+      Optional<Account> own,
+      Timers<String> timers) {}
+
+  record Sorted(TreeMap<String, Long> sums, EnumSet<DayOfWeek> days, byte[] bytes) {}
+
+  record Price(BigDecimal amount, Currency in, DayOfWeek day) {}
+
+  private static final CborState<Bank> BANKS =
+      CborState.of(
+          Bank.class,
+          Converter.of(
+              Currency.class, String.class, Currency::getCurrencyCode, Currency::getInstance));
+
+  private static Bank bank(String... names) {
+    Bank bank = BANKS.initial(new Bank(Map.of(), List.of()));
+    for (String name : names) {
+      bank.accounts().put(name, new Account(1, new LinkedHashSet<>(List.of("z", "y"))));
+    }
+    return bank;
+  }
+
+  private static InputStream written(Snapshot snapshot) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    snapshot.writeTo(out);
+    return new ByteArrayInputStream(out.toByteArray());
+  }
+
+  @Test
+  void makesTheInitialStateMutableAndFixesAnUndefinedOrder() {
+    Account account = new Account(0, Set.of("e", "d", "c", "b", "a"));
+
+    Bank bank =
+        BANKS.initial(
+            new Bank(new HashMap<>(Map.of("q", account, "b", account, "c", account)), List.of()));
+    bank.accounts().put("a", account);
+    bank.log().add("opened");
+
+    assertThat(bank.accounts().keySet()).containsExactly("b", "c", "q", "a");
+    assertThat(bank.accounts().get("q").tags()).containsExactly("a", "b", "c", "d", "e");
+    assertThat(BANKS.initial(bank("z", "a")).accounts().keySet()).containsExactly("z", "a");
+  }
+
+  @Test
+  void restoresTheOrderAndSharesItsFormatWithCborSnapshots() throws IOException {
+    CborSnapshots<Bank> plain = CborSnapshots.of(Bank.class);
+    Bank bank = bank("z", "a");
+
+    assertThat(BANKS.restore(written(BANKS.capture(bank)))).hasToString(bank.toString());
+    assertThat(BANKS.restore(written(plain.capture(bank)))).isEqualTo(bank);
+    assertThat(plain.restore(written(BANKS.capture(bank)))).isEqualTo(bank);
+  }
+
+  @Test
+  void storesABareMap() throws IOException {
+    CborState<Map<String, Account>> maps =
+        CborState.of(GenericTypesTest.type(Bank.class, "accounts"));
+    Map<String, Account> accounts = bank("z", "a").accounts();
+
+    assertThat(maps.restore(written(maps.capture(accounts)))).hasToString(accounts.toString());
+    assertThat(maps.unordered(new HashMap<>(accounts), 100)).contains("Map");
+  }
+
+  @Test
+  void hasASizeAndDigestThatIgnoreOrderAndNewComponents() {
+    Bank bank = bank("z", "a");
+    CborState<Later> laters = CborState.of(Later.class);
+    Later later = new Later(bank("a", "z").accounts(), List.of(), Optional.empty(), new Timers<>());
+
+    assertThat(BANKS.size(bank, 100)).isEqualTo(6).isEqualTo(laters.size(later, Long.MAX_VALUE));
+    assertThat(BANKS.digest(bank))
+        .isEqualTo(laters.digest(later))
+        .isEqualTo(CborSnapshots.of(Bank.class).digest(bank))
+        .isNotEqualTo(BANKS.digest(bank("z")));
+  }
+
+  @Test
+  void weighsLongTextsAndStopsCountingAtTheLimit() {
+    assertThat(BANKS.size(new Bank(Map.of(), List.of("x".repeat(6400))), 1000)).isEqualTo(101);
+    assertThat(BANKS.size(new Bank(Map.of(), Collections.nCopies(Integer.MAX_VALUE, "")), 10))
+        .isEqualTo(11);
+  }
+
+  @Test
+  void hashesLaterWhatTheStateWasBefore() {
+    Bank bank = bank("z", "a");
+
+    LongSupplier later = BANKS.digestLater(bank);
+    bank.accounts().get("a").tags().clear();
+    bank.accounts().remove("z");
+
+    assertThat(later.getAsLong()).isEqualTo(BANKS.digest(bank("z", "a")));
+  }
+
+  private static Optional<String> unordered(Set<String> tags) {
+    Bank bank = bank("a");
+    bank.accounts().put("secret", new Account(0, tags));
+    return BANKS.unordered(bank, 100);
+  }
+
+  @Test
+  void findsCollectionsWhoseOrderIsNotShared() {
+    for (Set<String> tags :
+        List.of(
+            new HashSet<String>(),
+            new TreeSet<String>(),
+            Set.of("a", "b"),
+            Collections.unmodifiableSet(new HashSet<>(List.of("a", "b"))))) {
+      assertThat(unordered(tags)).contains("Bank.accounts[*].tags");
+    }
+    assertThat(unordered(Set.of("a"))).isEmpty();
+    assertThat(unordered(Collections.unmodifiableSet(new LinkedHashSet<>(List.of("a", "b")))))
+        .isEmpty();
+    assertThat(
+            CborState.<Sorted>of(Sorted.class)
+                .unordered(new Sorted(new TreeMap<>(), EnumSet.allOf(DayOfWeek.class), null), 100))
+        .isEmpty();
+  }
+
+  @Test
+  void namesTheFirstDifference() {
+    Bank richer = bank("a", "b");
+    richer.accounts().put("b", new Account(2, richer.accounts().get("b").tags()));
+    Bank logged = bank();
+    logged.log().add("x".repeat(1000));
+
+    assertThat(BANKS.difference(bank("a", "b"), bank("a", "b"))).isEmpty();
+    assertThat(BANKS.difference(bank("a", "b"), richer))
+        .contains("Bank.accounts[b].balance is 1 on one side and 2 on the other");
+    assertThat(BANKS.difference(bank("a", "b"), bank("b", "a")).orElseThrow())
+        .startsWith("Bank.accounts has another order: a comes first");
+    assertThat(BANKS.difference(bank("b"), bank("a", "b")).orElseThrow())
+        .startsWith("Bank.accounts[a] is absent on one side and Account[");
+    assertThat(BANKS.difference(logged, bank()).orElseThrow())
+        .startsWith("Bank.log[0] is xxx")
+        .endsWith("... on one side and absent on the other")
+        .hasSizeLessThan(200);
+  }
+
+  @Test
+  void returnsImmutableValuesAndUnknownClassesAsTheyAre() {
+    Price price = new Price(BigDecimal.ONE, Currency.getInstance("EUR"), DayOfWeek.MONDAY);
+    for (Object value :
+        List.of(
+            price, List.of(price), Optional.of(price), new Account(1, Set.of()), new Object())) {
+      assertThat(BANKS.detach(value)).isSameAs(value);
+    }
+  }
+
+  @Test
+  void detachesViewsAndWhatRecordsContain() {
+    Bank bank = bank("z", "a");
+    Map<String, Account> accounts = bank.accounts();
+    Timers<String> timers = new Timers<>();
+    timers.schedule("a", 1);
+    List<Object> live =
+        List.of(
+            bank,
+            accounts.keySet(),
+            accounts.values(),
+            accounts.entrySet(),
+            Collections.unmodifiableMap(accounts),
+            Optional.of(accounts.get("a")),
+            Map.entry("a", accounts.get("a")),
+            timers);
+    String before = live.toString();
+    Account[] array = BANKS.detach(new Account[] {accounts.get("a")});
+
+    List<Object> copies = BANKS.detach(live);
+    accounts.get("a").tags().clear();
+    accounts.clear();
+    timers.cancel("a");
+
+    assertThat(copies).hasToString(before);
+    assertThat(array[0].tags()).containsExactly("z", "y");
+  }
+
+  @Test
+  void keepsTheClassAndTheComparatorOfACollection() {
+    TreeMap<String, Long> tree = new TreeMap<>(Map.of("a", 1L, "b", 2L));
+    for (Object value :
+        List.of(
+            tree,
+            new ConcurrentSkipListMap<>(tree.descendingMap()),
+            new ConcurrentHashMap<>(tree),
+            new HashMap<>(tree),
+            new EnumMap<>(Map.of(DayOfWeek.MONDAY, 1)),
+            EnumSet.of(DayOfWeek.MONDAY),
+            new ArrayDeque<>(List.of(2, 1)),
+            new LinkedList<>(List.of(2, 1)),
+            new PriorityQueue<>(List.of(2, 1)),
+            new Stack<String>(),
+            new BitSet(),
+            new Tokens())) {
+      assertThat(BANKS.detach(value))
+          .isNotSameAs(value)
+          .isInstanceOf(value.getClass())
+          .hasToString(value.toString());
+    }
+    assertThat(BANKS.detach(tree.descendingKeySet()).first()).isEqualTo("b");
+  }
+
+  @Test
+  void refusesWhatWouldReadTheStateLater() {
+    List<Object> list = new ArrayList<>();
+    Iterable<Object> lazy = list::iterator;
+    for (Object value : List.of(list.stream(), Optional.of(list.iterator()), lazy)) {
+      assertThatThrownBy(() -> BANKS.detach(value))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("collect the elements first");
+    }
+    list.add(list);
+    assertThatThrownBy(() -> BANKS.detach(list)).hasMessageContaining("contains itself");
+  }
+}
