@@ -55,6 +55,7 @@
     <module>paxos-host</module>
     <!-- services -->
     <module>paxos-client</module>
+    <module>paxos-replica</module>
     <module>paxos-coordination</module>
     <module>paxos-commit</module>
     <!-- integration -->
@@ -199,6 +200,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-replica</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -49,6 +49,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-coordination</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -37,17 +37,7 @@
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-core</artifactId>
-      <version>0.1.0</version>
-    </dependency>
-    <dependency>
-      <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-log</artifactId>
-      <version>0.1.0</version>
-    </dependency>
-    <dependency>
-      <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-transport-netty</artifactId>
+      <artifactId>paxos-replica</artifactId>
       <version>0.1.0</version>
     </dependency>
     <dependency>

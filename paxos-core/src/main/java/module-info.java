@@ -21,6 +21,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.host,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
+      io.github.multipaxos.replica,
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
@@ -55,7 +56,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.spi;
   exports io.github.multipaxos.task to
       io.github.multipaxos.client,
-      io.github.multipaxos.coordination;
+      io.github.multipaxos.coordination,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.watch;
 }

@@ -5,6 +5,7 @@
  * <p>JUnit is optional, because only the conformance suites need it. Applications that run them
  * declare {@code org.junit.jupiter:junit-jupiter} as a dependency.
  */
+@SuppressWarnings("module") // the target module of an export is compiled later
 module io.github.multipaxos.testkit {
   requires transitive io.github.multipaxos.core;
   requires transitive io.github.multipaxos.log;
@@ -16,6 +17,8 @@ module io.github.multipaxos.testkit {
 
   exports io.github.multipaxos.testkit.check;
   exports io.github.multipaxos.testkit.check.history;
+  exports io.github.multipaxos.testkit.cluster to
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.testkit.conformance;
   exports io.github.multipaxos.testkit.disk;
   exports io.github.multipaxos.testkit.memory;

@@ -64,6 +64,13 @@ public final class NodeWarning {
    */
   public static final String OVERLOADED = "OVERLOADED";
 
+  /**
+   * The state has a map or a set whose order differs between replicas.
+   *
+   * @since 0.1.0
+   */
+  public static final String UNORDERED_STATE = "UNORDERED_STATE";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

@@ -63,14 +63,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   private final RunningNode<C, R> node;
   private final Duration timeout;
   private final List<String> startWarnings;
+  private final Supplier<List<NodeWarning>> ownWarnings;
   private final boolean isUrgent;
 
-  private PaxosNode(RunningNode<C, R> node, Duration timeout, List<String> startWarnings) {
-    this(node, timeout, startWarnings, false);
-  }
-
   private PaxosNode(
-      RunningNode<C, R> node, Duration timeout, List<String> startWarnings, boolean isUrgent) {
+      RunningNode<C, R> node,
+      Duration timeout,
+      List<String> startWarnings,
+      Supplier<List<NodeWarning>> ownWarnings,
+      boolean isUrgent) {
+    this.ownWarnings = ownWarnings;
     this.isUrgent = isUrgent;
     this.startWarnings = startWarnings;
     this.node = node;
@@ -178,7 +180,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @since 0.1.0
    */
   public PaxosNode<C, R> urgent() {
-    return new PaxosNode<>(node, timeout, startWarnings, true);
+    return new PaxosNode<>(node, timeout, startWarnings, ownWarnings, true);
   }
 
   /**
@@ -309,6 +311,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     NodeDetails details = node.details();
     List<NodeWarning> all = new ArrayList<>(details.warnings());
     warnings().forEach(it -> all.add(NodeWarning.of(NodeWarning.OPTIONS, it)));
+    all.addAll(ownWarnings.get());
     return details.withWarnings(all);
   }
 
@@ -374,6 +377,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private PaxosConfig config = PaxosConfig.defaults();
     private NodeListener listener = event -> {};
     private TimeSource time = TimeSource.SYSTEM;
+    private Supplier<List<NodeWarning>> ownWarnings = List::of;
     private final List<Attachments.WakeUp<C>> wakeUps = new ArrayList<>();
     private final List<Feed<?>> feeds = new ArrayList<>();
     private @Nullable DiskState diskState;
@@ -608,6 +612,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
+     * Adds warnings of the application to the {@linkplain PaxosNode#details details} of the node.
+     *
+     * @param warnings called by any thread, so it must not block or read the state
+     * @since 0.1.0
+     */
+    public Builder<C, R> warnings(Supplier<List<NodeWarning>> warnings) {
+      Supplier<List<NodeWarning>> earlier = ownWarnings;
+      required(warnings, "warnings(…)");
+      ownWarnings = () -> Stream.concat(earlier.get().stream(), warnings.get().stream()).toList();
+      return this;
+    }
+
+    /**
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
      * other members, and the state machine catches up with the log in the background.
      *
@@ -655,7 +672,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       List<String> warnings = missedCalls();
       warnings.forEach(EventLogger::warn);
       return new PaxosNode<>(
-          launcher.start(settings, tenancy), config.operationTimeout(), warnings);
+          launcher.start(settings, tenancy),
+          config.operationTimeout(),
+          warnings,
+          ownWarnings,
+          false);
     }
 
     /** Only warns: to make the calls would change what the commands in existing logs do. */

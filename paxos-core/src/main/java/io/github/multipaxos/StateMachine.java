@@ -90,6 +90,10 @@ public interface StateMachine<C, R> {
    * that changes only results may go on returning the earlier number here, so that digests are
    * still compared while it is deployed.
    *
+   * <p>The node asks again after each call of {@code digest}. A digest that covers an earlier
+   * state, because hashing takes long, can thus name that state here. Only equal numbers are
+   * compared.
+   *
    * @since 0.1.0
    */
   default int digestOnlyVersion() {

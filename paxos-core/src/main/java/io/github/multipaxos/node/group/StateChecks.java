@@ -4,6 +4,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,8 +52,9 @@ final class StateChecks {
   }
 
   /** Called by any thread. */
-  Optional<NodeWarning> warning() {
-    Set<HashPart> parts = uncompared;
+  Optional<NodeWarning> warning(boolean isDigestSampled) {
+    List<HashPart> parts =
+        uncompared.stream().filter(it -> it != HashPart.DIGEST || !isDigestSampled).toList();
     if (parts.isEmpty()) {
       return Optional.empty();
     }

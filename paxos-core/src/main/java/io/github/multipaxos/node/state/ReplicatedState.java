@@ -468,6 +468,11 @@ public final class ReplicatedState<C, R> {
     return hashed(false);
   }
 
+  /** Returns whether replicas often lack each other's digests. Called by any thread. */
+  public boolean isDigestSampled() {
+    return hashes.isSampled();
+  }
+
   /** Returns the hash as {@link #hashed()} does, and from level 7 on also if it is wanted. */
   public Optional<StateHash> hashed(boolean isWanted) throws StateMachineFailure {
     boolean isDue =

@@ -14,8 +14,10 @@ final class StateHashes {
 
   private final int wholeVersion;
   private final int resultVersion;
-  private final int digestVersion;
+  private final int firstDigestVersion;
+  private final StateMachine<?, ?> machine;
   private final AppliedResults results;
+  private volatile boolean isSampled;
 
   /** Creates the hashes of a state machine, whose commands have these names. */
   StateHashes(StateMachine<?, ?> machine, Set<String> commands) {
@@ -29,7 +31,8 @@ final class StateHashes {
     ResultShape.Shape outer = ResultShape.of(machine);
     ResultShape.Shape shape = outer.isOpen() ? ResultShape.of(machine.innermost()) : outer;
     resultVersion = 31 * shape.hash() + (shape.isOpen() ? wholeVersion : version);
-    digestVersion = machine.digestOnlyVersion();
+    firstDigestVersion = machine.digestOnlyVersion();
+    this.machine = machine;
     results = new AppliedResults(ResultHash.VERSION, wholeVersion);
   }
 
@@ -46,6 +49,11 @@ final class StateHashes {
     }
   }
 
+  /** Returns whether the digest covers an earlier state, which not every replica has hashed. */
+  boolean isSampled() {
+    return isSampled;
+  }
+
   /** Returns the part of a hash that needs no state machine. */
   static StateHash ofCommands(long slot, long decrees, long skips) {
     return HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, RollingHash.mix(decrees ^ skips));
@@ -53,7 +61,13 @@ final class StateHashes {
 
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
   StateHash of(long slot, long decrees, long skips, long digest) {
+    int digestVersion = machine.digestOnlyVersion();
+    isSampled = digestVersion != firstDigestVersion;
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
+    if (isSampled && !results.isSparse()) { // this basis could not tell one sample from another
+      hasDigest = false;
+      digest = StateMachine.NO_DIGEST;
+    }
     if (!results.isSparse()) {
       long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isComplete() ? 1 : 0);
       long state = RollingHash.mix(decrees ^ (results.isComplete() ? results.value() : 0));

@@ -10,6 +10,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class ExportedApi {
             CborCodec.class,
             PaxosHost.class,
             PaxosClient.class,
+            Replica.class,
             Coordination.class,
             AtomicCommit.class,
             Simulation.class,

@@ -64,6 +64,7 @@ class ShippedJarsIT {
                 "testkit",
                 "operations",
                 "client",
+                "replica",
                 "coordination",
                 "commit")
             .map(it -> "paxos-" + it + "/target/paxos-" + it + "-VERSION.jar");

@@ -33,7 +33,7 @@ class TestingPageTest {
       printed.add(matcher.group(1).strip());
     }
 
-    assertThat(printed)
+    assertThat(printed.subList(1, printed.size())) // ReadmeTest runs the first
         .containsExactly(
             source(SOURCES.resolve("CounterClusterTest.java")),
             source(SOURCES.resolve("CounterSimulationTest.java")),

@@ -2,15 +2,11 @@ package io.github.multipaxos.examples.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Codec;
-import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.StateMachine;
-import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.transport.netty.Loopback;
-import io.github.multipaxos.transport.netty.NettyOptions;
-import io.github.multipaxos.transport.netty.NettyTransport;
 import io.netty.channel.epoll.Epoll;
 import io.netty.util.Version;
 import java.io.File;
@@ -21,7 +17,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,14 +50,14 @@ class FrameworkIT {
   void theQuickStartRunsWithEpollWithNioAndOnTheModulePath() throws IOException {
     String jars = dependenciesInTheReadme();
     String classPath = jars + File.pathSeparator + ".";
-    String modules = "io.github.multipaxos.log,io.github.multipaxos.transport.netty";
+    String modules = "io.github.multipaxos.replica";
 
     try (QuickStart nodes = new QuickStart(directory)) {
       nodes.makePatient();
       nodes.compile();
-      nodes.start(LOG_SOCKETS, "-cp", classPath, "Counter");
-      nodes.start(LOG_SOCKETS, "-Dio.netty.transport.noNative=true", "-cp", classPath, "Counter");
-      nodes.start("--module-path", jars, "--add-modules", modules, "-cp", ".", "Counter");
+      nodes.start(LOG_SOCKETS, "-cp", classPath, "Bank");
+      nodes.start(LOG_SOCKETS, "-Dio.netty.transport.noNative=true", "-cp", classPath, "Bank");
+      nodes.start("--module-path", jars, "--add-modules", modules, "-cp", ".", "Bank");
 
       nodes.awaitSums();
       nodes.awaitOutput(1, Epoll.isAvailable() ? "uses native epoll" : "uses NIO");
@@ -72,26 +67,23 @@ class FrameworkIT {
   }
 
   @Test
-  @SuppressWarnings("unchecked")
   void servesMetricsWithTheMicrometerOfTheFramework() throws Exception {
     try (QuickStart source = new QuickStart(directory);
         URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
       source.compile();
-      Constructor<?> counter = loader.loadClass("Counter").getDeclaredConstructor();
-      counter.setAccessible(true);
-      try (PaxosNode<Long, Long> node =
-              PaxosNode.builder((StateMachine<Long, Long>) counter.newInstance(), Codec.longs())
-                  .self(1)
-                  .members(Loopback.members(1))
-                  .log(FileLog.in(directory.resolve("data")))
-                  .transport(
-                      NettyTransport.create(
-                          NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build()))
-                  .start();
+      Constructor<?> bank = loader.loadClass("Bank").getDeclaredConstructor();
+      bank.setAccessible(true);
+      try (Replica<?, ?, ?> replica =
+              Replica.start(
+                  (RecordMachine<?, ?, ?>) bank.newInstance(),
+                  1,
+                  Loopback.members(1).toString(),
+                  directory.resolve("data"));
           OperationsServer server =
-              OperationsServer.start(node, OperationsOptions.onPort(Loopback.freePort()))) {
-        node.whenReady().get();
-        assertThat(node.propose(5L).get()).isEqualTo(5);
+              OperationsServer.start(
+                  replica.node(), OperationsOptions.onPort(Loopback.freePort()))) {
+        replica.whenReady().get();
+        assertThat(replica.read(state -> state.toString()).get()).isEqualTo("State[balances={}]");
 
         try (InputStream in = server.page().resolve("/metrics").toURL().openStream()) {
           assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
@@ -110,7 +102,10 @@ class FrameworkIT {
             .map(it -> it.group(1))
             .toList();
     Pattern wanted =
-        Pattern.compile("(" + String.join("|", names) + "|slf4j-api|netty|protobuf-java)-.*");
+        Pattern.compile(
+            "("
+                + String.join("|", names)
+                + "|paxos-(core|log|transport|codec|host|client)|slf4j|netty|protobuf-java)-.*");
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(jar -> wanted.matcher(new File(jar).getName()).matches())
         .collect(Collectors.joining(File.pathSeparator));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,13 +26,13 @@ final class QuickStart implements AutoCloseable {
   private final Path directory;
   private final List<Process> processes = new ArrayList<>();
 
-  /** Saves the class as {@code Counter.java} in the directory where the processes will run. */
+  /** Saves the class as {@code Bank.java} in the directory where the processes will run. */
   QuickStart(Path directory) throws IOException {
     this.directory = directory;
     String source = block("java");
     assertThat(source).contains(MEMBERS);
     Files.writeString(
-        directory.resolve("Counter.java"), source.replace(MEMBERS, Loopback.members(3).toString()));
+        directory.resolve("Bank.java"), source.replace(MEMBERS, Loopback.members(3).toString()));
   }
 
   static Path root() {
@@ -44,24 +45,37 @@ final class QuickStart implements AutoCloseable {
 
   /** Returns the first block of the README in this language, which may be empty. */
   static String block(String language) throws IOException {
-    String readme = Files.readString(root().resolve("README.md"));
+    return block("README.md", language);
+  }
+
+  static String block(String page, String language) throws IOException {
+    String readme = Files.readString(root().resolve(page));
     Matcher blocks = Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL).matcher(readme);
     return blocks.results().filter(it -> it.group(1).equals(language)).toList().get(0).group(2);
   }
 
   /** Lengthens the timeout of operations, so that the speed of the machine does not matter. */
   void makePatient() throws IOException {
-    Path file = directory.resolve("Counter.java");
-    String config =
-        ".config(PaxosConfig.builder().operationTimeout(java.time.Duration.ofMinutes(1)).build())";
-    Files.writeString(file, Files.readString(file).replace(".start()", config + ".start()"));
+    Path file = directory.resolve("Bank.java");
+    String minute = ", java.time.Duration.ofMinutes(1))";
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace(", 5))", ", 5)" + minute)
+            .replace(
+                "read(State::balances)",
+                "read(io.github.multipaxos.Consistency.LINEARIZABLE, State::balances" + minute));
   }
 
   /** Compiles the class into its directory, with the class path of the test. */
   void compile() {
+    compile("Bank.java");
+  }
+
+  void compile(String file) {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    String source = directory.resolve("Counter.java").toString();
-    String classPath = System.getProperty("java.class.path");
+    String source = directory.resolve(file).toString();
+    String classPath = System.getProperty("java.class.path") + File.pathSeparator + directory;
     int failed =
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, errors, "-proc:none", "-cp", classPath, source);
@@ -104,9 +118,9 @@ final class QuickStart implements AutoCloseable {
         .atMost(PATIENCE)
         .until(
             () ->
-                outputs().split("added 5", -1).length > 3
+                outputs().split("balances: ", -1).length > 3
                     || !processes.stream().allMatch(Process::isAlive));
-    assertThat(outputs()).contains("got 5,", "got 10,", "got 15, read 15");
+    assertThat(outputs()).contains("deposited 5, now 5", "now 10", "now 15", "balances: {ann=15}");
     assertThat(processes).allMatch(Process::isAlive);
   }
 

@@ -1,0 +1,48 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.github.multipaxos</groupId>
+    <artifactId>paxos-parent</artifactId>
+    <version>0.1.0</version>
+  </parent>
+
+  <artifactId>paxos-replica</artifactId>
+  <name>Multi-Paxos replica</name>
+  <description>The one dependency of an application: a state machine made of records, and its replica.</description>
+
+  <properties>
+    <!-- The commit api.baseline has no such module. -->
+    <japicmp.skip>true</japicmp.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-host</artifactId>
+    </dependency>
+    <dependency>
+      <!-- For TestCluster. The test kit cannot have that class: the client's tests depend on it. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-testkit</artifactId>
+      <scope>compile</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-coordination</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,234 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.session.SessionId;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of a {@link TestCluster}. It repeats every step on a twin that was restored
+ * from a snapshot, and compares the two. Comparing with the other replicas would be too late for
+ * the caller of the command, whose replica may be the first to apply it.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
+
+  /** A twin lives for one step, and for one more for each so many entries of the state. */
+  private static final int ENTRIES_PER_STEP = 16;
+
+  /** So many steps of each kind wait for the clock to move. */
+  private static final int SLOW_STEPS = 50;
+
+  private static final String CAUSES =
+      ". Look for a clock, a random number, the order of a hash collection, or a field outside the"
+          + " state";
+
+  private final Supplier<? extends RecordMachine<S, C, R>> machines;
+  private final MachineTypes<S, C, R> types;
+  private final AtomicReference<@Nullable String> problem;
+  private final List<Event> events = new ArrayList<>();
+  private final Map<Object, Integer> stepsByKind = new HashMap<>();
+  private @Nullable ServedMachine<S, C, R> twin;
+  private long stepsLeft;
+
+  private record Event(String key, Bytes value) {}
+
+  /**
+   * Creates a checked machine.
+   *
+   * @param problem receives the first problem of the cluster, after which all commands are refused
+   */
+  CheckedMachine(
+      RecordMachine<S, C, R> machine,
+      MachineTypes<S, C, R> types,
+      Supplier<? extends RecordMachine<S, C, R>> machines,
+      AtomicReference<@Nullable String> problem) {
+    super(machine, types);
+    this.machines = machines;
+    this.types = types;
+    this.problem = problem;
+    machine.observe(types, this::onEvent);
+  }
+
+  private void onEvent(String key, Object event) {
+    events.add(new Event(key, Bytes.wrap(types.events().encode(event))));
+  }
+
+  @Override
+  Object run(C command, @Nullable SessionId session, Moment at) {
+    Codec<C> codec = service().requests();
+    C copy = codec.decode(ByteBuffer.wrap(codec.encode(command)));
+    return check(
+        command,
+        command.getClass(),
+        () -> super.run(command, session, at),
+        it -> it.run(copy, session, at));
+  }
+
+  @Override
+  public void onTime(Moment at) {
+    boolean isDue = nextDeadlineMillis() <= at.timeMillis();
+    var unused =
+        check(
+            "onTime()", isDue, () -> done(() -> super.onTime(at)), it -> done(() -> it.onTime(at)));
+  }
+
+  @Override
+  public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
+    var unused =
+        check(
+            "onSessionEnd()",
+            SessionId.class,
+            () -> done(() -> super.onSessionEnd(session, hasExpired, at)),
+            it -> done(() -> it.onSessionEnd(session, hasExpired, at)));
+  }
+
+  private static Object done(Runnable step) {
+    step.run();
+    return Done.DONE;
+  }
+
+  private enum Done {
+    DONE
+  }
+
+  @Override
+  <T> T read(Function<? super S, ? extends T> query) {
+    ServedMachine<S, C, R> before = problem.get() == null ? twin() : null;
+    T result = super.read(query);
+    if (before != null) {
+      difference(before)
+          .ifPresent(it -> report("a query has changed the state: " + it + ". Use a command"));
+    }
+    if (problem.get() != null) {
+      throw refusal();
+    }
+    return result;
+  }
+
+  /** Runs a step on both machines. Returns its reply, or a refusal once there is a problem. */
+  private Object check(
+      Object step,
+      Object kind,
+      Supplier<Object> onOwn,
+      Function<ServedMachine<S, C, R>, Object> onTwin) {
+    if (problem.get() != null) {
+      return refusal();
+    }
+    Object reply = Done.DONE;
+    try {
+      ServedMachine<S, C, R> other = twin();
+      stepsLeft--;
+      events.clear();
+      reply = onOwn.get();
+      List<Event> published = List.copyOf(events);
+      if (reply instanceof RefusedException) {
+        difference(other)
+            .or(() -> published.stream().findFirst().map(it -> "it has published " + it.key))
+            .ifPresent(
+                it -> report(step + " was refused after a change: " + it + ". Throw before it"));
+      }
+      if (stepsByKind.merge(kind, 1, Integer::sum) <= SLOW_STEPS) {
+        awaitNextMillisecond();
+      }
+      events.clear();
+      Object second = onTwin.apply(other);
+      Object first = reply;
+      difference(other)
+          .or(() -> differenceOfReplies(first, second))
+          .or(() -> events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
+          .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
+      twin(); // now, so that a state that cannot be stored is blamed on this step
+    } catch (RuntimeException e) {
+      report(step + " would stop the cluster, or lose its result: " + e);
+    }
+    return problem.get() == null ? reply : refusal();
+  }
+
+  @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
+  private Optional<String> differenceOfReplies(@Nullable Object one, @Nullable Object other) {
+    if (one == Done.DONE) {
+      return Optional.empty();
+    }
+    var unused = service().replies().encode(one);
+    if (one instanceof RefusedException && other instanceof RefusedException) {
+      return Optional.empty();
+    } else if (one == null
+        || other == null
+        || one instanceof RefusedException
+        || other instanceof RefusedException) {
+      return Objects.equals(one, other)
+          ? Optional.empty()
+          : Optional.of("the result is " + one + " and " + other);
+    }
+    return types.results().difference((R) one, (R) other).map(it -> "in the result, " + it);
+  }
+
+  private Optional<String> difference(ServedMachine<S, C, R> other) {
+    return types.state().difference(machine().state(), other.machine().state());
+  }
+
+  private ServedMachine<S, C, R> twin() {
+    if (twin == null || stepsLeft < 0) {
+      RecordMachine<S, C, R> fresh = machines.get();
+      fresh.observe(types, this::onEvent);
+      try {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        snapshot().writeTo(bytes);
+        fresh.restore(new ByteArrayInputStream(bytes.toByteArray()));
+      } catch (IOException e) {
+        throw new IllegalStateException("a snapshot cannot be restored: " + e.getMessage(), e);
+      }
+      twin = new ServedMachine<>(fresh, types);
+      stepsLeft = types.state().size(fresh.state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
+    }
+    return twin;
+  }
+
+  private static void awaitNextMillisecond() {
+    long now = System.currentTimeMillis();
+    while (System.currentTimeMillis() == now) {
+      LockSupport.parkNanos(200_000);
+    }
+  }
+
+  private void report(String found) {
+    problem.compareAndSet(null, found);
+  }
+
+  private RefusedException refusal() {
+    return new RefusedException(String.valueOf(problem.get())).withCode(TestCluster.CHECK_FAILED);
+  }
+
+  /** Keeps the node from stopping with a worse message. */
+  @Override
+  public long digest() {
+    return problem.get() == null ? super.digest() : NO_DIGEST;
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    twin = null;
+    super.restore(in);
+  }
+}

@@ -1,0 +1,134 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.Converter;
+import java.lang.reflect.Array;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What follows from the type arguments of a {@link RecordMachine}.
+ *
+ * @param state stores, copies and hashes the state
+ * @param results compares results
+ * @param service has the codecs
+ */
+record MachineTypes<S, C, R>(
+    CborState<S> state, CborState<R> results, Service<C, R, Object> service) {
+
+  static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
+    List<Type> types = argumentsOf(machine.getClass());
+    Converter<?>[] converters = machine.converters().toArray(Converter<?>[]::new);
+    Codec<R> replies = CborCodec.ofType(types.get(2), converters);
+    return new MachineTypes<>(
+        CborState.of(types.get(0), converters),
+        CborState.of(types.get(2), converters),
+        Service.of(
+            machine.name(),
+            CborCodec.<C>ofType(types.get(1), converters),
+            ReplyCodec.around(replies),
+            checked(machine.eventType(), CborCodec.ofType(machine.eventType(), converters))));
+  }
+
+  Codec<Object> events() {
+    return service.events();
+  }
+
+  private static Codec<Object> checked(Class<?> type, Codec<Object> events) {
+    Codec<Object> lenient = events.withNulls();
+    return Codec.of(
+        event -> {
+          if (event != null && !type.isInstance(event)) {
+            throw new IllegalArgumentException(
+                "an event is a "
+                    + event.getClass().getName()
+                    + ", but eventType() returns "
+                    + type.getName()
+                    + "; override that method");
+          }
+          return lenient.encode(event);
+        },
+        lenient::decode);
+  }
+
+  /** Returns S, C and R. A proxy or an intermediate class is just one more step on the way up. */
+  private static List<Type> argumentsOf(Class<?> machine) {
+    Map<Type, Type> known = new HashMap<>();
+    for (Class<?> at = machine; at != RecordMachine.class; at = at.getSuperclass()) {
+      if (at.getGenericSuperclass() instanceof ParameterizedType parent) {
+        Type[] variables = at.getSuperclass().getTypeParameters();
+        for (int i = 0; i < variables.length; i++) {
+          known.put(variables[i], resolve(parent.getActualTypeArguments()[i], known));
+        }
+      }
+    }
+    List<Type> types =
+        Arrays.stream(RecordMachine.class.getTypeParameters())
+            .map(it -> resolve(it, known))
+            .toList();
+    if (types.stream().anyMatch(MachineTypes::isOpen)) {
+      throw new IllegalArgumentException(
+          machine.getName()
+              + " leaves a type open: its state, commands and results are "
+              + types.stream().map(Type::getTypeName).toList()
+              + ". Name the types in an extends clause, if need be that of an anonymous class, as"
+              + " in new Store<String>() {}");
+    }
+    return types;
+  }
+
+  private static Type resolve(Type type, Map<Type, Type> known) {
+    if (type instanceof ParameterizedType generic) {
+      return new Generic(
+          generic.getRawType(),
+          Arrays.stream(generic.getActualTypeArguments()).map(it -> resolve(it, known)).toList());
+    } else if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
+      return resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
+    } else if (type instanceof GenericArrayType array
+        && resolve(array.getGenericComponentType(), known) instanceof Class<?> element) {
+      return Array.newInstance(element, 0).getClass();
+    }
+    return known.getOrDefault(type, type);
+  }
+
+  private static boolean isOpen(Type type) {
+    return type instanceof TypeVariable
+        || (type instanceof Generic it && it.arguments.stream().anyMatch(MachineTypes::isOpen));
+  }
+
+  private record Generic(Type raw, List<Type> arguments) implements ParameterizedType {
+    @Override
+    public Type[] getActualTypeArguments() {
+      return arguments.toArray(Type[]::new);
+    }
+
+    @Override
+    public Type getRawType() {
+      return raw;
+    }
+
+    @Override
+    public @Nullable Type getOwnerType() {
+      return ((Class<?>) raw).getDeclaringClass();
+    }
+
+    @Override
+    public String toString() {
+      return arguments.stream()
+          .map(Type::getTypeName)
+          .collect(Collectors.joining(", ", raw.getTypeName() + "<", ">"));
+    }
+  }
+}

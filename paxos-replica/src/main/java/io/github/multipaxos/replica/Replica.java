@@ -1,0 +1,302 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This process's replica of a {@link RecordMachine}. Thread-safe.
+ *
+ * <pre>{@code
+ * try (var stock = Replica.start(new Stock(), 1, "1=a:7001,2=b:7001,3=c:7001", directory)) {
+ *   stock.whenReady().join();
+ *   int pears = stock.propose(new Add("pear", 5)).join();
+ *   Set<String> items = stock.read(state -> state.items().keySet()).join();
+ * }
+ * }</pre>
+ *
+ * <p>The futures of {@code propose} and {@code read} complete on a thread of the node, so their
+ * callbacks must not block.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ * @param <R> the result type
+ * @since 0.1.0
+ */
+public final class Replica<S, C, R> implements AutoCloseable {
+
+  private final ServedMachine<S, C, R> served;
+  private final Endpoint<C, R, Object> endpoint;
+  private final PaxosNode<SessionRequest<C>, SessionResponse<Object>> node;
+  private final @Nullable PaxosHost host;
+  private @Nullable PaxosClient<C, R, Object> client;
+  private boolean isClosed;
+
+  @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
+  Replica(
+      ServedMachine<S, C, R> served,
+      SessionLimits limits,
+      Consumer<PaxosNode.Builder<?, ?>> options,
+      @Nullable PaxosHost host)
+      throws IOException {
+    this.served = served;
+    this.host = host;
+    var unused = served.machine().state(); // an initial state that cannot be stored fails here
+    endpoint =
+        (Endpoint<C, R, Object>)
+            Endpoint.start(
+                served.service(),
+                served,
+                limits,
+                options.andThen(it -> it.warnings(served::warnings)));
+    node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
+  }
+
+  /**
+   * Starts a replica, and does not wait for the others. Members on other machines need TLS or a
+   * trusted network, so start those {@linkplain #start(RecordMachine, Settings) from settings}.
+   *
+   * @param machine a new state machine
+   * @param id this replica's id among the members
+   * @param members the replicas that found the cluster, as {@code 1=host:port,2=host:port,…}
+   * @param data this replica's own directory
+   * @throws IOException if the directory or the port cannot be used
+   * @throws IllegalArgumentException if an argument is invalid, or a type is not supported
+   */
+  public static <S, C, R> Replica<S, C, R> start(
+      RecordMachine<S, C, R> machine, int id, String members, Path data) throws IOException {
+    return onHost(machine, it -> it.self(id).members(members).data(data));
+  }
+
+  /**
+   * Starts a replica from settings: at least {@code id}, {@code members} and {@code data}.
+   *
+   * @param settings such as {@code Settings.of(System.getenv(), "PAXOS_")}
+   * @throws IOException if the directory or the port cannot be used
+   * @throws IllegalArgumentException if a setting is invalid, or a type is not supported
+   */
+  public static <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, Settings settings)
+      throws IOException {
+    return onHost(machine, it -> it.settings(settings));
+  }
+
+  /**
+   * Starts a replica as a group of a host, or with a log and a transport of your choice.
+   *
+   * @param node such as {@code host.group("orders")}; it sets at least the id, the members, the log
+   *     and the transport
+   * @throws IOException if {@link PaxosNode.Builder#start} throws it
+   */
+  public static <S, C, R> Replica<S, C, R> start(
+      RecordMachine<S, C, R> machine, Consumer<PaxosNode.Builder<?, ?>> node) throws IOException {
+    return start(machine, SessionLimits.defaults(), node);
+  }
+
+  /**
+   * Starts a replica like {@link #start(RecordMachine, Consumer)}, with other limits for clients.
+   *
+   * @param limits the same on every member, for the life of the cluster
+   * @throws IOException if {@link PaxosNode.Builder#start} throws it
+   */
+  public static <S, C, R> Replica<S, C, R> start(
+      RecordMachine<S, C, R> machine, SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node)
+      throws IOException {
+    return new Replica<>(serve(machine), limits, node, null);
+  }
+
+  private static <S, C, R> Replica<S, C, R> onHost(
+      RecordMachine<S, C, R> machine, Consumer<PaxosHost.Builder> options) throws IOException {
+    ServedMachine<S, C, R> served = serve(machine); // before a directory is made for bad types
+    PaxosHost.Builder builder = PaxosHost.builder().cluster(machine.name());
+    options.accept(builder);
+    PaxosHost host = builder.start();
+    try {
+      return new Replica<>(served, SessionLimits.defaults(), host.main(), host);
+    } catch (IOException | RuntimeException | Error e) {
+      host.close();
+      throw e;
+    }
+  }
+
+  private static <S, C, R> ServedMachine<S, C, R> serve(RecordMachine<S, C, R> machine) {
+    Objects.requireNonNull(machine, "a replica needs a state machine, which is null");
+    return new ServedMachine<>(machine, MachineTypes.of(machine));
+  }
+
+  /**
+   * Calls {@link #propose(Object, Duration)} with the {@linkplain
+   * io.github.multipaxos.PaxosConfig#operationTimeout default timeout}.
+   */
+  public CompletableFuture<R> propose(C command) {
+    return resultOf(node.propose(request(command)));
+  }
+
+  /**
+   * Has every replica apply a command, and returns its result once a majority has it on disk. The
+   * command is applied at most once, also across a change of the leader.
+   *
+   * <p>The future fails with the {@link RefusedException} of {@code apply}; with a {@link
+   * io.github.multipaxos.RejectedException} if the command was not applied and may be sent again;
+   * and with an {@link io.github.multipaxos.OutcomeUnknownException} if it may have been applied.
+   *
+   * @throws IllegalArgumentException if the command cannot be encoded
+   */
+  public CompletableFuture<R> propose(C command, Duration timeout) {
+    return resultOf(node.propose(request(command), timeout));
+  }
+
+  /** Moves the replicated clock, which fires the timers that are due. */
+  CompletableFuture<?> tick() {
+    return node.propose(SessionRequest.tick());
+  }
+
+  private SessionRequest<C> request(C command) {
+    Objects.requireNonNull(command, "propose(…) needs a command, which is null");
+    return SessionRequest.of(0, new SessionCommand.Plain<>(command));
+  }
+
+  /** Unlike {@code thenApply}, passes a failure on as it is, as the node and the clients do. */
+  @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
+  private CompletableFuture<R> resultOf(CompletableFuture<SessionResponse<Object>> response) {
+    CompletableFuture<R> result = response.newIncompleteFuture();
+    var unused =
+        response.handle(
+            (answer, failure) -> {
+              if (failure != null) {
+                return result.completeExceptionally(failure);
+              }
+              Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
+              return reply instanceof RefusedException refusal
+                  ? result.completeExceptionally(refusal)
+                  : result.complete((R) reply);
+            });
+    return result;
+  }
+
+  /**
+   * Runs a query that sees every command acknowledged before the call, on any replica.
+   *
+   * @param query must be quick and change nothing. The collections, arrays and records that it
+   *     returns are copied, so they may be parts of the state. A stream or an iterator is refused
+   */
+  public <T> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
+    return read(Consistency.LINEARIZABLE, query);
+  }
+
+  /** Runs a query like {@link #read(Function)}, at a level of your choice. */
+  public <T> CompletableFuture<T> read(Consistency level, Function<? super S, ? extends T> query) {
+    return node.read(level, at -> served.read(query));
+  }
+
+  /** Runs a query like {@link #read(Function)}, at a level and with a timeout of your choice. */
+  public <T> CompletableFuture<T> read(
+      Consistency level, Function<? super S, ? extends T> query, Duration timeout) {
+    return node.read(level, at -> served.read(query), timeout);
+  }
+
+  /**
+   * Returns this replica's client, which watches events, and retries commands in a session. It is
+   * the same at every call, and is closed with the replica.
+   */
+  public synchronized PaxosClient<C, R, Object> client() {
+    if (client == null) {
+      if (isClosed) {
+        throw new IllegalStateException("the replica is closed");
+      }
+      client = endpoint.client();
+    }
+    return client;
+  }
+
+  /**
+   * Returns the {@linkplain #client() client} with the type of its events.
+   *
+   * @throws IllegalArgumentException if the events have another type
+   */
+  @SuppressWarnings("unchecked") // service(…) checks the class
+  public <E> PaxosClient<C, R, E> client(Class<E> events) {
+    var unused = served.machine().service(events);
+    return (PaxosClient<C, R, E>) client();
+  }
+
+  /** Returns what serves remote clients, as in {@code ClientServer.builder(replica.endpoint())}. */
+  public Endpoint<C, R, Object> endpoint() {
+    return endpoint;
+  }
+
+  /** Returns the node, for its status, its members, its backups and its leader tasks. */
+  public PaxosNode<?, ?> node() {
+    return node;
+  }
+
+  /**
+   * Returns the host whose main group this replica is. It can run locks and further groups, as in
+   * {@code Coordination.start(replica.host().group("coordination"))}.
+   *
+   * @throws IllegalStateException if the replica has not started a host of its own
+   */
+  public PaxosHost host() {
+    if (host == null) {
+      throw new IllegalStateException(
+          "this replica has not started a host; use the one that runs it, or start it from an id,"
+              + " members and a directory, or from settings");
+    }
+    return host;
+  }
+
+  /**
+   * Returns a future that completes when the replica knows a leader and has caught up. A new
+   * cluster waits for all its members.
+   */
+  public CompletableFuture<Void> whenReady() {
+    return node.whenReady();
+  }
+
+  /**
+   * Waits until the replica stops. Its threads do not keep the process alive.
+   *
+   * @return the reason of a failure; empty if it was closed
+   */
+  public Optional<String> awaitStop() throws InterruptedException {
+    return node.awaitStop();
+  }
+
+  /** Hands over the leadership and stops, together with all groups of its own {@link #host}. */
+  @Override
+  public void close() {
+    PaxosClient<C, R, Object> open;
+    synchronized (this) {
+      isClosed = true;
+      open = client;
+    }
+    try {
+      if (open != null) {
+        open.close();
+      }
+    } finally {
+      if (host == null) {
+        endpoint.close();
+      } else {
+        host.close();
+      }
+    }
+  }
+}

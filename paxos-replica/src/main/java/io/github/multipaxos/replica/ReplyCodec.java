@@ -1,0 +1,59 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.client.RefusedException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Encodes a result as CBOR, like any service, or a refusal in its place: {@link #REFUSAL}, then the
+ * code, a space and the message in UTF-8.
+ */
+final class ReplyCodec implements Codec<Object> {
+
+  /** CBOR's "break", with which no value begins. */
+  private static final byte REFUSAL = (byte) 0xFF;
+
+  private final Codec<Object> results;
+
+  private ReplyCodec(Codec<Object> results) {
+    this.results = results;
+  }
+
+  @SuppressWarnings("unchecked") // clients throw a refusal, so no caller gets one as an R
+  static <R> Codec<R> around(Codec<R> results) {
+    return (Codec<R>) new ReplyCodec((Codec<Object>) results.withNulls());
+  }
+
+  @Override
+  public byte[] encode(Object reply) {
+    if (reply instanceof RefusedException refusal) {
+      String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
+    }
+    return results.encode(reply);
+  }
+
+  @Override
+  public Object decode(ByteBuffer bytes) {
+    if (!bytes.hasRemaining() || bytes.get(bytes.position()) != REFUSAL) {
+      return results.decode(bytes);
+    }
+    String text = StandardCharsets.UTF_8.decode(bytes.position(bytes.position() + 1)).toString();
+    int space = text.indexOf(' ');
+    String code = text.substring(0, space);
+    String message = text.substring(space + 1);
+    return code.equals(ClientCodes.DENIED)
+        ? RefusedException.denied(message)
+        : new RefusedException(message).withCode(code);
+  }
+
+  @Override
+  public Set<String> names() {
+    return results.names();
+  }
+}

@@ -1,0 +1,177 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.watch.Feed;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link RecordMachine} as its endpoint runs it: a refusal becomes a result, nothing of the live
+ * state leaves, and a large state gets a digest. The machine may be a proxy, so this class uses
+ * only its public and protected methods.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
+
+  private final RecordMachine<S, C, R> machine;
+  private final CborState<S> type;
+  private final StateComparison<S> comparison;
+  private Moment last = new Moment(0, 0);
+
+  ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
+    this.machine = machine;
+    this.type = types.state();
+    this.comparison = new StateComparison<>(type, Daemons.POOL);
+  }
+
+  final RecordMachine<S, C, R> machine() {
+    return machine;
+  }
+
+  @SuppressWarnings("unchecked") // its codec of results carries refusals too
+  final Service<C, Object, Object> service() {
+    return (Service<C, Object, Object>) machine.service();
+  }
+
+  final List<NodeWarning> warnings() {
+    return comparison.warnings();
+  }
+
+  @Override
+  public final Object apply(C command, Moment at) {
+    return run(command, null, at);
+  }
+
+  @Override
+  public final Object apply(C command, SessionId session, Moment at) {
+    return run(command, session, at);
+  }
+
+  /** Returns the result of a command, or its {@link RefusedException}. */
+  Object run(C command, @Nullable SessionId session, Moment at) {
+    try {
+      return type.detach(
+          session == null ? machine.apply(command, at) : machine.apply(command, session, at));
+    } catch (RefusedException refusal) {
+      return refusal;
+    } catch (RuntimeException e) {
+      throw e instanceof Coded ? e : new NotARefusal(e);
+    }
+  }
+
+  /** Adds the way out to the reason why the node stops. */
+  private static final class NotARefusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    NotARefusal(RuntimeException cause) {
+      super("(only a RefusedException fails just its caller) " + cause, cause, false, false);
+    }
+
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // the name of this class would only distract
+    public String toString() {
+      return String.valueOf(getMessage());
+    }
+  }
+
+  <T> T read(Function<? super S, ? extends T> query) {
+    return type.detach(query.apply(machine.state()));
+  }
+
+  @Override
+  public final Object query(C query, Moment at) {
+    return read(state -> machine.query(query, at));
+  }
+
+  @Override
+  public void onTime(Moment at) {
+    last = at;
+    machine.onTime(at);
+  }
+
+  @Override
+  public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
+    machine.onSessionEnd(session, hasExpired, at);
+  }
+
+  @Override
+  public long digest() {
+    long own = machine.digest();
+    // Until a command follows a restore, the slot of the state is not known here.
+    return last.slot() == 0
+        ? comparison.unsampled(own)
+        : comparison.digest(own, machine.state(), last);
+  }
+
+  @Override
+  public final int digestOnlyVersion() {
+    return comparison.version(machine.digestOnlyVersion());
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    last = new Moment(0, 0);
+    machine.restore(in);
+  }
+
+  @Override
+  public final Snapshot snapshot() {
+    return machine.snapshot();
+  }
+
+  @Override
+  public final Feed<Object> feed() {
+    return machine.feed();
+  }
+
+  @Override
+  public final boolean isEssentialWatch(String prefix) {
+    return machine.isEssentialWatch(prefix);
+  }
+
+  @Override
+  public final boolean mayRenew(SessionId session, Moment at) {
+    return machine.mayRenew(session, at);
+  }
+
+  @Override
+  public final long maxCachedResultBytes(Moment at) {
+    return machine.maxCachedResultBytes(at);
+  }
+
+  @Override
+  public final long nextDeadlineMillis() {
+    return machine.nextDeadlineMillis();
+  }
+
+  @Override
+  public final int digestVersion() {
+    return machine.digestVersion();
+  }
+
+  @Override
+  public final int newestCommandVersion() {
+    return machine.newestCommandVersion();
+  }
+
+  @Override
+  public final StateMachine<?, ?> innermost() {
+    return machine.innermost();
+  }
+}

@@ -1,0 +1,164 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Three replicas in the process of a test, with logs and a network in memory. It needs {@code
+ * paxos-testkit} on the class path.
+ *
+ * <pre>{@code
+ * try (var cluster = TestCluster.start(Stock::new)) {
+ *   assertEquals(5, cluster.propose(new Add("pear", 5)).join());
+ * }
+ * }</pre>
+ *
+ * <p>Each replica applies every command twice, the second time to a new state machine that was
+ * restored from a snapshot, and compares the states, results and events. That finds a clock, a
+ * random number, a field outside the state, a change in a query or before a refusal, and a value
+ * that cannot be encoded. The command and all later operations then fail with a {@code
+ * RefusedException} whose code is {@link #CHECK_FAILED}, and {@link #close} throws too. The checks
+ * take time in proportion to the state.
+ *
+ * <p>One thread at a time controls the cluster. Its replicas may be used by any thread.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ * @param <R> the result type
+ * @since 0.1.0
+ */
+public final class TestCluster<S, C, R> implements AutoCloseable {
+
+  /** The code of the failures that the checks cause. */
+  public static final String CHECK_FAILED = "CHECK_FAILED";
+
+  private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
+  private final Nodes<S, C, R> nodes;
+
+  /** Runs on real time, like the timers of the application that is tested. */
+  private static final class Nodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
+    private final Supplier<? extends RecordMachine<S, C, R>> machines;
+    private final AtomicReference<@Nullable String> problem;
+
+    Nodes(
+        Supplier<? extends RecordMachine<S, C, R>> machines,
+        AtomicReference<@Nullable String> problem) {
+      super("memory", null);
+      this.machines = machines;
+      this.problem = problem;
+    }
+
+    @Override
+    protected Replica<S, C, R> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
+        throws IOException {
+      RecordMachine<S, C, R> machine = machines.get();
+      var checked = new CheckedMachine<>(machine, MachineTypes.of(machine), machines, problem);
+      return new Replica<>(checked, SessionLimits.defaults(), place, null);
+    }
+
+    @Override
+    protected PaxosNode<?, ?> nodeOf(Replica<S, C, R> member) {
+      return member.node();
+    }
+  }
+
+  private TestCluster(Supplier<? extends RecordMachine<S, C, R>> machines) {
+    nodes = new Nodes<>(machines, problem);
+    try {
+      nodes.found(3);
+    } catch (RuntimeException | Error e) {
+      nodes.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Starts the replicas 1, 2 and 3, and waits until they are ready.
+   *
+   * @param machines creates a new state machine at each call, of which there are many
+   */
+  public static <S, C, R> TestCluster<S, C, R> start(
+      Supplier<? extends RecordMachine<S, C, R>> machines) {
+    try {
+      Class.forName("io.github.multipaxos.testkit.cluster.ClusterFixture");
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(
+          "TestCluster needs io.github.multipaxos:paxos-testkit; add it with the scope test", e);
+    }
+    return new TestCluster<>(machines);
+  }
+
+  /** Returns a running replica, to pass to the code under test. */
+  public Replica<S, C, R> replica(int id) {
+    return nodes.member(id);
+  }
+
+  /** {@linkplain Replica#propose(Object) Proposes} on the running replica with the lowest id. */
+  public CompletableFuture<R> propose(C command) {
+    return first().propose(command);
+  }
+
+  /** {@linkplain Replica#read(Function) Reads} on the running replica with the lowest id. */
+  public <T> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
+    return first().read(query);
+  }
+
+  private Replica<S, C, R> first() {
+    return replica(nodes.runningIds().stream().findFirst().orElse(1));
+  }
+
+  /** Cuts the power of a replica. Records that its log has not synced are lost. */
+  public void kill(int id) {
+    nodes.kill(id);
+  }
+
+  /** Starts a killed replica again, with a new state machine and with what its disk has kept. */
+  public void restart(int id) {
+    if (!nodes.ids().contains(id)) {
+      throw new IllegalArgumentException("the replicas are " + nodes.ids() + ", not " + id);
+    }
+    nodes.start(id);
+  }
+
+  /** Cuts all links of a replica, which keeps running. */
+  public void isolate(int id) {
+    nodes.isolate(id);
+  }
+
+  /** Restores all links. */
+  public void heal() {
+    nodes.heal();
+  }
+
+  /**
+   * Sets the wall clocks forward, and waits until the timers that are then due have fired. The
+   * running replica with the lowest id must reach a majority.
+   */
+  public void advanceTime(Duration duration) {
+    nodes.stepClocks(duration);
+    var unused = first().read(state -> true).join(); // the leader learns the clocks from this round
+    first().tick().join();
+  }
+
+  /**
+   * Stops all replicas.
+   *
+   * @throws AssertionError if a check has failed
+   */
+  @Override
+  public void close() {
+    nodes.close();
+    if (problem.get() != null) {
+      throw new AssertionError(problem.get());
+    }
+  }
+}

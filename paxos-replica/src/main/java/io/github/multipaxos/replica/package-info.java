@@ -1,0 +1,9 @@
+/**
+ * The way in: extend {@link io.github.multipaxos.replica.RecordMachine}, start a {@link
+ * io.github.multipaxos.replica.Replica} on each machine, and test with a {@link
+ * io.github.multipaxos.replica.TestCluster}.
+ */
+@NullMarked
+package io.github.multipaxos.replica;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+/** The one dependency of an application: a state machine made of records, and its replica. */
+module io.github.multipaxos.replica {
+  requires transitive io.github.multipaxos.client;
+  requires transitive io.github.multipaxos.codec;
+  requires transitive io.github.multipaxos.host;
+  requires org.slf4j;
+  requires static io.github.multipaxos.testkit; // only for TestCluster
+  requires static org.jspecify;
+
+  exports io.github.multipaxos.replica;
+}

@@ -1,0 +1,69 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.RefusedException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MachineTypesTest {
+
+  record Items<T>(List<T> items) {}
+
+  static class Log<T> extends RecordMachine<Items<T>, T, List<T>> {
+    Log() {
+      super(new Items<>(List.of()));
+    }
+
+    @Override
+    public List<T> apply(T command, Moment at) {
+      state().items().add(command);
+      return state().items();
+    }
+  }
+
+  static class Prices extends Log<BigDecimal> {}
+
+  @Test
+  void areFoundThroughGenericAndPlainClassesInBetween() {
+    Prices prices = new Prices() {};
+    Codec<List<BigDecimal>> results = prices.service().replies();
+
+    List<BigDecimal> result = prices.apply(new BigDecimal("1.50"), new Moment(1, 0));
+
+    assertThat(results.decode(ByteBuffer.wrap(results.encode(result))))
+        .containsExactly(new BigDecimal("1.50"));
+  }
+
+  @Test
+  void anOpenTypeIsRefusedWithTheWayOut() {
+    assertThatThrownBy(() -> new Log<String>().service())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("Log leaves a type open", "Items<T>", "anonymous class");
+  }
+
+  @Test
+  void eventsOfAnotherTypeAreRefused() {
+    assertThatThrownBy(() -> new Prices().service(Long.class)).hasMessageContaining("eventType()");
+  }
+
+  /** Sessions keep these bytes in snapshots, and clients read them. */
+  @Test
+  void aRefusalKeepsItsBytes() {
+    Codec<Object> replies = ReplyCodec.around(Codec.of(any -> new byte[0], any -> ""));
+    byte[] stored = HexFormat.of().parseHex("ff474f4e4520c3a92078");
+
+    assertThat(replies.encode(new RefusedException("é x").withCode("GONE"))).isEqualTo(stored);
+    assertThat((RefusedException) replies.decode(ByteBuffer.wrap(stored)))
+        .hasMessage("é x")
+        .returns("GONE", RefusedException::code);
+    assertThat(replies.decode(ByteBuffer.wrap(replies.encode(RefusedException.denied("no")))))
+        .isInstanceOfSatisfying(RefusedException.class, it -> assertThat(it.isDenied()).isTrue());
+  }
+}

@@ -1,0 +1,230 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.replica.Shop.Command;
+import io.github.multipaxos.replica.Shop.Deliver;
+import io.github.multipaxos.replica.Shop.Reply;
+import io.github.multipaxos.replica.Shop.Sell;
+import io.github.multipaxos.replica.Shop.State;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReplicaTest {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private IntFunction<Shop> machines = id -> new Shop();
+  private final Cluster cluster = new Cluster();
+
+  private final class Cluster extends ClusterFixture<Replica<State, Command, Reply<Set<String>>>> {
+    @Override
+    protected Replica<State, Command, Reply<Set<String>>> launch(
+        int id, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
+      return Replica.start(machines.apply(id), place);
+    }
+
+    @Override
+    protected PaxosNode<?, ?> nodeOf(Replica<State, Command, Reply<Set<String>>> member) {
+      return member.node();
+    }
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private Reply<Set<String>> propose(Command command) {
+    return cluster.member(1).propose(command).join();
+  }
+
+  private void found() {
+    cluster.found(3);
+    cluster.elect(1);
+  }
+
+  @Test
+  void aPlainMapKeepsItsOrderThroughASnapshot() {
+    found();
+    for (String item : List.of("pear", "apple", "zucchini", "fig", "a")) {
+      propose(new Deliver(item, 1));
+    }
+    cluster.caughtUp(2).snapshot().join();
+    cluster.stop(2);
+    cluster.start(2);
+    cluster.elect(2);
+
+    List<String> live = cluster.member(1).read(it -> List.copyOf(it.stock().keySet())).join();
+    assertThat(live).endsWith("pear", "apple", "zucchini", "fig", "a");
+    assertThat(cluster.member(2).propose(new Sell("fig")).join().value())
+        .containsExactlyElementsOf(live);
+  }
+
+  @Test
+  void theLiveStateReachesNoCaller() throws Exception {
+    found();
+    var replica = cluster.member(1);
+    Set<String> result = propose(new Sell("salt")).value();
+    Set<String> inSession = replica.client().exec(new Sell("flour")).get().value();
+    Set<String> view = replica.read(it -> it.stock().keySet()).get();
+    State whole = replica.read(it -> it).get();
+
+    propose(new Deliver("pear", 1));
+
+    assertThat(List.of(result, inSession, view, whole.stock().keySet()))
+        .allSatisfy(it -> assertThat(it).containsExactlyInAnyOrder("salt", "flour", "yeast"));
+    assertThatThrownBy(() -> replica.read(it -> it.sold().stream()).get())
+        .hasMessageContaining("Stream");
+  }
+
+  @Test
+  void aRefusalFailsOnlyItsCallerOnEveryPath() throws Exception {
+    found();
+    var replica = cluster.member(2);
+    int port = Loopback.freePort();
+    cluster.own(ClientServer.builder(replica.endpoint()).port(port).start());
+    var remote =
+        cluster.own(RemoteClient.builder(new Shop().service()).seeds("127.0.0.1:" + port).start());
+    Sell sell = new Sell("crème brûlée");
+
+    for (CompletableFuture<?> refused :
+        List.of(
+            replica.propose(sell),
+            replica.client().exec(sell, PATIENCE),
+            replica.client().session().exec(sell, PATIENCE),
+            remote.exec(sell, PATIENCE))) {
+      assertThatThrownBy(refused::get)
+          .cause()
+          .hasMessage("crème brûlée is sold out")
+          .isInstanceOfSatisfying(
+              RefusedException.class, it -> assertThat(it.code()).isEqualTo("SOLD_OUT"));
+    }
+    assertThat(remote.exec(new Sell("yeast"), PATIENCE).get().count()).isEqualTo(2);
+    assertThatThrownBy(() -> remote.query(sell).get()).hasMessageContaining("override query()");
+  }
+
+  @Test
+  void anotherExceptionStopsTheNodeAndNamesTheWayOut() throws Exception {
+    cluster.found(1);
+
+    assertThatThrownBy(() -> propose(new Shop.Crash()));
+
+    assertThat(cluster.member(1).awaitStop().orElseThrow())
+        .contains("ArithmeticException: a bug", "RefusedException");
+  }
+
+  @Test
+  void needsNoSessionSoThatAnIdleClusterWritesNothing() throws Exception {
+    found();
+    propose(new Sell("salt"));
+
+    assertThat(cluster.member(1).endpoint().sessions().get()).isZero();
+  }
+
+  @Test
+  void warnsOfAHashCollectionThatApplyCreates() {
+    found();
+    propose(new Deliver("pear", 1));
+    assertThat(cluster.node(1).details().warnings()).isEmpty();
+
+    propose(new Shop.Tag("pear", "ripe"));
+    propose(new Shop.Tag("pear", "green"));
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> {
+              passTime();
+              assertThat(cluster.node(1).details().warnings())
+                  .singleElement()
+                  .returns(NodeWarning.UNORDERED_STATE, NodeWarning::code)
+                  .satisfies(it -> assertThat(it.message()).contains("tags", "HashSet"));
+            });
+  }
+
+  private void passTime() {
+    cluster.stepClocks(Duration.ofSeconds(1));
+    cluster.caughtUp(1);
+    for (int i = 0; i < 64; i++) {
+      cluster.member(1).tick().join();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 5_000})
+  void aStateThatDiffersStopsItsReplicaThoughAllResultsAreEqual(int items) {
+    machines = id -> id == 3 ? new Forgetful() : new Shop();
+    found();
+    propose(new Shop.Fill(items));
+    propose(new Sell("salt"));
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              passTime();
+              return cluster.node(3).status().failure().isPresent();
+            });
+
+    assertThat(cluster.node(3).status().failure().orElseThrow()).contains("in the digest");
+    assertThat(List.of(cluster.node(1), cluster.node(2)))
+        .extracting(it -> it.status().failure())
+        .containsOnly(Optional.empty());
+  }
+
+  private static final class Forgetful extends Shop {
+    @Override
+    public Reply<Set<String>> apply(Command command, Moment at) {
+      Reply<Set<String>> reply = super.apply(command, at);
+      state().sold().clear();
+      return reply;
+    }
+  }
+
+  @Test
+  void replicasWithDifferentSamplesOfALargeStateGoOn() {
+    found();
+    propose(new Shop.Fill(40_000)); // a period of four seconds
+    List<Integer> counts = new ArrayList<>();
+    for (int round = 0; round < 12; round++) {
+      int restarted = 2 + round % 2;
+      if (round % 3 == 0) {
+        cluster.caughtUp(restarted).snapshot().join();
+      }
+      cluster.stop(restarted);
+      counts.add(propose(new Deliver("pear", 1)).count());
+      cluster.start(restarted);
+      passTime();
+    }
+
+    cluster.elect(1);
+    for (int id = 1; id <= 3; id++) {
+      Map<String, Integer> stock = cluster.member(id).read(State::stock).join();
+      assertThat(stock).containsEntry("pear", counts.size());
+      assertThat(cluster.node(id).status().failure()).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.client.RefusedException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TestClusterTest {
+
+  record State(Map<String, String> values, TreeSet<String> sorted, Timers<String> timers) {}
+
+  /** Makes the mistake that the command names. */
+  static final class Careless extends RecordMachine<State, String, Integer> {
+    private int calls;
+
+    Careless() {
+      super(new State(Map.of(), new TreeSet<>(), new Timers<>()));
+    }
+
+    @Override
+    public Integer apply(String command, Moment at) {
+      calls++;
+      Map<String, String> values = state().values();
+      switch (command) {
+        case "clock" -> values.put("when", Long.toString(System.currentTimeMillis()));
+        case "random" -> values.put("id", UUID.randomUUID().toString());
+        case "field" -> {
+          return calls;
+        }
+        case "late refusal" -> {
+          values.put("half", "done");
+          throw new RefusedException("no");
+        }
+        case "event" -> publish("key", UUID.randomUUID().toString());
+        case "event type" -> publish("key", 5);
+        case "throw" -> throw new IllegalStateException("a bug");
+        case "comparator" ->
+            setState(new State(values, new TreeSet<>(Comparator.reverseOrder()), state().timers()));
+        case "timer" -> state().timers().schedule("tea", at.timeMillis() + 3_600_000);
+        default -> values.put(command, command);
+      }
+      return values.size();
+    }
+
+    @Override
+    public long nextDeadlineMillis() {
+      return state().timers().nextDeadlineMillis();
+    }
+
+    @Override
+    public void onTime(Moment at) {
+      state().timers().pollDue(at).ifPresent(it -> state().sorted().add(it));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "clock, replicas differ after clock, when",
+    "random, replicas differ after random, id",
+    "field, replicas differ after field, in the result",
+    "late refusal, late refusal was refused after a change, half",
+    "event, replicas differ after event, the events differ",
+    "event type, event type would stop, eventType()",
+    "throw, throw would stop, a bug",
+    "comparator, comparator, sorted"
+  })
+  void findsAMistakeWithItsCommandAndPath(String command, String what, String where) {
+    var cluster = TestCluster.start(Careless::new);
+    try {
+      assertThat(cluster.propose("first").join()).isEqualTo(1);
+
+      assertThatThrownBy(() -> cluster.propose(command).join())
+          .hasMessageContainingAll(what, where);
+    } finally {
+      assertThatThrownBy(cluster::close)
+          .isInstanceOf(AssertionError.class)
+          .hasMessageContaining(what);
+    }
+  }
+
+  @Test
+  void findsAChangeInAQuery() {
+    var cluster = TestCluster.start(Careless::new);
+    try {
+      assertThatThrownBy(() -> cluster.read(it -> it.values().put("seen", "yes")).join())
+          .hasMessageContainingAll("a query has changed the state", "seen");
+    } finally {
+      assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void passesACorrectMachineThroughFailuresAndTime() {
+    try (var cluster = TestCluster.start(Careless::new)) {
+      cluster.propose("timer").join();
+      for (String key : List.of("pear", "apple", "fig")) {
+        cluster.propose(key).join();
+      }
+      cluster.kill(1);
+      assertThat(cluster.read(State::sorted).join()).isEmpty();
+
+      cluster.advanceTime(Duration.ofHours(2));
+      cluster.restart(1);
+
+      State state = cluster.read(it -> it).join();
+      assertThat(state.sorted()).containsExactly("tea");
+      assertThat(state.values().keySet()).containsExactly("pear", "apple", "fig");
+    }
+  }
+}
