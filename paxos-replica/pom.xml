@@ -36,8 +36,13 @@
       <!-- For TestCluster. The test kit cannot have that class: the client's tests depend on it. -->
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
-      <scope>compile</scope>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- The compiler needs it to read the module of the test kit. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
