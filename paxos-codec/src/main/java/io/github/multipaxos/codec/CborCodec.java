@@ -49,6 +49,10 @@ import java.util.function.Function;
  * time, and be on the class path then. Those of JetBrains, Android and Lombok are not retained: add
  * JSpecify's, or use {@code Optional}.
  *
+ * <p><b>Kotlin.</b> A data class with {@code JvmRecord} is a record, and an {@code object} is one
+ * without components. A type with a question mark is nullable. A default argument does not apply to
+ * stored values: add {@link DefaultValue}.
+ *
  * <p><b>Changing the classes.</b> Commands in the log must stay readable. The bytes contain the
  * simple names of records, components and enum constants, so these changes are safe:
  *

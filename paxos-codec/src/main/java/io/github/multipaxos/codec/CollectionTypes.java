@@ -120,7 +120,9 @@ final class CollectionTypes {
     if (order == KeyOrder.NATURAL && !Comparable.class.isAssignableFrom(keys)) {
       throw TypeResolver.rejected(
           place,
-          "a comparator cannot be stored, so " + keys.getSimpleName() + " must be Comparable");
+          "a comparator cannot be stored, so "
+              + keys.getSimpleName()
+              + " must be Comparable; implement that, or declare a LinkedHashMap or LinkedHashSet");
     }
     return stored;
   }

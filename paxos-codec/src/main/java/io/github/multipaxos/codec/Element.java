@@ -17,7 +17,9 @@ record Element(StoredType type, Nulls nulls) {
     /** In results, events and states. */
     UNDECLARED,
     /** Also in commands. */
-    DECLARED;
+    DECLARED,
+    /** As declared, but results, events and states store it, as they did before it was seen. */
+    KOTLIN;
 
     static Nulls of(Declared type) {
       if (type.raw().isPrimitive()) {
@@ -28,7 +30,7 @@ record Element(StoredType type, Nulls nulls) {
   }
 
   boolean isDeclared() {
-    return nulls == Nulls.DECLARED;
+    return nulls == Nulls.DECLARED || nulls == Nulls.KOTLIN;
   }
 
   /** Returns whether the place takes a null in this kind of value. */

@@ -95,7 +95,8 @@ record RecordField(
     String outer = path.moveTo(place);
     path.onNull();
     path.moveTo(outer);
-    return whenMissing == null && (element.isDeclared() || path.isDigest()) ? null : NULL;
+    boolean isImplied = element.nulls() == Element.Nulls.DECLARED || !path.hasNulls();
+    return whenMissing == null && (isImplied || path.isDigest()) ? null : NULL;
   }
 
   /** Returns {@link #whenMissing}, but never the same mutable collection twice. */

@@ -1,8 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.TypeGraph;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
+import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +18,8 @@ final class RecordType implements StoredType {
   /** The position of a component that the record had in an earlier release. */
   private static final int REMOVED = -1;
 
-  private final Constructor<?> constructor;
+  private final Class<?> type;
+  private final MethodHandle constructor;
   private final RecordField[] fields;
   private final Map<String, Integer> positionByName = new HashMap<>();
   private final String use;
@@ -29,12 +29,20 @@ final class RecordType implements StoredType {
   /**
    * Creates the stored form of a record.
    *
-   * @param constructor the canonical constructor, which must be accessible
+   * @param constructor takes the components, and returns the value
    * @param components the components, with different names
    * @param removed the names of components that are ignored
    */
-  RecordType(Constructor<?> constructor, List<RecordField> components, Collection<String> removed) {
-    this.constructor = constructor;
+  RecordType(
+      Class<?> type,
+      MethodHandle constructor,
+      List<RecordField> components,
+      Collection<String> removed) {
+    this.type = type;
+    this.constructor =
+        constructor
+            .asType(constructor.type().generic())
+            .asSpreader(Object[].class, components.size());
     fields = components.toArray(new RecordField[0]);
     // The order of the bytes, so that it does not depend on the order in the class.
     Arrays.sort(fields, Comparator.comparing(RecordField::encodedName, Arrays::compareUnsigned));
@@ -47,6 +55,11 @@ final class RecordType implements StoredType {
       usesWithout[i] = TypeGraph.useWithout(typeName(), fields[i].name());
     }
     removed.forEach(name -> positionByName.put(name, REMOVED));
+    if (Kotlin.hasCompiled(type)) { // earlier releases of the library did not see its StoredNames
+      for (int i = 0; i < fields.length; i++) {
+        positionByName.putIfAbsent(fields[i].accessor().getName(), i);
+      }
+    }
   }
 
   @Override
@@ -145,25 +158,22 @@ final class RecordType implements StoredType {
   }
 
   private String typeName() {
-    return constructor.getDeclaringClass().getSimpleName();
+    return type.getSimpleName();
   }
 
   private Object create(Object[] values, ValuePath path) {
     try {
-      return constructor.newInstance(values);
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
+      return (Object) constructor.invokeExact(values);
+    } catch (Error e) {
+      throw e;
+    } catch (Throwable e) {
       throw path.error(
           "the constructor of "
               + typeName()
               + " rejects the stored values: "
-              + e.getCause()
+              + e
               + "; it must accept everything that it ever accepted",
-          e.getCause());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the constructor was checked when the codec was created", e);
+          e);
     }
   }
 

@@ -61,7 +61,8 @@ record ScalarType<T>(
     try {
       return parser.apply(text);
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw new IllegalArgumentException("not a valid " + type.getSimpleName(), e);
+      throw new IllegalArgumentException(
+          "not a valid " + type.getSimpleName() + "; write it as its toString() does", e);
     }
   }
 

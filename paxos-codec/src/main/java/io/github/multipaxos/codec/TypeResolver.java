@@ -2,8 +2,12 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.watch.Feed;
+import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -29,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeResolver {
 
-  private static final String SUPPORTED =
-      "; use one that the Javadoc of CborCodec lists, or pass a Converter for it";
+  private static final String NO_VARIANT =
+      "it is not a record, an enum or a sealed interface of these; ";
 
   /** Only a type whose arguments grow with each level of itself reaches this. */
   private static final int MAX_ARGUMENT_DEPTH = 12;
@@ -220,8 +224,11 @@ final class TypeResolver {
 
   private StoredType create(Declared declared, String place) {
     Class<?> type = declared.raw();
+    Field instance = Kotlin.instance(type);
     if (type.isRecord()) {
       return recordType(declared);
+    } else if (instance != null) {
+      return objectType(instance);
     } else if (type.isEnum()) {
       return enumType(type);
     } else if (isSealed(type)) {
@@ -238,7 +245,11 @@ final class TypeResolver {
               + " is not a definite class; name the type arguments where the generic type is used,"
               + " as in Result<String>, and pass such a type to CborCodec.ofType");
     }
-    throw rejected(place, "the type " + type.getTypeName() + " is not supported" + SUPPORTED);
+    String problem =
+        place.equals(type.getSimpleName())
+            ? NO_VARIANT
+            : "the type " + type.getTypeName() + " is not supported; ";
+    throw rejected(place, problem + WayOut.of(declared));
   }
 
   private VariantType variants(Declared type) {
@@ -265,7 +276,11 @@ final class TypeResolver {
             "it has the same stored name as " + other.raw().getName() + addStoredName());
       }
     } else {
-      throw rejected(type.getName(), "it is not a record, an enum or a sealed interface of these");
+      throw rejected(
+          type.getName(),
+          NO_VARIANT
+              + WayOut.ofOwn(type)
+              + ", or make it a final class and pass a Converter for it");
     }
   }
 
@@ -277,6 +292,7 @@ final class TypeResolver {
   private boolean isVariant(Class<?> type) {
     return type.isRecord()
         || type.isEnum()
+        || Kotlin.instance(type) != null
         || (converters.containsKey(type) && Modifier.isFinal(type.getModifiers()));
   }
 
@@ -311,11 +327,30 @@ final class TypeResolver {
           type == BareType.Value.class
               ? declared.arguments().get(0).raw().getSimpleName()
               : type.getSimpleName() + "." + components[i].getName();
-      String name = storedName(components[i], components[i].getName());
+      String name = storedName(annotated(components[i], StoredName.class), components[i].getName());
       addName(names, name, place);
       fields.add(field(components[i], declared, i, name, place));
     }
-    return new RecordType(constructor(type), fields, removed);
+    try {
+      MethodHandle constructor = MethodHandles.lookup().unreflectConstructor(constructor(type));
+      return new RecordType(type, constructor.asFixedArity(), fields, removed);
+    } catch (IllegalAccessException e) {
+      throw closed(type);
+    }
+  }
+
+  /** An object of Kotlin is stored as a record without components. */
+  private static StoredType objectType(Field instance) {
+    Class<?> type = instance.getType();
+    try {
+      if (instance.trySetAccessible()) {
+        MethodHandle constant = MethodHandles.constant(type, instance.get(null));
+        return new RecordType(type, constant, List.of(), removedFrom(type));
+      }
+      throw closed(type);
+    } catch (IllegalAccessException e) {
+      throw closed(type);
+    }
   }
 
   private static void addName(List<String> names, String name, String place) {
@@ -333,30 +368,41 @@ final class TypeResolver {
   private RecordField field(
       RecordComponent component, Declared owner, int index, String name, String place) {
     Method accessor = accessor(component);
-    Declared declared =
+    Declared inJava =
         Declared.of(component.getGenericType(), component.getAnnotatedType(), owner.variables());
+    Declared declared = Kotlin.withNulls(owner.raw(), index, inJava);
+    // The compiler passes an annotation on to those parts of the record that its targets allow.
+    boolean isAnnotated = Declared.saysNullable(component, accessor, fieldOf(component));
+    Element.Nulls nulls = Element.Nulls.of(isAnnotated ? inJava.nullable() : inJava);
+    if (nulls == Element.Nulls.UNDECLARED && declared.isNullable()) {
+      nulls = Element.Nulls.KOTLIN;
+    }
     OptionalKind optional = OptionalKind.of(declared.raw());
     StoredType type =
         optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
     Object whenMissing = optional == null ? type.empty() : optional.empty();
-    DefaultValue value = component.getAnnotation(DefaultValue.class);
+    DefaultValue value = annotated(component, DefaultValue.class).getAnnotation(DefaultValue.class);
     return new RecordField(
         place,
         index,
         name,
         encoded(name),
         accessor,
-        new Element(type, Element.Nulls.of(isNullable(component) ? declared.nullable() : declared)),
+        new Element(type, nulls),
         optional,
         value == null ? whenMissing : parse(value.value(), type, whenMissing, place));
   }
 
-  /** The compiler passes an annotation on to those parts of the record that its targets allow. */
-  private static boolean isNullable(RecordComponent component) {
+  /** Kotlin puts the annotations of a component only on its field. */
+  private static AnnotatedElement annotated(
+      RecordComponent component, Class<? extends Annotation> annotation) {
+    return component.isAnnotationPresent(annotation) ? component : fieldOf(component);
+  }
+
+  private static Field fieldOf(RecordComponent component) {
     Class<?> owner = component.getDeclaringRecord();
     try {
-      return Declared.saysNullable(
-          component, component.getAccessor(), owner.getDeclaredField(component.getName()));
+      return owner.getDeclaredField(component.getName());
     } catch (NoSuchFieldException e) {
       throw new IllegalStateException(owner + " has no field for a component", e);
     }
@@ -399,6 +445,12 @@ final class TypeResolver {
   }
 
   private static IllegalArgumentException closed(Class<?> type) {
+    if (!TypeResolver.class.getModule().isNamed()) { // then no descriptor can name the codec
+      return rejected(
+          type.getName(),
+          "it is not accessible; start Java with --add-opens %s/%s=ALL-UNNAMED, or pass a Converter for it"
+              .formatted(type.getModule().getName(), type.getPackageName()));
+    }
     return rejected(
         type.getName(),
         "it is not accessible; add 'opens "

@@ -2,11 +2,13 @@ package io.github.multipaxos.codec;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collection;
 import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +54,10 @@ class UnsupportedTypeTest {
 
   record DefaultRecord(@DefaultValue("a") Samples.Point a) {}
 
+  record Some(Collection<String> values) {}
+
+  record Counted(AtomicLong count) {}
+
   interface Open {}
 
   sealed interface WithClass {}
@@ -95,8 +101,18 @@ class UnsupportedTypeTest {
         Arguments.of(BadConstant.class, "@DefaultValue(\"BLUE\"): Color has no constant 'BLUE'"),
         Arguments.of(NeedlessDefault.class, "NeedlessDefault.a: it is empty in older commands"),
         Arguments.of(DefaultRecord.class, "DefaultRecord.a: @DefaultValue(\"a\"): its type cannot"),
-        Arguments.of(Open.class, "Open is not supported"),
-        Arguments.of(Object.class, "the type java.lang.Object is not supported"),
+        Arguments.of(Open.class, "Open: it is not a record, an enum or a sealed interface"),
+        Arguments.of(Object.class, "declare a sealed interface of the records"),
+        Arguments.of(Open.class, "declare it as sealed"),
+        Arguments.of(
+            WithClass.class, "make it a record, or make it a final class and pass a Converter"),
+        Arguments.of(NoRecord.class, "make it a record, or pass a Converter"),
+        Arguments.of(Raw.class, "give it type arguments"),
+        Arguments.of(Generic.class, "as in Result<String>"),
+        Arguments.of(Some.class, "declare it as List, Set"),
+        Arguments.of(Counted.class, "declare the plain value"),
+        Arguments.of(Unordered.class, "or declare a LinkedHashMap"),
+        Arguments.of(OptionalInList.class, "put the Optional into a record"),
         Arguments.of(WithClass.class, "NoRecord: it is not a record"),
         Arguments.of(Twins.class, "it has the same stored name as"),
         Arguments.of(Constants.class, "Constants.B: the stored name 'A' is in use"));
