@@ -20,10 +20,11 @@ public record Versions(int level, int commands) {
    * The newest feature level that this release supports. Level 2 added the application's command
    * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
    * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, level 5 {@linkplain
-   * #hasFileSnapshots snapshots with files}, level 6 {@linkplain #hasNames announced names}, and
-   * level 7 {@linkplain #hasStateChecks checks of the state}.
+   * #hasFileSnapshots snapshots with files}, level 6 {@linkplain #hasNames announced names}, level
+   * 7 {@linkplain #hasStateChecks checks of the state}, and level 8 {@linkplain #hasWideSessions
+   * wide sessions}.
    */
-  public static final int NEWEST_LEVEL = 7;
+  public static final int NEWEST_LEVEL = 8;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -40,6 +41,7 @@ public record Versions(int level, int commands) {
   private static final int FILES_LEVEL = 5;
   private static final int NAMES_LEVEL = 6;
   private static final int STATE_LEVEL = 7;
+  private static final int WIDE_LEVEL = 8;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -112,6 +114,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasStateChecks() {
     return level >= STATE_LEVEL;
+  }
+
+  /**
+   * Returns whether every member of a cluster that uses these versions can read the wide requests
+   * of sessions.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasWideSessions() {
+    return level >= WIDE_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ public final class OwningSessions<C, R>
   private final OwningStateMachine<C, R> machine;
   private final SessionMachine<C, R> sessions;
   private final TreeMap<SessionId, Long> keys = new TreeMap<>();
+  private final transient BiFunction<SessionCommand.Exec<C>, Moment, R> inSession;
   private long sessionMillis;
   private long replicatedMillis;
 
@@ -58,6 +60,7 @@ public final class OwningSessions<C, R>
   public OwningSessions(OwningStateMachine<C, R> machine, Codec<R> results, SessionLimits limits) {
     this.machine = machine;
     this.sessions = new SessionMachine<>(machine, results, limits);
+    this.inSession = (exec, at) -> machine.apply(exec.command(), exec.session(), at);
   }
 
   @Override
@@ -69,28 +72,25 @@ public final class OwningSessions<C, R>
     } catch (RuntimeException | Error e) {
       throw UpkeepFailure.in("onTime()", e);
     }
-    for (SessionId expired : sessions.expire(sessionMillis)) {
-      end(expired, true, at);
+    if (sessionMillis >= sessions.nextExpiryMillis()) {
+      for (SessionId expired : sessions.expire(sessionMillis)) {
+        end(expired, true, at);
+      }
     }
-    SessionCommand<C> command = request.command().orElse(null);
+    SessionCommand<C> command = request.commandOrNull();
     return new SessionResponse<>(
-        at.slot(),
-        command == null ? new SessionReply.KeptAlive<>() : apply(request.key(), command, at));
+        at.slot(), command == null ? new SessionReply.KeptAlive<>() : apply(request, command, at));
   }
 
-  private SessionReply<R> apply(long key, SessionCommand<C> command, Moment at) {
+  private SessionReply<R> apply(SessionRequest<C> request, SessionCommand<C> command, Moment at) {
+    long key = request.key();
     SessionId session = sessionOf(command);
     if (session != null
         && (!Long.valueOf(key).equals(keys.get(session))
             || !(command instanceof SessionCommand.Close || mayRenew(session, at)))) {
       return new SessionReply.Rejected<>(SessionReply.RejectionCause.EXPIRED);
     }
-    SessionReply<R> reply =
-        sessions.apply(
-            command,
-            at,
-            sessionMillis,
-            (exec, moment) -> machine.apply(exec.command(), exec.session(), moment));
+    SessionReply<R> reply = sessions.apply(command, request.isWide(), at, sessionMillis, inSession);
     sessions.evictResultsTo(Math.max(0, machine.maxCachedResultBytes(at)));
     if (reply instanceof SessionReply.Opened<R> opened) {
       keys.put(opened.session(), key);

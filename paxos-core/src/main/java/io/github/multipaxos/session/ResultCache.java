@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Caches the results of all sessions up to a size limit, and evicts the oldest results first,
  * because the clients have most likely received them. After a result is evicted, its session still
  * records that the command was applied.
+ *
+ * <p>A session is charged for {@link SessionLimits#maxInFlightCommands} entries when it is opened.
+ * The further entries of a wide one are charged here, and leave only a bit when they are evicted.
  */
 final class ResultCache {
 
@@ -21,6 +24,7 @@ final class ResultCache {
 
   private long lastNumber;
   private long bytes;
+  private long wideEntries;
 
   ResultCache(SessionLimits limits, long lastNumber) {
     this.limits = limits;
@@ -36,25 +40,32 @@ final class ResultCache {
    *     that a replica whose codec succeeds does not differ
    */
   void put(SessionState session, long sequence, byte @Nullable [] result) {
-    if (result == null) {
-      lastNumber++;
-      restore(session, sequence, 0, null);
-    } else if (result.length > limits.maxResultBytes()) {
-      restore(session, sequence, 0, null);
-    } else {
+    if (result != null && result.length <= limits.maxResultBytes()) {
       restore(session, sequence, ++lastNumber, result);
       evictTo(limits.maxCachedBytes());
+      return;
+    }
+    lastNumber += result == null ? 1 : 0;
+    if (session.results().size() < limits.maxInFlightCommands()) {
+      restore(session, sequence, 0, null);
+    } else {
+      session.forget(sequence);
     }
   }
 
   /** Evicts the oldest results until the others have at most this size. */
   void evictTo(long maxBytes) {
-    while (bytes > maxBytes) {
+    while (bytes + wideEntries * SessionLimits.SEQUENCE_BYTES > maxBytes) {
       Map.Entry<Long, SessionState> listed = byAge.firstEntry();
       SessionResults results = listed.getValue().results();
       int oldest = results.oldest();
       if (oldest >= 0 && results.number(oldest) == listed.getKey()) {
         bytes -= results.evict(oldest);
+        if (wideEntries(results) > 0) {
+          listed.getValue().forget(results.sequence(oldest));
+          results.remove(oldest);
+          wideEntries--;
+        }
         oldest = results.oldest();
       }
       list(listed.getValue(), oldest < 0 ? 0 : results.number(oldest));
@@ -64,6 +75,7 @@ final class ResultCache {
   /** Restores a cached result from a snapshot. */
   void restore(SessionState session, long sequence, long number, byte @Nullable [] result) {
     session.results().add(sequence, number, result);
+    wideEntries += wideEntries(session.results()) > 0 ? 1 : 0;
     if (result != null) {
       bytes += result.length;
       if (session.listedNumber() == 0 || number < session.listedNumber()) {
@@ -82,13 +94,23 @@ final class ResultCache {
 
   /** Removes the results that a session has acknowledged. */
   void removeAcknowledged(SessionState session) {
-    bytes -= session.results().removeThrough(session.acknowledgedThrough());
+    removeThrough(session.results(), session.acknowledgedThrough());
   }
 
   /** Removes the results of a session that has ended. */
   void remove(SessionState session) {
-    bytes -= session.results().removeThrough(Long.MAX_VALUE);
+    removeThrough(session.results(), Long.MAX_VALUE);
     list(session, 0);
+  }
+
+  private void removeThrough(SessionResults results, long sequence) {
+    wideEntries -= wideEntries(results);
+    bytes -= results.removeThrough(sequence);
+    wideEntries += wideEntries(results);
+  }
+
+  private int wideEntries(SessionResults results) {
+    return Math.max(0, results.size() - limits.maxInFlightCommands());
   }
 
   long lastNumber() {

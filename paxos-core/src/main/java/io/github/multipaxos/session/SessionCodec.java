@@ -38,26 +38,30 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
 
   @Override
   public byte[] encode(SessionCommand<C> command) {
-    if (command instanceof Plain<C> plain) {
-      byte[] inner = commands.encode(plain.command());
-      return begin(PLAIN, inner.length).put(inner).array();
-    } else if (command instanceof Open<C> open) {
-      return begin(OPEN, Long.BYTES).putLong(open.ttlMillis()).array();
-    } else if (command instanceof Exec<C> exec) {
-      byte[] inner = commands.encode(exec.command());
-      return put(exec.session(), begin(EXEC, ID_BYTES + 2 * Long.BYTES + inner.length))
-          .putLong(exec.sequence())
-          .putLong(exec.acknowledgedThrough())
-          .put(inner)
-          .array();
-    } else if (command instanceof KeepAlive<C> keepAlive) {
-      return put(keepAlive.session(), begin(KEEP_ALIVE, ID_BYTES)).array();
-    }
-    return put(((Close<C>) command).session(), begin(CLOSE, ID_BYTES)).array();
+    return encode(command, 0).array();
   }
 
-  private static ByteBuffer begin(byte kind, int moreBytes) {
-    return ByteBuffer.allocate(2 + moreBytes).put(VERSION).put(kind);
+  /** Encodes a command behind so many bytes, which the caller fills in. */
+  ByteBuffer encode(SessionCommand<C> command, int offset) {
+    if (command instanceof Plain<C> plain) {
+      byte[] inner = commands.encode(plain.command());
+      return begin(offset, PLAIN, inner.length).put(inner);
+    } else if (command instanceof Open<C> open) {
+      return begin(offset, OPEN, Long.BYTES).putLong(open.ttlMillis());
+    } else if (command instanceof Exec<C> exec) {
+      byte[] inner = commands.encode(exec.command());
+      return put(exec.session(), begin(offset, EXEC, ID_BYTES + 2 * Long.BYTES + inner.length))
+          .putLong(exec.sequence())
+          .putLong(exec.acknowledgedThrough())
+          .put(inner);
+    } else if (command instanceof KeepAlive<C> keepAlive) {
+      return put(keepAlive.session(), begin(offset, KEEP_ALIVE, ID_BYTES));
+    }
+    return put(((Close<C>) command).session(), begin(offset, CLOSE, ID_BYTES));
+  }
+
+  private static ByteBuffer begin(int offset, byte kind, int moreBytes) {
+    return ByteBuffer.allocate(offset + 2 + moreBytes).position(offset).put(VERSION).put(kind);
   }
 
   private static ByteBuffer put(SessionId id, ByteBuffer out) {

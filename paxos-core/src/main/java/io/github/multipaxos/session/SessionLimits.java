@@ -26,6 +26,9 @@ public record SessionLimits(
   /** The approximate overhead of a cached result in bytes, excluding its payload. */
   static final int SEQUENCE_BYTES = 224;
 
+  /** A session needs a bit for each wide command, so eight bytes of {@link #SEQUENCE_BYTES}. */
+  private static final int WIDE_FACTOR = 64;
+
   private static final int MAX_IN_FLIGHT = 1 << 16;
   private static final long MAX_TTL_MILLIS = 3650L * 24 * 60 * 60 * 1000;
 
@@ -97,6 +100,17 @@ public record SessionLimits(
    */
   public long maxSessions() {
     return maxBytes / 2 / sessionBytes(maxInFlightCommands);
+  }
+
+  /**
+   * Returns by how much the sequence number of a {@linkplain SessionRequest#wide wide} request may
+   * exceed the acknowledged one: 64 times {@link #maxInFlightCommands}. Each result of a session
+   * beyond {@code maxInFlightCommands} counts 224 bytes more against {@link #maxCachedBytes}.
+   *
+   * @since 0.1.0
+   */
+  public int maxWideCommands() {
+    return WIDE_FACTOR * maxInFlightCommands;
   }
 
   /** Returns the maximum total size of the stored results of all sessions, in bytes. */

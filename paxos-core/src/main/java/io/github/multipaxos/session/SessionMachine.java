@@ -73,7 +73,7 @@ public final class SessionMachine<C, R>
   @Override
   public SessionReply<R> apply(SessionCommand<C> command, Moment at) {
     table.expire(at.timeMillis());
-    return apply(command, at, at.timeMillis(), withoutSession);
+    return apply(command, false, at, at.timeMillis(), withoutSession);
   }
 
   /** Ends the sessions that have expired at this time of their clock, and returns them. */
@@ -99,6 +99,7 @@ public final class SessionMachine<C, R>
    */
   SessionReply<R> apply(
       SessionCommand<C> command,
+      boolean isWide,
       Moment at,
       long nowMillis,
       BiFunction<Exec<C>, Moment, R> application) {
@@ -107,7 +108,7 @@ public final class SessionMachine<C, R>
     } else if (command instanceof Open<C> open) {
       return open(open, at, nowMillis);
     } else if (command instanceof Exec<C> exec) {
-      return exec(exec, at, nowMillis, application);
+      return exec(exec, isWide, at, nowMillis, application);
     } else if (command instanceof KeepAlive<C> keepAlive) {
       return keepAlive(keepAlive, nowMillis);
     }
@@ -122,7 +123,11 @@ public final class SessionMachine<C, R>
   }
 
   private SessionReply<R> exec(
-      Exec<C> exec, Moment at, long nowMillis, BiFunction<Exec<C>, Moment, R> application) {
+      Exec<C> exec,
+      boolean isWide,
+      Moment at,
+      long nowMillis,
+      BiFunction<Exec<C>, Moment, R> application) {
     SessionState session = table.find(exec.session());
     if (session == null) {
       return refused(RejectionCause.EXPIRED);
@@ -134,11 +139,12 @@ public final class SessionMachine<C, R>
       return refused(RejectionCause.ALREADY_ACKNOWLEDGED);
     }
     int earlier = session.results().indexOf(sequence);
-    if (earlier >= 0) {
+    if (earlier >= 0 || session.hasForgotten(sequence)) {
       StoredResults.current().setRepeated(true);
-      return repeated(session.results().bytes(earlier));
+      return repeated(earlier >= 0 ? session.results().bytes(earlier) : null);
     }
-    if (sequence - session.acknowledgedThrough() > limits.maxInFlightCommands()) {
+    int window = isWide ? limits.maxWideCommands() : limits.maxInFlightCommands();
+    if (sequence - session.acknowledgedThrough() > window) {
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
     R result = application.apply(exec, at);

@@ -18,11 +18,14 @@ public final class SessionRequest<C> {
 
   private static final byte TICK = 1;
   private static final byte COMMAND = 2;
+  private static final byte WIDE = 3;
 
   private final long key;
   private final @Nullable SessionCommand<C> command;
+  private final boolean isWide;
 
-  private SessionRequest(long key, @Nullable SessionCommand<C> command) {
+  private SessionRequest(long key, @Nullable SessionCommand<C> command, boolean isWide) {
+    this.isWide = isWide;
     this.key = key;
     this.command = command;
   }
@@ -34,12 +37,23 @@ public final class SessionRequest<C> {
    *     differs from the one that opened it
    */
   public static <C> SessionRequest<C> of(long key, SessionCommand<C> command) {
-    return new SessionRequest<>(key, Objects.requireNonNull(command, "command"));
+    return new SessionRequest<>(key, Objects.requireNonNull(command, "command"), false);
+  }
+
+  /**
+   * Returns a request whose sequence number may exceed the acknowledged one by {@link
+   * SessionLimits#maxWideCommands}. Propose it only once the cluster {@linkplain
+   * io.github.multipaxos.model.Versions#hasWideSessions can read it}. A retry may have either form.
+   *
+   * @since 0.1.0
+   */
+  public static <C> SessionRequest<C> wide(long key, SessionCommand.Exec<C> command) {
+    return new SessionRequest<>(key, Objects.requireNonNull(command, "command"), true);
   }
 
   /** Returns the request that only moves the clocks. Its reply is {@code KeptAlive}. */
   public static <C> SessionRequest<C> tick() {
-    return new SessionRequest<>(0, null);
+    return new SessionRequest<>(0, null, false);
   }
 
   /** Returns the key of the session. */
@@ -52,9 +66,22 @@ public final class SessionRequest<C> {
     return Optional.ofNullable(command);
   }
 
+  /**
+   * Returns whether this request is {@linkplain #wide wide}.
+   *
+   * @since 0.1.0
+   */
+  public boolean isWide() {
+    return isWide;
+  }
+
+  @Nullable SessionCommand<C> commandOrNull() {
+    return command;
+  }
+
   /** Returns a codec that encodes the application's commands with {@code commands}. */
   public static <C> Codec<SessionRequest<C>> codec(Codec<C> commands) {
-    Codec<SessionCommand<C>> inner = SessionCommand.codec(commands);
+    SessionCodec<C> inner = new SessionCodec<>(commands);
     return new Codec<>() {
       @Override
       public byte[] encode(SessionRequest<C> request) {
@@ -80,29 +107,32 @@ public final class SessionRequest<C> {
       public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
         Function<ByteBuffer, Optional<String>> check = inner.checkAgainst(names);
         return in ->
-            in.get() == -COMMAND
+            hasCommand(in.get())
                 ? check.apply(in.position(in.position() + Long.BYTES))
                 : Optional.empty();
       }
 
       @Override
       public Optional<ByteBuffer> retryKey(ByteBuffer bytes) {
-        return bytes.remaining() > 1 + Long.BYTES && bytes.get() == -COMMAND
+        return bytes.remaining() > 1 + Long.BYTES && hasCommand(bytes.get())
             ? inner.retryKey(bytes.position(bytes.position() + Long.BYTES))
             : Optional.empty();
       }
     };
   }
 
-  private byte[] encode(Codec<SessionCommand<C>> inner) {
+  private static boolean hasCommand(byte first) {
+    return first == -COMMAND || first == -WIDE;
+  }
+
+  private byte[] encode(SessionCodec<C> inner) {
     if (command == null) {
       return new byte[] {(byte) -TICK};
     }
-    byte[] bytes = inner.encode(command);
-    return ByteBuffer.allocate(1 + Long.BYTES + bytes.length)
-        .put((byte) -COMMAND)
-        .putLong(key)
-        .put(bytes)
+    return inner
+        .encode(command, 1 + Long.BYTES)
+        .put(0, (byte) (isWide ? -WIDE : -COMMAND))
+        .putLong(1, key)
         .array();
   }
 
@@ -111,8 +141,8 @@ public final class SessionRequest<C> {
     int kind = -in.get();
     if (kind == TICK) {
       return tick();
-    } else if (kind == COMMAND) {
-      return of(in.getLong(), inner.decode(in.slice()));
+    } else if (kind == COMMAND || kind == WIDE) {
+      return new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
     }
     throw new IllegalArgumentException(
         "the log has a command that is not one of OwningSessions; these need a new cluster, with"
@@ -123,6 +153,7 @@ public final class SessionRequest<C> {
   public boolean equals(@Nullable Object other) {
     return other instanceof SessionRequest<?> that
         && key == that.key
+        && isWide == that.isWide
         && Objects.equals(command, that.command);
   }
 

@@ -23,9 +23,13 @@ final class SessionResults {
   private byte[] @Nullable [] bytes = NO_BYTES;
   private int first;
   private int size;
+  private long newestNumber;
 
   /** Whether a copy uses the same arrays, which must then stay as they are. */
   private boolean isShared;
+
+  /** Whether an older result may follow a newer one, because commands have overtaken each other. */
+  private boolean isMixed;
 
   int size() {
     return size;
@@ -33,6 +37,9 @@ final class SessionResults {
 
   /** Returns the index of a sequence number, or a negative number if it has no result. */
   int indexOf(long sequence) {
+    if (size == 0 || sequence > sequence(size - 1)) {
+      return -size - 1;
+    }
     int found = Arrays.binarySearch(sequences, first, first + size, sequence);
     return found < 0 ? found + first : found - first;
   }
@@ -55,7 +62,9 @@ final class SessionResults {
       reallocate(Math.max(IDLE_CAPACITY, 2 * size));
     }
     int at = first - indexOf(sequence) - 1;
-    for (int i = first + size; i > at; i--) { // none, unless commands have overtaken each other
+    isMixed |= at < first + size || (number != 0 && number < newestNumber);
+    newestNumber = Math.max(newestNumber, number);
+    for (int i = first + size; i > at; i--) {
       sequences[i] = sequences[i - 1];
       numbers[i] = numbers[i - 1];
       bytes[i] = bytes[i - 1];
@@ -77,6 +86,16 @@ final class SessionResults {
     return result == null ? 0 : result.length;
   }
 
+  /** Removes an entry that was evicted. */
+  void remove(int index) {
+    System.arraycopy(sequences, first, sequences, first + 1, index);
+    System.arraycopy(numbers, first, numbers, first + 1, index);
+    System.arraycopy(bytes, first, bytes, first + 1, index);
+    bytes[first++] = null;
+    size--;
+    shrink();
+  }
+
   /** Removes the results up to a sequence number, and returns the bytes freed. */
   long removeThrough(long sequence) {
     long freed = 0;
@@ -87,17 +106,22 @@ final class SessionResults {
     }
     if (size == 0) {
       first = 0;
-      if (sequences.length > IDLE_CAPACITY) {
-        reallocate(IDLE_CAPACITY);
-      }
+      isMixed = false;
     }
+    shrink();
     return freed;
+  }
+
+  private void shrink() {
+    if (sequences.length > Math.max(IDLE_CAPACITY, 3 * size)) {
+      reallocate(Math.max(IDLE_CAPACITY, 2 * size));
+    }
   }
 
   /** Returns the index of the result with the lowest number; -1 if none has bytes. */
   int oldest() {
     int oldest = -1;
-    for (int index = 0; index < size; index++) {
+    for (int index = 0; index < size && (isMixed || oldest < 0); index++) {
       if (number(index) != 0 && (oldest < 0 || number(index) < number(oldest))) {
         oldest = index;
       }

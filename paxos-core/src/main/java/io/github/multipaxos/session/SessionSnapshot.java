@@ -17,6 +17,10 @@ record SessionSnapshot(
     SessionLimits limits, SessionTable.Counters counters, List<SessionState> sessions) {
 
   private static final int FORMAT = 1;
+
+  /** Adds the forgotten commands to each session. Only wide requests, of level 8, lead to it. */
+  private static final int WIDE_FORMAT = 2;
+
   private static final int NO_BYTES = -1;
 
   static SessionSnapshot of(SessionTable table, SessionLimits limits) {
@@ -24,7 +28,8 @@ record SessionSnapshot(
   }
 
   void writeTo(DataOutputStream out) throws IOException {
-    out.writeInt(FORMAT);
+    boolean isWide = sessions.stream().anyMatch(it -> it.forgotten().length > 0);
+    out.writeInt(isWide ? WIDE_FORMAT : FORMAT);
     out.writeLong(limits.maxBytes());
     out.writeInt(limits.maxResultBytes());
     out.writeInt(limits.maxInFlightCommands());
@@ -35,6 +40,11 @@ record SessionSnapshot(
     out.writeInt(sessions.size());
     for (SessionState session : sessions) {
       write(session, out);
+      if (isWide) {
+        byte[] forgotten = session.forgotten();
+        out.writeInt(forgotten.length);
+        out.write(forgotten);
+      }
     }
   }
 
@@ -58,16 +68,19 @@ record SessionSnapshot(
   /** Reads a session table without consuming any bytes after it. */
   static SessionTable read(DataInputStream in, SessionLimits limits) throws IOException {
     int format = in.readInt();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != WIDE_FORMAT) {
       throw new IOException(
-          "session snapshot has format " + format + ", but this release reads only " + FORMAT);
+          "session snapshot has format " + format + ", but this release reads only 1 and 2");
     }
     requireEqual(limitsFrom(in), limits);
     SessionTable table =
         new SessionTable(
             limits, new SessionTable.Counters(in.readLong(), in.readInt(), in.readLong()));
     for (int left = in.readInt(); left > 0; left--) {
-      readSession(in, table);
+      SessionState session = readSession(in, table);
+      if (format == WIDE_FORMAT) {
+        session.setForgotten(readBytes(in, in.readInt()));
+      }
     }
     return table;
   }
@@ -87,7 +100,8 @@ record SessionSnapshot(
     }
   }
 
-  private static void readSession(DataInputStream in, SessionTable table) throws IOException {
+  private static SessionState readSession(DataInputStream in, SessionTable table)
+      throws IOException {
     SessionState session =
         new SessionState(
             new SessionId(in.readLong(), in.readInt()),
@@ -101,6 +115,7 @@ record SessionSnapshot(
       int size = in.readInt();
       table.add(session, sequence, number, size == NO_BYTES ? null : readBytes(in, size));
     }
+    return session;
   }
 
   private static byte[] readBytes(DataInputStream in, int size) throws IOException {

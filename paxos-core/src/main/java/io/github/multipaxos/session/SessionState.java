@@ -1,6 +1,8 @@
 package io.github.multipaxos.session;
 
+import java.util.BitSet;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** The replicated state of one session. */
 final class SessionState {
@@ -11,6 +13,12 @@ final class SessionState {
   private long deadlineMillis;
   private long acknowledgedThrough;
   private long listedNumber;
+
+  /**
+   * The applied commands that have no entry among the results, because only a wide session has room
+   * for those. Bit 0 is the first that is not acknowledged. Null if there are none.
+   */
+  private @Nullable BitSet forgotten;
 
   SessionState(SessionId id, long ttlMillis, long deadlineMillis, long acknowledgedThrough) {
     this.id = id;
@@ -55,9 +63,36 @@ final class SessionState {
     return acknowledgedThrough;
   }
 
-  /** Advances the acknowledged sequence number to {@code throughSequence}; never lowers it. */
+  /** Advances the acknowledged sequence number to a higher one. */
   void acknowledge(long throughSequence) {
-    acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);
+    long more = throughSequence - acknowledgedThrough;
+    acknowledgedThrough = throughSequence;
+    if (forgotten != null) {
+      int length = forgotten.length();
+      forgotten = more < length ? forgotten.get((int) more, length) : null;
+    }
+  }
+
+  /** Notes that an unacknowledged command was applied, although it has no entry. */
+  void forget(long sequence) {
+    if (forgotten == null) {
+      forgotten = new BitSet();
+    }
+    forgotten.set((int) (sequence - acknowledgedThrough - 1));
+  }
+
+  /** Returns whether {@link #forget} was called for an unacknowledged command. */
+  boolean hasForgotten(long sequence) {
+    long bit = sequence - acknowledgedThrough - 1;
+    return forgotten != null && bit < forgotten.length() && forgotten.get((int) bit);
+  }
+
+  byte[] forgotten() {
+    return forgotten == null ? new byte[0] : forgotten.toByteArray();
+  }
+
+  void setForgotten(byte[] bits) {
+    forgotten = bits.length == 0 ? null : BitSet.valueOf(bits);
   }
 
   /** Returns the unacknowledged results. */
@@ -78,6 +113,7 @@ final class SessionState {
   SessionState copy() {
     SessionState copy = new SessionState(id, ttlMillis, deadlineMillis, acknowledgedThrough);
     copy.results = results.copy();
+    copy.setForgotten(forgotten());
     return copy;
   }
 

@@ -20,6 +20,9 @@ final class SessionTable {
   private long lastSlot;
   private int openedInSlot;
 
+  /** The first of the deadlines, which every command asks for. */
+  private long nextExpiryMillis = Long.MAX_VALUE;
+
   private record SessionDeadline(long millis, SessionId session)
       implements Comparable<SessionDeadline> {
     @Override
@@ -51,7 +54,7 @@ final class SessionTable {
 
   /** Removes the sessions that have expired, the earliest deadline first, and returns them. */
   List<SessionId> expire(long nowMillis) {
-    if (deadlines.isEmpty() || deadlines.first().millis() > nowMillis) {
+    if (nextExpiryMillis > nowMillis) {
       return List.of();
     }
     List<SessionId> expired = new ArrayList<>();
@@ -67,7 +70,11 @@ final class SessionTable {
   }
 
   long nextExpiryMillis() {
-    return deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.first().millis();
+    return nextExpiryMillis;
+  }
+
+  private void onDeadlinesChanged() {
+    nextExpiryMillis = deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.first().millis();
   }
 
   /** Opens a session, or returns null if the session limit has been reached. */
@@ -89,6 +96,7 @@ final class SessionTable {
   void add(SessionState session) {
     sessions.put(session.id(), session);
     deadlines.add(deadline(session));
+    onDeadlinesChanged();
   }
 
   /** Restores a cached result from a snapshot. */
@@ -99,6 +107,7 @@ final class SessionTable {
   void close(SessionState session) {
     sessions.remove(session.id());
     deadlines.remove(deadline(session));
+    onDeadlinesChanged();
     cache.remove(session);
   }
 
@@ -108,15 +117,20 @@ final class SessionTable {
   }
 
   void renew(SessionState session, long nowMillis) {
-    deadlines.remove(deadline(session));
-    session.renew(nowMillis);
-    deadlines.add(deadline(session));
+    if (session.deadlineMillis() != SessionState.deadline(nowMillis, session.ttlMillis())) {
+      deadlines.remove(deadline(session));
+      session.renew(nowMillis);
+      deadlines.add(deadline(session));
+      onDeadlinesChanged();
+    }
   }
 
   /** Marks the commands up to {@code throughSequence} as acknowledged and removes their results. */
   void acknowledge(SessionState session, long throughSequence) {
-    session.acknowledge(throughSequence);
-    cache.removeAcknowledged(session);
+    if (throughSequence > session.acknowledgedThrough()) {
+      session.acknowledge(throughSequence);
+      cache.removeAcknowledged(session);
+    }
   }
 
   void putResult(SessionState session, long sequence, byte @Nullable [] result) {

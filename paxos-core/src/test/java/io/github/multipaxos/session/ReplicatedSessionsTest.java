@@ -187,10 +187,10 @@ class ReplicatedSessionsTest {
   @Test
   void areNotRestoredFromANewerFormat() throws IOException {
     byte[] snapshot = new Replicated().snapshot();
-    snapshot[3] = 2;
+    snapshot[3] = 3;
 
     assertThatThrownBy(() -> new Replicated().restore(snapshot))
-        .hasMessage("session snapshot has format 2, but this release reads only 1");
+        .hasMessage("session snapshot has format 3, but this release reads only 1 and 2");
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.github.multipaxos.session.SessionReply.Applied;
 import io.github.multipaxos.session.SessionReply.KeptAlive;
 import io.github.multipaxos.session.SessionReply.Rejected;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
+import io.github.multipaxos.session.SessionReply.ResultDropped;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import java.io.ByteArrayInputStream;
@@ -68,7 +69,7 @@ final class OwningFormats {
   }
 
   static List<Format> all() {
-    return List.of(requests(), snapshot(), hashes());
+    return List.of(requests(), wideRequests(), snapshot(), wideSnapshot(), hashes());
   }
 
   private static int number(String owner, String constant) {
@@ -92,6 +93,41 @@ final class OwningFormats {
             number("OwningSessions", "FORMAT") - OWN_0,
             number("SessionSnapshot", "FORMAT"))
         .example("sessions", () -> Values.bytesOf(filled().snapshot()), OwningFormats::continues);
+  }
+
+  private static Format wideRequests() {
+    return new Format("wide-request", number("SessionCodec", "VERSION"))
+        .value("Exec", SessionRequest.codec(Codec.strings()), wide(500, "once"));
+  }
+
+  private static SessionRequest<String> wide(long sequence, String command) {
+    return SessionRequest.wide(KEY, new Exec<>(FIRST, sequence, 0, command));
+  }
+
+  /** Has results that are too large to store, of more commands than a session has entries for. */
+  private static Format wideSnapshot() {
+    return new Format(
+            "owning-snapshot",
+            number("OwningSessions", "FORMAT") - OWN_0,
+            number("SessionSnapshot", "WIDE_FORMAT"))
+        .example(
+            "wide",
+            () -> {
+              OwningSessions<String, String> machine = filled();
+              for (int sequence = 3; sequence <= 21; sequence += 2) {
+                machine.apply(wide(sequence, "w".repeat(100)), new Moment(42, TIME_MILLIS + 9000));
+              }
+              return Values.bytesOf(machine.snapshot());
+            },
+            snapshot -> {
+              OwningSessions<String, String> machine = empty();
+              machine.restore(new ByteArrayInputStream(snapshot));
+              Moment at = new Moment(43, TIME_MILLIS + 9000);
+
+              assertThat(machine.apply(wide(21, "w"), at).reply()).isEqualTo(new ResultDropped<>());
+              assertThat(machine.apply(wide(20, "x"), at).reply())
+                  .isEqualTo(new Applied<>("a" + "w".repeat(1000) + "x"));
+            });
   }
 
   private static OwningSessions<String, String> empty() {

@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.simulation.suite;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.session.OwningStateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * is applied. It numbers its results, so a result that was computed again differs from the
  * original.
  */
-final class DuplicateDetector implements StateMachine<String, String> {
+final class DuplicateDetector implements OwningStateMachine<String, String> {
 
   private final TreeSet<String> effects = new TreeSet<>();
 

@@ -14,15 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionClient {
 
-  private static final int MAX_IN_FLIGHT = SessionTrial.LIMITS.maxInFlightCommands();
-
   private final long ttlMillis;
+  private final boolean isWide;
+  private final int window;
   private final TreeSet<Long> answered = new TreeSet<>();
   private @Nullable SessionId session;
   private long lastSequence;
   private long acknowledged;
 
-  SessionClient(long ttlMillis) {
+  SessionClient(long ttlMillis, boolean isWide) {
+    this.isWide = isWide;
+    this.window = SessionTrial.LIMITS.maxInFlightCommands() * (isWide ? 8 : 1);
     this.ttlMillis = ttlMillis;
   }
 
@@ -41,7 +43,9 @@ final class SessionClient {
     if (random.chance(0.03)) {
       return new SessionCommand.KeepAlive<>(held);
     }
-    acknowledge(random);
+    if (!isWide || random.chance(0.1)) {
+      acknowledge(random);
+    }
     return exec(held, sequence(random));
   }
 
@@ -58,10 +62,10 @@ final class SessionClient {
   private long sequence(RandomSource random) {
     if (random.chance(0.05)) {
       // any sequence, even one that is rejected
-      return random.between(1, lastSequence + 1 + 2L * MAX_IN_FLIGHT);
+      return random.between(1, lastSequence + 1 + 2L * window);
     }
     boolean hasOpen = lastSequence > acknowledged;
-    boolean mayGoOn = lastSequence - acknowledged < MAX_IN_FLIGHT;
+    boolean mayGoOn = lastSequence - acknowledged < window;
     if (hasOpen && (!mayGoOn || random.chance(0.5))) {
       return random.between(acknowledged + 1, lastSequence);
     }
@@ -69,7 +73,7 @@ final class SessionClient {
   }
 
   private SessionCommand<String> exec(SessionId held, long sequence) {
-    lastSequence = Math.max(lastSequence, Math.min(sequence, acknowledged + MAX_IN_FLIGHT));
+    lastSequence = Math.max(lastSequence, Math.min(sequence, acknowledged + window));
     long reported = Math.min(acknowledged, sequence - 1);
     return new SessionCommand.Exec<>(held, sequence, reported, effect(held, sequence));
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first answer to a session and sequence is the original, whichever client asked and on
  * whichever node; every later answer must be equal. {@link DuplicateDetector} checks that no
- * command is applied twice.
+ * command is applied twice. Even seeds run {@link WideSessions}.
  */
 final class SessionTrial
     implements Trial, RunObserver<SessionCommand<String>, SessionReply<String>> {
@@ -39,11 +39,9 @@ final class SessionTrial
   private static final long TTL_MILLIS = 15_000;
 
   /** Each client has its own time to live, by which it recognises its session. */
-  private final SessionClient[] clients =
-      LongStream.range(0, CLIENTS)
-          .mapToObj(i -> new SessionClient(TTL_MILLIS + i))
-          .toArray(SessionClient[]::new);
+  private final SessionClient[] clients;
 
+  private final boolean isWide;
   private final Map<Long, SentCommand> operations = new HashMap<>();
   private final Map<String, String> originals = new HashMap<>();
   private final Map<SessionId, Long> highestAcknowledged = new HashMap<>();
@@ -57,10 +55,22 @@ final class SessionTrial
 
   SessionTrial(SeedLine line) {
     this.line = line;
+    this.isWide = line.seed() % 2 == 0;
+    this.clients =
+        LongStream.range(0, CLIENTS)
+            .mapToObj(i -> new SessionClient(TTL_MILLIS + i, isWide))
+            .toArray(SessionClient[]::new);
   }
 
   @Override
   public Simulation<?, SessionCommand<String>, SessionReply<String>> simulation() {
+    if (isWide) {
+      return Simulation.of(line.nodes(), WideSessions::new)
+          .commands(SessionCommand.codec(Codec.strings()), this::draw)
+          .digest(WideSessions::digest)
+          .observer(this)
+          .like(line);
+    }
     Map<SessionMachine<String, String>, DuplicateDetector> inner = new HashMap<>();
     return Simulation.of(line.nodes(), () -> machine(inner))
         .commands(SessionCommand.codec(Codec.strings()), this::draw)

@@ -5,6 +5,7 @@ import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.store.StoreSearch;
+import io.github.multipaxos.testkit.simulation.suite.SessionSearch;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
 import java.util.Locale;
@@ -67,6 +68,7 @@ final class Hunt {
     return switch (profile) {
       case IDENTITY -> IdentitySearch.run(seed).failure().map(Throwable::getMessage);
       case STORE -> StoreSearch.run(seed).failure().map(Throwable::getMessage);
+      case "sessions" -> SessionSearch.run(seed);
       case COORDINATION -> coordination().apply(seed);
       case "" -> expected.equals("I25") ? countWork(seed) : run(simulation(expected, tier, seed));
       default -> run(Suite.of(Suite.PROFILES.get(profile).apply(seed)));
