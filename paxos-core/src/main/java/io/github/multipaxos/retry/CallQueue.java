@@ -22,6 +22,9 @@ public final class CallQueue {
 
   private static final int MAX_WAITING = 65_536;
 
+  /** How much later than its deadline a call may expire, because threads reach the lock in turn. */
+  private static final long SLACK_NANOS = 1_000_000;
+
   private final RetryTimer timer;
   private final Supplier<String> timedOut;
 
@@ -32,6 +35,11 @@ public final class CallQueue {
   private final RetryBudget budget;
   private @Nullable RuntimeException closed;
   private boolean isDraining;
+
+  // Ordinary calls whose deadlines are in order share the timer of the first.
+  private @Nullable Registration lineExpiry;
+  private long lineExpiries;
+  private long lastDeadlineNanos;
 
   // Calls are shed in runs. Where they have numbers already, each gap empties the window.
   private boolean hasShedNewcomer;
@@ -145,8 +153,55 @@ public final class CallQueue {
   }
 
   private void await(Call call) {
+    long deadline = call.beganNanos + call.timeoutNanos;
+    long later = ordinary.isEmpty() ? 0 : deadline - lastDeadlineNanos;
     lineOf(call).add(call);
-    call.expiry = timer.schedule(Math.max(0, call.leftNanos(timer.nanos())), () -> expire(call));
+    if (call.isUrgent || later < -SLACK_NANOS) {
+      call.expiry = timer.schedule(Math.max(0, call.leftNanos(timer.nanos())), () -> expire(call));
+      return;
+    }
+    call.expiry = () -> {};
+    lastDeadlineNanos = later >= 0 ? deadline : lastDeadlineNanos;
+    if (lineExpiry == null) {
+      watchLine(call);
+    }
+  }
+
+  private void watchLine(Call first) {
+    long number = ++lineExpiries;
+    lineExpiry =
+        timer.schedule(Math.max(0, first.leftNanos(timer.nanos())), () -> expireLine(number));
+  }
+
+  private void expireLine(long number) {
+    List<Runnable> rejections = new ArrayList<>();
+    synchronized (this) {
+      long now = timer.nanos();
+      while (number == lineExpiries && !ordinary.isEmpty()) {
+        Call first = ordinary.iterator().next();
+        if (first.leftNanos(now) > 0) {
+          watchLine(first);
+        } else {
+          remove(first);
+          RuntimeException why = late(first, now);
+          rejections.add(() -> first.reject(why));
+        }
+      }
+    }
+    rejections.forEach(Runnable::run);
+  }
+
+  /** Takes a call out of its line, and returns whether it was there. */
+  private boolean remove(Call call) {
+    boolean hasWaited = lineOf(call).remove(call);
+    if (call.expiry != null) {
+      call.expiry.close();
+    }
+    if (lineExpiry != null && ordinary.isEmpty()) {
+      lineExpiry.close();
+      lineExpiry = null;
+    }
+    return hasWaited;
   }
 
   private boolean sheds(Call call) {
@@ -178,7 +233,7 @@ public final class CallQueue {
   private void expire(Call call) {
     RuntimeException why;
     synchronized (this) {
-      if (!lineOf(call).remove(call)) {
+      if (!remove(call)) {
         return;
       }
       why = late(call, timer.nanos());
@@ -288,8 +343,7 @@ public final class CallQueue {
       Call call = line.iterator().next();
       Runnable step = stepOf(call);
       if (step != null) {
-        line.remove(call);
-        stopExpiry(call);
+        remove(call);
         return step;
       }
     }
@@ -314,12 +368,6 @@ public final class CallQueue {
     }
     call.startedNanos = now;
     return call.takeRoom() ? () -> call.start(left) : null;
-  }
-
-  private static void stopExpiry(Call call) {
-    if (call.expiry != null) {
-      call.expiry.close();
-    }
   }
 
   /**
@@ -349,9 +397,7 @@ public final class CallQueue {
       closed = why;
       waiting = new ArrayList<>(urgent);
       waiting.addAll(ordinary);
-      waiting.forEach(CallQueue::stopExpiry);
-      urgent.clear();
-      ordinary.clear();
+      waiting.forEach(this::remove);
     }
     waiting.forEach(call -> call.reject(why));
   }

@@ -70,7 +70,7 @@ final class ClientState<C, R, E> {
   private void onReconnect() {
     LiveSession<C, R> last = session;
     if (last != null) {
-      last.renewAtOnce();
+      last.onReconnect();
     }
     context.attempts().onReconnect();
   }

@@ -24,6 +24,8 @@ record Context<C, R, E>(
     AtomicLong undeliveredBytes) {
 
   void onSeen(long slot) {
-    seenSlot.accumulateAndGet(slot, Math::max);
+    if (slot > seenSlot.get()) {
+      seenSlot.accumulateAndGet(slot, Math::max);
+    }
   }
 }

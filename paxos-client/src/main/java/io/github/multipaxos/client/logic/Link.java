@@ -38,6 +38,14 @@ public interface Link<C, R, E> {
   /** Proposes an Open, an Exec, a KeepAlive or a Close. */
   CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout);
 
+  /**
+   * Returns how many commands the member lets a session have in flight now, if those beyond the
+   * session's own window are {@linkplain SessionRequest#wide wide}; 0 if it takes none of these.
+   */
+  default int window() {
+    return 0;
+  }
+
   CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout);
 
   /**

@@ -70,7 +70,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   @Override
   public CompletableFuture<R> exec(C command, Duration timeout) {
-    return Futures.map(state.session().exec(command, timeout), callbacks, Answer::value);
+    return state.session().exec(command, timeout, callbacks, Answer::value);
   }
 
   @Override
@@ -157,7 +157,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
     @Override
     public CompletableFuture<Answer<R>> exec(C command, Duration timeout) {
-      return Futures.map(session.exec(command, timeout), executor, Function.identity());
+      return session.exec(command, timeout, executor, Function.identity());
     }
 
     @Override

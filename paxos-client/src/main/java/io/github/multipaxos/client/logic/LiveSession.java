@@ -9,6 +9,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.OwningSessions;
@@ -22,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -56,6 +59,7 @@ final class LiveSession<C, R> {
   private long renewNotBeforeNanos;
   private volatile String lastFailure = "no member has answered";
   private volatile long ttlNanos;
+  private volatile int granted;
 
   /** When the latest request that renewed the session was sent. */
   private volatile Stamp renewed = new Stamp(0, 0);
@@ -69,17 +73,17 @@ final class LiveSession<C, R> {
   private volatile @Nullable RejectedException otherCluster;
 
   /** A time by both clocks. */
-  private record Stamp(long nanos, long wallNanos) {}
+  record Stamp(long nanos, long wallNanos) {}
 
   /** A response, with the time at which its request was sent. */
-  private record Timed<R>(SessionResponse<R> response, Stamp sent) {}
+  record Timed<R>(SessionResponse<R> response, Stamp sent) {}
 
   LiveSession(Context<C, R, ?> context, ClientOptions options, long key) {
     this.context = context;
     this.key = key;
     this.graceNanos = options.grace().toNanos();
     this.ttlNanos = options.ttl().toNanos();
-    this.commands = new SessionCommands<>(context, this::attempt, () -> lastFailure);
+    this.commands = new SessionCommands<>(context, this, () -> lastFailure);
   }
 
   void open() {
@@ -110,8 +114,9 @@ final class LiveSession<C, R> {
       renewed = timed.sent();
       renewNotBeforeNanos = renewed.nanos();
       leaps = context.clock().onLeap(this::renewAtOnce);
+      granted = opened.maxInFlightCommands();
       id = opened.session();
-      commands.open(opened.session(), opened.maxInFlightCommands());
+      commands.open(opened.session(), granted);
       check();
     }
   }
@@ -128,6 +133,14 @@ final class LiveSession<C, R> {
         },
         failure -> {
           lastFailure = String.valueOf(failure.getMessage());
+          if (Retry.isOverload(failure)
+              && command instanceof SessionCommand.Exec<C> it
+              && isWide(it)) {
+            context
+                .serial()
+                .execute(
+                    () -> commands.window().onOverload(it.sequence(), context.clock().nanos()));
+          }
           result.completeExceptionally(SessionAttempt.failure(failure));
         });
     return result;
@@ -139,12 +152,20 @@ final class LiveSession<C, R> {
 
   private CompletableFuture<SessionResponse<R>> propose(
       SessionCommand<C> command, Duration timeout) {
+    SessionRequest<C> request =
+        command instanceof SessionCommand.Exec<C> exec && isWide(exec)
+            ? SessionRequest.wide(key, exec)
+            : SessionRequest.of(key, command);
     synchronized (sending) {
       RejectedException why = otherCluster;
       return why == null
-          ? context.link().propose(SessionRequest.of(key, command), timeout)
+          ? context.link().propose(request, timeout)
           : CompletableFuture.failedFuture(why);
     }
+  }
+
+  private boolean isWide(SessionCommand.Exec<C> exec) {
+    return exec.sequence() - exec.acknowledgedThrough() > granted;
   }
 
   /** Ends the session. It sends nothing after this call, although another task may be running. */
@@ -155,7 +176,7 @@ final class LiveSession<C, R> {
     context.serial().execute(() -> end(why));
   }
 
-  private CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
+  CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
     RuntimeException ended = end;
     return ended == null
         ? send(command, timeout)
@@ -163,21 +184,8 @@ final class LiveSession<C, R> {
             noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
   }
 
-  /** Sends a command of the open session. Every reply tells whether the session lives. */
-  private CompletableFuture<SessionResponse<R>> attempt(
-      SessionCommand<C> command, Duration timeout) {
-    return Futures.map(
-        sendUnlessEnded(command, timeout),
-        command instanceof SessionCommand.KeepAlive
-            ? context.serial()::executeFirst
-            : context.serial(),
-        timed -> {
-          onReply(timed);
-          return timed.response();
-        });
-  }
-
-  private void onReply(Timed<R> timed) {
+  /** Every reply tells whether the session lives. Called in a serial task. */
+  void onReply(Timed<R> timed) {
     if (timed.response().reply() instanceof SessionReply.Rejected<R> rejected) {
       if (rejected.reason() == SessionReply.RejectionCause.EXPIRED) {
         end(noSession("session " + id + " has expired; what it owned is lost"));
@@ -191,8 +199,13 @@ final class LiveSession<C, R> {
     }
   }
 
+  void onReconnect() {
+    renewAtOnce();
+    context.serial().execute(() -> commands.window().onReconnect());
+  }
+
   /** Renews without waiting for the time, or for a renewal that may be lost. */
-  void renewAtOnce() {
+  private void renewAtOnce() {
     context
         .serial()
         .executeFirst(
@@ -237,9 +250,10 @@ final class LiveSession<C, R> {
     isRenewalDue = false;
     Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
     Futures.when(
-        attempt(new SessionCommand.KeepAlive<>(session), timeout),
+        sendUnlessEnded(new SessionCommand.KeepAlive<>(session), timeout),
         context.serial()::executeFirst,
-        response -> {
+        timed -> {
+          onReply(timed);
           renewals--;
           check();
         },
@@ -313,8 +327,9 @@ final class LiveSession<C, R> {
     return () -> context.serial().execute(() -> listeners.remove(listener));
   }
 
-  CompletableFuture<Answer<R>> exec(C command, Duration timeout) {
-    return commands.add(command, timeout);
+  <T> CompletableFuture<T> exec(
+      C command, Duration timeout, Executor callbacks, Function<Answer<R>, T> view) {
+    return commands.add(command, timeout, callbacks, view);
   }
 
   Optional<SessionId> id() {

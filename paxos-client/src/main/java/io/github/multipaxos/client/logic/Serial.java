@@ -23,6 +23,9 @@ public final class Serial implements Executor {
   /** How many tasks a thread runs that has other work, such as a connection or timers. */
   private static final int INLINE_TASKS = 64;
 
+  /** How many tasks run before callbacks have their turn again. */
+  private static final int RUN_TASKS = 4096;
+
   private final Executor threads;
   private final int inlineTasks;
   private final Queue<Runnable> first = new ConcurrentLinkedQueue<>();
@@ -52,6 +55,26 @@ public final class Serial implements Executor {
   public void execute(Runnable task) {
     tasks.add(task);
     onAdded();
+  }
+
+  /**
+   * Runs a task as {@link #execute} does, but if no thread is at work, on that of the callbacks and
+   * after those that wait. The tasks that come until then make one run with it.
+   */
+  void executeAfter(Callbacks callbacks, Runnable task) {
+    tasks.add(task);
+    if (waiting.getAndIncrement() == 0) {
+      runAfter(callbacks);
+    }
+  }
+
+  private void runAfter(Callbacks callbacks) {
+    callbacks.execute(
+        () -> {
+          if (!run(RUN_TASKS)) {
+            runAfter(callbacks);
+          }
+        });
   }
 
   /** Runs a task ahead of those that wait, except for earlier ones of this method. */

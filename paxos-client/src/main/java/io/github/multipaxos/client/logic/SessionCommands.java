@@ -16,11 +16,13 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionResponse;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,27 +37,38 @@ import org.jspecify.annotations.Nullable;
 final class SessionCommands<C, R> {
 
   private final Context<C, R, ?> context;
-  private final BiFunction<SessionCommand<C>, Duration, CompletableFuture<SessionResponse<R>>>
-      attempt;
+  private final LiveSession<C, R> owner;
   private final CallQueue queue;
-  private final TreeMap<Long, Call> inFlight = new TreeMap<>();
+
+  /** In the order of their numbers, from the first that has not ended. */
+  private final Queue<Call<?>> inFlight = new ArrayDeque<>();
+
   private volatile @Nullable SessionId session;
   private @Nullable RuntimeException closed;
   private Registration giveUp = () -> {};
-  private int window;
+  private CommandWindow window;
   private long next = 1;
 
   /** No command up to this number will be sent again. Read by the threads of retries. */
   private volatile long completedThrough;
 
-  private final class Call extends CallQueue.Call {
+  private final class Call<T> extends CallQueue.Call {
     final C command;
-    final CompletableFuture<Answer<R>> result = new CompletableFuture<>();
+    final long timeoutNanos;
+    final Executor callbacks;
+    final Function<Answer<R>, T> view;
+    final CompletableFuture<T> result = new CompletableFuture<>();
     long sequence;
+    long sentNanos;
+    long endedNanos;
+    boolean hasEnded;
 
-    Call(C command, long timeoutNanos) {
+    Call(C command, long timeoutNanos, Executor callbacks, Function<Answer<R>, T> view) {
       super(queue, timeoutNanos, false); // no command overtakes another of its session
       this.command = command;
+      this.timeoutNanos = timeoutNanos;
+      this.callbacks = callbacks;
+      this.view = view;
     }
 
     @Override
@@ -65,31 +78,48 @@ final class SessionCommands<C, R> {
 
     @Override
     protected boolean takeRoom() {
-      if (session == null || next - completedThrough > window) {
+      sentNanos = context.clock().nanos();
+      if (session == null || !window.admits(next, completedThrough, sentNanos)) {
         return false;
       }
       sequence = next++;
-      inFlight.put(sequence, this);
+      inFlight.add(this);
       return true;
     }
 
     @Override
     protected void start(long leftNanos) {
-      send(this, Objects.requireNonNull(session), sequence, leftNanos);
+      send(this, Objects.requireNonNull(session), leftNanos);
     }
 
     @Override
     protected void reject(RuntimeException why) {
-      result.completeExceptionally(why);
+      fail(why);
+    }
+
+    /** Leaves the thread of the member or the connection at once, with the replies that follow. */
+    void onOutcome(Runnable task) {
+      endedNanos = context.clock().nanos();
+      if (callbacks instanceof Callbacks own) {
+        context.serial().executeAfter(own, task);
+      } else {
+        context.serial().execute(task);
+      }
+    }
+
+    void complete(Answer<R> answer) {
+      Serial.handOver(callbacks, () -> result.complete(view.apply(answer)));
+    }
+
+    void fail(Throwable failure) {
+      Serial.handOver(callbacks, () -> result.completeExceptionally(failure));
     }
   }
 
-  SessionCommands(
-      Context<C, R, ?> context,
-      BiFunction<SessionCommand<C>, Duration, CompletableFuture<SessionResponse<R>>> attempt,
-      Supplier<String> lastFailure) {
+  SessionCommands(Context<C, R, ?> context, LiveSession<C, R> owner, Supplier<String> lastFailure) {
     this.context = context;
-    this.attempt = attempt;
+    this.owner = owner;
+    this.window = new CommandWindow(0, () -> 0, 0);
     this.queue =
         new CallQueue(
             context.attempts(),
@@ -101,59 +131,80 @@ final class SessionCommands<C, R> {
                     : "the command timed out behind earlier commands of this client");
   }
 
-  /** Accepts a command. Called by any thread. */
-  CompletableFuture<Answer<R>> add(C command, Duration timeout) {
+  /**
+   * Accepts a command. Called by any thread.
+   *
+   * @param callbacks completes the future
+   * @param view returns what the caller wants of the answer
+   */
+  <T> CompletableFuture<T> add(
+      C command, Duration timeout, Executor callbacks, Function<Answer<R>, T> view) {
     Objects.requireNonNull(command, "exec(…) needs a command, which is null");
-    Call call = new Call(command, ClientClock.bounded(timeout));
-    context
-        .serial()
-        .execute(
-            () -> {
-              if (!call.isWithdrawn()) {
-                queue.add(call);
-              }
-            });
+    Call<T> call = new Call<>(command, ClientClock.bounded(timeout), callbacks, view);
+    Runnable enter =
+        () -> {
+          if (!call.isWithdrawn()) {
+            queue.add(call);
+          }
+        };
+    if (callbacks instanceof Callbacks own && own.hasWaiting()) {
+      context.serial().executeAfter(own, enter); // or one round would become two
+    } else {
+      context.serial().execute(enter);
+    }
     return call.result;
   }
 
-  void open(SessionId session, int window) {
+  void open(SessionId session, int granted) {
+    this.window = new CommandWindow(granted, context.link()::window, context.clock().nanos());
     this.session = session;
-    this.window = window;
     queue.drain();
   }
 
-  private void send(Call call, SessionId id, long sequence, long leftNanos) {
-    Retry<SessionResponse<R>> retry =
+  CommandWindow window() {
+    return window;
+  }
+
+  private void send(Call<?> call, SessionId id, long leftNanos) {
+    Retry<LiveSession.Timed<R>> retry =
         context
             .attempts()
             .begin(
                 timeout ->
-                    attempt.apply(
-                        new SessionCommand.Exec<>(id, sequence, completedThrough, call.command),
+                    owner.sendUnlessEnded(
+                        new SessionCommand.Exec<>(
+                            id, call.sequence, completedThrough, call.command),
                         timeout),
                 leftNanos,
                 call);
     Futures.when(
         retry.outcome(),
-        context.serial(),
-        response -> {
+        call::onOutcome,
+        timed -> {
+          owner.onReply(timed);
+          SessionResponse<R> response = timed.response();
+          window.onReply(
+              call.sequence, call.endedNanos - call.sentNanos, call.timeoutNanos, call.endedNanos);
           onCompleted(call, null);
           OutcomeUnknownException lost = LostResults.failureOf(response.reply());
           if (lost != null) {
-            call.result.completeExceptionally(lost);
+            call.fail(lost);
           } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
             if (applied.result() instanceof RefusedException refusal) {
-              call.result.completeExceptionally(refusal);
+              call.fail(refusal);
             } else {
-              call.result.complete(new Answer<>(applied.result(), response.slot()));
+              call.complete(new Answer<>(applied.result(), response.slot()));
             }
           } else {
-            call.result.completeExceptionally(failureOf(response.reply(), retry.mayBeApplied()));
+            call.fail(failureOf(response.reply(), retry.mayBeApplied()));
           }
         },
         failure -> {
+          if (retry.mayBeApplied()) {
+            window.narrow(call.sequence);
+          }
           onCompleted(call, failure);
-          call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
+          call.fail(retry.mayBeApplied() ? unknown(failure) : failure);
         });
   }
 
@@ -177,9 +228,11 @@ final class SessionCommands<C, R> {
         .withCodeOf(last);
   }
 
-  private void onCompleted(Call call, @Nullable Throwable failure) {
-    inFlight.remove(call.sequence);
-    completedThrough = inFlight.isEmpty() ? next - 1 : inFlight.firstKey() - 1;
+  private void onCompleted(Call<?> call, @Nullable Throwable failure) {
+    call.hasEnded = true;
+    while (!inFlight.isEmpty() && inFlight.element().hasEnded) {
+      completedThrough = inFlight.remove().sequence;
+    }
     if (inFlight.isEmpty()) {
       giveUp.close();
     }
@@ -207,7 +260,7 @@ final class SessionCommands<C, R> {
   void close(RuntimeException why) {
     closed = why;
     queue.close(why);
-    List<Call> sent = List.copyOf(inFlight.values());
+    List<Call<?>> sent = inFlight.stream().filter(call -> !call.hasEnded).toList();
     if (!sent.isEmpty()) {
       Throwable failure =
           unknown(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply has come"));
@@ -216,7 +269,14 @@ final class SessionCommands<C, R> {
               .clock()
               .after(
                   Attempts.MAX_ATTEMPT_NANOS,
-                  () -> sent.forEach(call -> call.result.completeExceptionally(failure)));
+                  () ->
+                      context
+                          .serial()
+                          .execute(
+                              () ->
+                                  sent.stream()
+                                      .filter(call -> !call.hasEnded)
+                                      .forEach(call -> call.fail(failure))));
     }
   }
 }

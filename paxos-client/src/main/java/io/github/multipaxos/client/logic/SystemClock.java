@@ -54,7 +54,7 @@ public final class SystemClock implements ClientClock {
   public Executor callbacks(Executor executor) {
     Executor own = signals();
     if (executor.equals(Daemons.POOL)) {
-      return own;
+      return new Callbacks(own, this);
     }
     Serial inOrder = new Serial(own);
     return task ->

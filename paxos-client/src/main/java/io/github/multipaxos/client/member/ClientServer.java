@@ -130,11 +130,11 @@ public final class ClientServer implements AutoCloseable {
     private boolean acceptsCertificates;
     private int connections = 16_384;
     private int payloadBytes = 1 << 20;
-    private int requestsEach = 256;
+    private int requestsEach = Limits.DEFAULT_REQUESTS_EACH;
     private int requests = 16_384;
     private long bytesEach = 4 << 20;
     private long bytes = 32 << 20;
-    private int perSecond = 100_000;
+    private int perSecond = 1_000_000;
     private int watchesEach = 1024;
     private int watches = 65_536;
     private Duration handshake = Duration.ofSeconds(10);
@@ -295,7 +295,9 @@ public final class ClientServer implements AutoCloseable {
 
     /**
      * Sets the number of unanswered requests; the defaults are 256 and 16,384. Keep the total, plus
-     * two keep-alives for each connection, below {@link PaxosConfig#maxPendingOperations}.
+     * two keep-alives for each connection, below {@link PaxosConfig#maxPendingOperations}. Unless
+     * the limit of a connection is below 256, the commands by which a client widens the window of
+     * its session count only against the total, of which they are offered a quarter at most.
      */
     public Builder<C> maxRequestsInFlight(int perConnection, int total) {
       check("maxRequestsInFlight in total", total, 1, Integer.MAX_VALUE);
@@ -317,7 +319,7 @@ public final class ClientServer implements AutoCloseable {
       return this;
     }
 
-    /** Sets the requests and new watches a second of one connection; the default is 100,000. */
+    /** Sets the requests and new watches a second of one connection; the default is 1,000,000. */
     public Builder<C> maxRequestsPerSecond(int perConnection) {
       check("maxRequestsPerSecond", perConnection, 1, 1_000_000_000);
       this.perSecond = perConnection;

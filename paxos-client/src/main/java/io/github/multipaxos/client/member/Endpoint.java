@@ -18,9 +18,7 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,13 +50,15 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   private final Semaphore urgentCommands = new Semaphore(MAX_URGENT);
   private final Semaphore urgentQueries = new Semaphore(MAX_URGENT);
   private final Semaphore upkeep = new Semaphore(MAX_URGENT);
-  private final Map<SessionId, Integer> commandsInNode = new ConcurrentHashMap<>();
+  private final WindowOffer offer;
 
   private Endpoint(
       Service<C, R, E> service,
       ServiceMachine<C, R, E> machine,
       OwningSessions<C, R> sessions,
+      WindowOffer offer,
       PaxosNode<SessionRequest<C>, SessionResponse<R>> node) {
+    this.offer = offer;
     this.service = service;
     this.machine = machine;
     this.sessions = sessions;
@@ -90,14 +90,17 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       SessionLimits limits,
       Consumer<PaxosNode.Builder<?, ?>> node)
       throws IOException {
-    OwningSessions<C, R> sessions = new OwningSessions<>(machine, service.replies(), limits);
+    WindowOffer offer = new WindowOffer(limits);
+    OwningSessions<C, R> sessions =
+        new OwningSessions<>(machine, offer.measuringResults(service.replies()), limits);
     var builder =
-        PaxosNode.builder(sessions, SessionRequest.codec(service.requests()))
+        PaxosNode.builder(
+                sessions, SessionRequest.codec(offer.measuringCommands(service.requests())))
             .wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick())
             .feed(machine.feed())
             .cluster(service.name());
     node.accept(builder);
-    return new Endpoint<>(service, machine, sessions, builder.start());
+    return new Endpoint<>(service, machine, sessions, offer, builder.start());
   }
 
   /** Returns the service. */
@@ -148,18 +151,24 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       return isUrgent(request)
           ? passing(upkeep, it -> it.propose(request, timeout))
           : node.propose(request, timeout);
+    } else if (request.isWide() && !offer.hasLevel(node)) { // the client comes from another member
+      return CompletableFuture.failedFuture(
+          Load.overload(
+              "this member takes no wide commands until it has reached level 8; retry after a pause"));
     }
     CompletableFuture<SessionResponse<R>> result =
         isUrgent(request)
             ? passing(urgentCommands, it -> it.propose(request, timeout))
             : node.propose(request, timeout);
     SessionId session = exec.session();
-    commandsInNode.merge(session, 1, Integer::sum);
-    var unused =
-        result.whenComplete(
-            (response, failure) ->
-                commandsInNode.computeIfPresent(session, (id, n) -> n == 1 ? null : n - 1));
+    offer.onProposed(session);
+    var unused = result.whenComplete((response, failure) -> offer.onEnded(session));
     return result;
+  }
+
+  /** Returns how many commands a session may have in flight, if all together may have so many. */
+  int window(int maxCommands) {
+    return offer.window(node, maxCommands);
   }
 
   /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
@@ -178,7 +187,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       return exec.sequence() - 1 == exec.acknowledgedThrough() && service.isUrgent(exec.command());
     }
     return !(command instanceof SessionCommand.Close<C> close
-        && commandsInNode.containsKey(close.session()));
+        && offer.hasCommands(close.session()));
   }
 
   /** Lets a request pass the queue of the node, unless too many of its kind are doing so. */

@@ -67,7 +67,9 @@ final class Gate<C, R, E> {
               throw RefusedException.invalid(
                   "the server does not know this kind of request; upgrade the members first");
         };
-    return SessionRequest.of(key, command);
+    return command instanceof SessionCommand.Exec<C> exec && request.getExec().getIsWide()
+        ? SessionRequest.wide(key, exec)
+        : SessionRequest.of(key, command);
   }
 
   /**

@@ -14,4 +14,14 @@ record Limits(
     int watchesEach,
     int watches,
     Duration handshake,
-    Duration idle) {}
+    Duration idle) {
+
+  static final int DEFAULT_REQUESTS_EACH = 256;
+
+  /** Returns how many wide commands a server takes. A lowered limit of connections allows none. */
+  int wideCommands() {
+    return requestsEach < DEFAULT_REQUESTS_EACH
+        ? 0
+        : Math.min(WindowOffer.MAX_COMMANDS, requests / 4);
+  }
+}

@@ -44,6 +44,11 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
   }
 
   @Override
+  public int window() {
+    return endpoint.window(WindowOffer.MAX_COMMANDS);
+  }
+
+  @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     return endpoint.query(level, query, timeout, Supplier::get);
   }

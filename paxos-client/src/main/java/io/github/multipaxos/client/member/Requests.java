@@ -53,6 +53,10 @@ final class Requests<C, R> {
 
   private int inFlight;
   private int reserved;
+
+  /** What the connection may have in flight besides its limit, once it has sent a wide command. */
+  private int wideRoom;
+
   private long bytes;
 
   Requests(
@@ -133,8 +137,11 @@ final class Requests<C, R> {
         return;
       }
       growTo(request.getExec().getCommand().size() + request.getQuery().getQuery().size());
-      if (inFlight + output.heldReplies() >= limits.requestsEach()) {
-        throw busy("connection", limits.requestsEach() + " requests in flight");
+      if (request.getExec().getIsWide()) {
+        wideRoom = limits.wideCommands();
+      }
+      if (inFlight + output.heldReplies() - wideRoom >= limits.requestsEach()) {
+        throw busy("connection", (limits.requestsEach() + wideRoom) + " requests in flight");
       } else if (!rate.take(nowNanos)) {
         throw busy("connection", limits.perSecond() + " requests a second");
       } else if (!load.requests.take(1)) {
@@ -232,6 +239,7 @@ final class Requests<C, R> {
     } else if (reply instanceof SessionReply.Applied<R> applied) {
       try {
         out.setResult(encode(applied.result()));
+        out.setWindow(gate.endpoint().window(limits.wideCommands()));
       } catch (RejectedException e) {
         out.setResultDropped(Protocol.EMPTY);
       } catch (RefusedException e) {

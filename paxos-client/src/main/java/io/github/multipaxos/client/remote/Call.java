@@ -41,6 +41,8 @@ final class Call<T> {
   final boolean isUrgent;
 
   final boolean isOpen;
+  final boolean isExec;
+  final boolean isWide;
 
   /** Whether its reply is never behind what was seen before it was sent. */
   final boolean isLinearizable;
@@ -64,6 +66,8 @@ final class Call<T> {
     this.isLinearizable =
         !isQuery || request.getQuery().getLevel() == Wire.Query.Level.LINEARIZABLE;
     this.isOpen = request.hasOpen();
+    this.isExec = request.hasExec();
+    this.isWide = request.getExec().getIsWide();
     this.decoder = decoder;
   }
 
@@ -80,6 +84,7 @@ final class Call<T> {
               .setSession(Messages.toWire(exec.session()))
               .setSequence(exec.sequence())
               .setAcknowledgedThrough(exec.acknowledgedThrough())
+              .setIsWide(request.isWide())
               .setCommand(payload));
     } else if (command instanceof SessionCommand.Open<C> open) {
       out.setOpen(Wire.Open.newBuilder().setTtlMillis(open.ttlMillis()));

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.Link;
+import io.github.multipaxos.client.logic.MeanSize;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.session.SessionRequest;
@@ -49,6 +50,8 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
   private final Set<Call<?>> urgent = new LinkedHashSet<>();
   private final Set<RemoteWatch<?>> unplaced = new LinkedHashSet<>();
+  private final MeanSize commands = new MeanSize();
+  private volatile int offered;
   private long waitingBytes;
   private String toldToOpen = "";
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -86,6 +89,12 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     return submit(() -> Call.of(service, request, timeout));
   }
 
+  /** The server learns too late of commands that are larger than the last. */
+  @Override
+  public int window() {
+    return Math.min(offered, commands.fitting(MeanSize.WINDOW_BYTES));
+  }
+
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     return submit(() -> Call.of(service, level, query, timeout));
@@ -94,6 +103,9 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private <T> CompletableFuture<T> submit(Supplier<Call<T>> encoder) {
     int madeIn = era.get();
     Call<T> call = Daemons.callWith(loader, encoder);
+    if (call.isExec) {
+      commands.add(call.size);
+    }
     if (isClosed.get() || !Loops.execute(loop, () -> accept(call, madeIn))) {
       call.fail(closed());
     }
@@ -170,6 +182,9 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     ServerConnection connection = navigator.current();
     if (connection == null) {
       return;
+    }
+    if (offered != connection.window()) {
+      offered = connection.window();
     }
     take(urgent).forEach(call -> send(call, connection));
     take(unplaced).forEach(watch -> watch.moveTo(connection));

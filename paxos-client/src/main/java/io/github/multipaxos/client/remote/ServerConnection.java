@@ -18,6 +18,7 @@ import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +45,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   final Route route;
   final Dial dial;
-  final Map<Long, Call<?>> calls = new HashMap<>();
+  final Map<Long, Call<?>> calls = new LinkedHashMap<>();
   final Map<Long, RemoteWatch<?>> watches = new HashMap<>();
   private final DialOptions options;
   private final Listener listener;
@@ -57,6 +58,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private long lastId;
   private int requests;
   private long bytes;
+  private int window;
 
   /** Hears what happens to connections. */
   interface Listener {
@@ -90,6 +92,11 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   Wire.Welcome welcome() {
     return welcome;
+  }
+
+  /** Returns the window that the server has last offered. */
+  int window() {
+    return window;
   }
 
   @Override
@@ -186,8 +193,8 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   /** What the socket does not take waits outside it, where keep-alives can pass. */
   boolean hasRoomFor(Call<?> call) {
-    return requests == 0
-        || (requests < welcome.getMaxRequests()
+    return (requests == 0 && bytes == 0)
+        || ((call.isWide || requests < welcome.getMaxRequests())
             && bytes + call.size <= welcome.getMaxBytes()
             && isWritable());
   }
@@ -220,7 +227,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   private void count(Call<?> call, int sign) {
     if (!call.isUrgent) {
-      requests += sign;
+      requests += call.isWide ? 0 : sign;
       bytes += (long) sign * call.size;
     }
   }
@@ -238,6 +245,9 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       leaveIfGone(failure);
       call.fail(failure);
     } else {
+      if (call.isExec) {
+        window = reply.getWindow();
+      }
       call.complete(reply);
     }
   }

@@ -77,6 +77,7 @@ final class FakeLink implements Link<String, String, String> {
   boolean hasOtherMembers = true;
   boolean noticesLoss;
   int closes;
+  int window;
 
   private final FakeClock clock;
 
@@ -154,6 +155,11 @@ final class FakeLink implements Link<String, String, String> {
   @Override
   public boolean isUrgent(String request) {
     return request.startsWith("urgent");
+  }
+
+  @Override
+  public int window() {
+    return window;
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,26 +56,7 @@ class ClientOverloadTest {
   private int numbered;
   private long keys;
 
-  private final ClientClock clock =
-      new ClientClock() {
-        @Override
-        public long nanos() {
-          return driver.nanos();
-        }
-
-        @Override
-        public Registration after(long nanos, Runnable task) {
-          AtomicBoolean isClosed = new AtomicBoolean();
-          driver.after(
-              Duration.ofNanos(nanos),
-              () -> {
-                if (!isClosed.get()) {
-                  task.run();
-                }
-              });
-          return () -> isClosed.set(true);
-        }
-      };
+  private final ClientClock clock = new DrivenClock(driver);
 
   private final class Costly implements ServiceMachine<Long, Long, Long> {
     private final Feed<Long> feed = Feed.retaining(1024, event -> 8);

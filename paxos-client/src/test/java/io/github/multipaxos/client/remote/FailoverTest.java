@@ -23,9 +23,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,26 @@ class FailoverTest {
     assertThat(client.session().id()).isEqualTo(session);
     assertThat(List.of(watcher.events(), watcher.events(), watcher.events()))
         .containsExactly(List.of("1"), List.of("2"), List.of("3"));
+  }
+
+  @Test
+  void givesEachCommandOfAWideBurstItsResultAcrossALostConnection() throws Exception {
+    var member = site.single();
+    ClientServer server = site.serve(member);
+    TcpProxy relay = site.own(TcpProxy.to(server.port()));
+    var client = site.own(Site.to(relay.port()).start());
+
+    var sums = IntStream.range(0, 6000).mapToObj(i -> client.exec("add")).toList();
+    get(sums.get(3000));
+    relay.drop(false, true);
+    relay.heal();
+
+    Set<String> distinct = new HashSet<>();
+    for (var sum : sums) {
+      distinct.add(get(sum));
+    }
+    assertThat(distinct).hasSize(6000);
+    assertThat(get(client.query("get")).value()).isEqualTo("6000");
   }
 
   @Test

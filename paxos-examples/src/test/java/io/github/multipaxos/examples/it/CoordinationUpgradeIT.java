@@ -9,6 +9,8 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.examples.compatibility.EarlierRelease;
 import io.github.multipaxos.examples.compatibility.FrozenPrograms;
+import io.github.multipaxos.log.shared.StoredCommands;
+import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -16,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,12 +68,14 @@ class CoordinationUpgradeIT {
         check(clients, cluster.node(1));
         for (KvProcess node : cluster.nodes()) {
           restart(node, CURRENT, clients);
+          burst(node); // a wide command would stop the members of the earlier release
         }
         // Each release reads the locks from a snapshot that the other has written.
         for (Path jar : List.of(earlier, CURRENT)) {
           awaitSnapshot(cluster.node(1));
           restart(cluster.node(1), jar, clients);
         }
+        widenAfterTheUpgrade(cluster, clients);
         call(oldClient, "handOver");
         call(newClient, "handOver");
       } catch (InvocationTargetException e) {
@@ -112,6 +118,55 @@ class CoordinationUpgradeIT {
     node.start();
     node.awaitReady();
     check(clients, node);
+  }
+
+  /** Finalizes the upgrade, and restarts a member from a log with wide commands. */
+  private static void widenAfterTheUpgrade(KvCluster cluster, List<Object> clients)
+      throws Exception {
+    for (KvProcess node : cluster.nodes()) {
+      node.terminate();
+      assertThat(hasWideCommand(node)).isFalse();
+      node.use(CURRENT, "--upgrade-delay", "1s");
+      node.start();
+      node.awaitReady();
+    }
+    KvProcess second = cluster.node(2);
+    Awaitility.await("a wide command in the log")
+        .atMost(LONG.multipliedBy(3))
+        .until(
+            () -> {
+              burst(cluster.node(1));
+              second.terminate();
+              boolean isWide = hasWideCommand(second);
+              second.start();
+              second.awaitReady();
+              return isWide;
+            });
+    check(clients, second);
+  }
+
+  private static void burst(KvProcess node) throws IOException {
+    ClientOptions options = ClientOptions.defaults().withTimeout(LONG);
+    try (Coordination client =
+        Coordination.connect(it -> it.seeds(address(node)).stayWithFirstSeed().options(options))) {
+      var config = client.config(Codec.strings());
+      IntStream.range(0, 500)
+          .mapToObj(i -> config.put("burst/" + i, "x"))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  private static boolean hasWideCommand(KvProcess node) throws IOException {
+    Codec<SessionRequest<byte[]>> codec = SessionRequest.codec(Codec.bytes());
+    boolean[] isFound = {false};
+    StoredCommands.read(
+        node.data(),
+        command -> {
+          isFound[0] = codec.decode(command.buffer()).isWide();
+          return !isFound[0];
+        });
+    return isFound[0];
   }
 
   private static void check(List<Object> clients, KvProcess at) throws Exception {

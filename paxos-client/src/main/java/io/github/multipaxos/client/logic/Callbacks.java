@@ -1,0 +1,122 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Runs the callbacks of a client one after the other on one thread, and takes further threads when
+ * they block or are slow. A thread for each callback would cost more than the command does, and a
+ * burst of results would leave thousands of threads to compete for the cores. Thread-safe.
+ */
+final class Callbacks implements Executor {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.client");
+
+  /** A callback that blocks holds up the others for at most two of these. */
+  static final long CHECK_NANOS = 1_000_000;
+
+  /** Callbacks are slow if fewer than these begin between two checks. */
+  private static final int QUICK_TASKS = 32;
+
+  private static final int MAX_NEW_THREADS = 16;
+
+  private final Executor threads;
+  private final ClientClock clock;
+
+  // The rest is guarded by this.
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+  /** The worker that is relied on. The earlier ones help it when their callbacks have returned. */
+  private @Nullable Worker latest;
+
+  private boolean isWatched;
+  private int waitedAtCheck;
+  private long begunSinceCheck;
+  private int newThreads;
+
+  Callbacks(Executor threads, ClientClock clock) {
+    this.threads = threads;
+    this.clock = clock;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    Worker first = null;
+    synchronized (this) {
+      tasks.add(task);
+      if (latest == null) {
+        first = new Worker();
+        latest = first;
+      } else if (!isWatched) {
+        watch();
+      }
+    }
+    if (first != null) {
+      threads.execute(first);
+    }
+  }
+
+  /** Returns whether callbacks wait, which may well send more commands. */
+  synchronized boolean hasWaiting() {
+    return !tasks.isEmpty();
+  }
+
+  private void watch() {
+    isWatched = true;
+    waitedAtCheck = tasks.size();
+    begunSinceCheck = 0;
+    clock.after(CHECK_NANOS, this::check);
+  }
+
+  private void check() {
+    int count;
+    synchronized (this) {
+      boolean isHeldUp = begunSinceCheck < Math.min(waitedAtCheck, QUICK_TASKS);
+      count = isHeldUp ? Math.min(Math.min(2 * newThreads + 1, MAX_NEW_THREADS), tasks.size()) : 0;
+      newThreads = count;
+      isWatched = false;
+      if (begunSinceCheck > 0 || !tasks.isEmpty()) {
+        watch();
+      }
+    }
+    for (int i = 0; i < count; i++) {
+      Worker more = new Worker();
+      synchronized (this) {
+        latest = more;
+      }
+      threads.execute(more);
+    }
+  }
+
+  private synchronized @Nullable Runnable next(Worker worker) {
+    Runnable task = tasks.poll();
+    if (task != null) {
+      begunSinceCheck++;
+    } else if (latest == worker) {
+      latest = null;
+    }
+    return task;
+  }
+
+  private final class Worker implements Runnable {
+    @Override
+    public void run() {
+      Thread thread = Thread.currentThread();
+      ClassLoader loader = thread.getContextClassLoader();
+      for (Runnable task = next(this); task != null; task = next(this)) {
+        try {
+          task.run();
+        } catch (Exception | Error e) { // even a checked one must not stop the later tasks
+          LOG.error("a callback of a client threw", e);
+        }
+        // No callback inherits what another has done to the thread.
+        Thread.interrupted();
+        thread.setContextClassLoader(loader);
+      }
+    }
+  }
+}

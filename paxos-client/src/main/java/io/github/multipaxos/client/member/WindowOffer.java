@@ -1,0 +1,125 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.logic.MeanSize;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Counts the commands that sessions have in a member, and says how many each may have. Those that
+ * use more than their own window share one budget, which is the smaller, the larger recent commands
+ * and results are. The state machine cannot decide this, because the size of a stored result may
+ * differ between releases. Thread-safe.
+ */
+final class WindowOffer {
+
+  static final int MAX_COMMANDS = 2048;
+
+  /** A lower limit is taken as the wish for few commands in flight. */
+  private static final int MIN_GRANTED = 16;
+
+  /** The status of a node takes longer than a command. */
+  private static final int OFFERS_PER_STATUS = 64;
+
+  private final SessionLimits limits;
+  private final int resultBytes;
+  private final MeanSize commands = new MeanSize();
+  private final MeanSize results = new MeanSize();
+  private final Map<SessionId, Integer> inNode = new ConcurrentHashMap<>();
+  private final AtomicInteger wideSessions = new AtomicInteger();
+  private final AtomicInteger earlyOffers = new AtomicInteger();
+  private volatile boolean hasLevel;
+
+  WindowOffer(SessionLimits limits) {
+    this.limits = limits;
+    this.resultBytes = (int) Math.min(MeanSize.WINDOW_BYTES, limits.maxCachedBytes() / 16);
+  }
+
+  <C> Codec<C> measuringCommands(Codec<C> codec) {
+    return new Measuring<>(codec, commands);
+  }
+
+  <R> Codec<R> measuringResults(Codec<R> codec) {
+    return new Measuring<>(codec.withNulls(), results);
+  }
+
+  /** Returns whether the node knows that all members can read wide requests. */
+  boolean hasLevel(PaxosNode<?, ?> node) {
+    if (!hasLevel && node.status().members().versions().hasWideSessions()) {
+      hasLevel = true;
+    }
+    return hasLevel;
+  }
+
+  /** Returns how many commands a session may have in flight; 0 if none may be wide. */
+  int window(PaxosNode<?, ?> node, int maxCommands) {
+    if (limits.maxInFlightCommands() < MIN_GRANTED
+        || !(hasLevel
+            || (earlyOffers.getAndIncrement() % OFFERS_PER_STATUS == 0 && hasLevel(node)))) {
+      return 0;
+    }
+    return share(maxCommands);
+  }
+
+  int share(int maxCommands) {
+    int fitting = Math.min(commands.fitting(MeanSize.WINDOW_BYTES), results.fitting(resultBytes));
+    int share = Math.min(fitting, maxCommands) / Math.max(1, wideSessions.get());
+    return Math.min(share, limits.maxWideCommands());
+  }
+
+  void onProposed(SessionId session) {
+    if (inNode.merge(session, 1, Integer::sum) == limits.maxInFlightCommands() + 1) {
+      wideSessions.incrementAndGet();
+    }
+  }
+
+  void onEnded(SessionId session) {
+    Integer left = inNode.computeIfPresent(session, (id, count) -> count == 1 ? null : count - 1);
+    if (left != null && left == limits.maxInFlightCommands()) {
+      wideSessions.decrementAndGet();
+    }
+  }
+
+  boolean hasCommands(SessionId session) {
+    return inNode.containsKey(session);
+  }
+
+  private record Measuring<T>(Codec<T> codec, MeanSize sizes) implements Codec<T> {
+    @Override
+    public byte[] encode(T value) {
+      byte[] bytes = codec.encode(value);
+      if (bytes != null) { // the caller names that mistake of a codec
+        sizes.add(bytes.length);
+      }
+      return bytes;
+    }
+
+    @Override
+    public T decode(ByteBuffer bytes) {
+      return codec.decode(bytes);
+    }
+
+    @Override
+    public String describe(T value) {
+      return codec.describe(value);
+    }
+
+    @Override
+    public Set<String> names() {
+      return codec.names();
+    }
+
+    @Override
+    public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+      return codec.checkAgainst(names);
+    }
+  }
+}

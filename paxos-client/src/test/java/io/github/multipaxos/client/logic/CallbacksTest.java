@@ -1,0 +1,94 @@
+package io.github.multipaxos.client.logic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionReply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+
+/** A thread is a task that the test runs. A callback blocks by doing the test's next steps. */
+class CallbacksTest {
+
+  private final Queue<Runnable> threads = new ArrayDeque<>();
+  private final List<Integer> seen = new ArrayList<>();
+  private final FakeClock clock =
+      new FakeClock() {
+        @Override
+        public Executor callbacks(Executor executor) {
+          return callbacks;
+        }
+      };
+  private final Callbacks callbacks = new Callbacks(threads::add, clock);
+
+  @Test
+  void runsQuickCallbacksOnOneThreadAndThenKeepsNoTimer() {
+    for (int i = 0; i < 1000; i++) {
+      callbacks.execute(
+          () -> {
+            seen.add(Thread.currentThread().isInterrupted() ? 1 : 0);
+            Thread.currentThread().interrupt();
+          });
+    }
+
+    threads.remove().run();
+    clock.advance(2);
+
+    assertThat(seen).hasSize(1000).containsOnly(0);
+    assertThat(threads).isEmpty();
+    assertThat(clock.timers()).isZero();
+  }
+
+  @Test
+  void leavesACallbackThatBlocksToItself() {
+    callbacks.execute(
+        () -> {
+          callbacks.execute(() -> seen.add(1));
+          clock.advance(2);
+          threads.remove().run();
+          threads.forEach(Runnable::run);
+          threads.clear();
+          callbacks.execute(() -> seen.add(2));
+          threads.remove().run(); // without a second wait
+          seen.add(3);
+        });
+
+    threads.remove().run();
+
+    assertThat(seen).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void sendsTheCommandsOfOneRoundOfCallbacksTogetherAndALoneOneAtOnce() {
+    FakeLink link = new FakeLink(clock);
+    PaxosClient<String, String, String> client =
+        LinkedClient.start(link, ClientOptions.defaults(), clock, () -> 1);
+    client.session();
+    link.only(SessionCommand.Open.class)
+        .reply(new SessionReply.Opened<>(WithFakeLink.ID, 10_000, 32));
+    Runnable next =
+        () -> {
+          var unused = client.exec("next");
+          seen.add(link.pending(SessionCommand.Exec.class).size());
+        };
+
+    for (int count : List.of(1, 3)) {
+      for (int i = 0; i < count; i++) {
+        var unused = client.exec("first").thenRun(next);
+      }
+      link.pending(SessionCommand.Exec.class)
+          .forEach(it -> it.reply(new SessionReply.Applied<>("done")));
+      threads.remove().run();
+    }
+
+    assertThat(seen).containsExactly(1, 0, 0, 0);
+    assertThat(link.pending(SessionCommand.Exec.class)).hasSize(3);
+    assertThat(threads).isEmpty();
+  }
+}

@@ -1,0 +1,109 @@
+package io.github.multipaxos.client.logic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.session.SessionCommand.Exec;
+import io.github.multipaxos.session.SessionReply.Applied;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CommandWindowTest extends WithFakeLink {
+
+  @BeforeEach
+  void offer() {
+    link.window = 20;
+    open();
+  }
+
+  private List<CompletableFuture<String>> exec(int count, Duration timeout) {
+    return IntStream.range(0, count).mapToObj(i -> client.exec("c", timeout)).toList();
+  }
+
+  /** Answers what is in flight after so long, and returns how much is in flight then. */
+  private int round(long millis) {
+    clock.advance(millis);
+    link.pending(Exec.class).forEach(it -> it.reply(new Applied<>("done")));
+    return link.pending(Exec.class).size();
+  }
+
+  private void widen() {
+    exec(200, MINUTE);
+    assertThat(List.of(round(1), round(1), round(1), round(1))).containsExactly(6, 12, 20, 20);
+  }
+
+  @Test
+  void doublesUpToTheOfferAndMarksWhatIsBeyondTheGrantedWindow() {
+    widen();
+
+    assertThat(link.proposals.subList(1, link.proposals.size()))
+        .allMatch(
+            it ->
+                it.command() instanceof Exec<String> exec
+                    && it.request().isWide()
+                        == (exec.sequence() - exec.acknowledgedThrough() > WINDOW));
+  }
+
+  @Test
+  void followsTheOfferDownToTheGrantedWindow() {
+    widen();
+
+    link.window = 0;
+
+    assertThat(round(1)).isEqualTo(WINDOW);
+  }
+
+  @Test
+  void narrowsWhileRoundsAreSlow() {
+    widen();
+
+    assertThat(List.of(round(220), round(220), round(220), round(150)))
+        .containsExactly(10, 5, 3, 3);
+  }
+
+  @Test
+  void staysBelowAWidthThatTheMemberHasRejected() {
+    widen();
+
+    link.pending(Exec.class)
+        .subList(15, 20)
+        .forEach(it -> it.fail(rejected(RejectionReason.OVERLOADED)));
+
+    assertThat(List.of(round(20), round(1), round(1))).containsExactly(10, 10, 10);
+  }
+
+  @Test
+  void beginsNarrowAfterAPause() {
+    widen();
+    while (round(1) > 0) {
+      clock.advance(1);
+    }
+
+    clock.advance(300);
+    exec(20, MINUTE);
+
+    assertThat(link.pending(Exec.class)).hasSize(WINDOW);
+  }
+
+  @Test
+  void expiresEachWaitingCommandAtItsOwnDeadlineWithOneTimerForThoseInOrder() {
+    exec(WINDOW, MINUTE);
+    int timers = clock.timers();
+    var first = exec(10, Duration.ofMillis(100));
+    var later = exec(10, Duration.ofMillis(200));
+    var early = exec(1, Duration.ofMillis(50));
+    assertThat(clock.timers()).isEqualTo(timers + 2);
+
+    for (var due : List.of(early, first, later)) {
+      clock.advance(due.equals(later) ? 99 : 49);
+      assertThat(due).noneMatch(CompletableFuture::isDone);
+      clock.advance(1);
+      assertThat(due).allMatch(it -> reasonOf(it) == RejectionReason.DEADLINE);
+    }
+    assertThat(clock.timers()).isEqualTo(timers);
+  }
+}

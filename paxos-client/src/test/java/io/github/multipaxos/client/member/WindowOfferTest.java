@@ -1,0 +1,196 @@
+package io.github.multipaxos.client.member;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
+import io.github.multipaxos.watch.Feed;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Bursts at one member in virtual time. A command that is a number asks for so long a result. */
+class WindowOfferTest {
+
+  private static final int GRANTED = SessionLimits.defaults().maxInFlightCommands();
+  private static final Service<String, String, String> SERVICE =
+      Service.of("sizes", Codec.strings(), Codec.strings(), Codec.strings())
+          .withValidator(
+              command -> {
+                if (command.equals("invalid")) {
+                  throw new IllegalArgumentException("is invalid");
+                }
+              });
+
+  private final Driver driver = new Driver();
+  private final List<String> applied = new ArrayList<>();
+  private Endpoint<String, String, String> member;
+  private long slot;
+  private int inSlot;
+  private int mostInASlot;
+
+  private final class Sizes implements ServiceMachine<String, String, String> {
+    private final Feed<String> feed = Feed.retaining(1024, String::length);
+
+    @Override
+    public String apply(String command, Moment at) {
+      applied.add(command);
+      inSlot = at.slot() == slot ? inSlot + 1 : 1;
+      slot = at.slot();
+      mostInASlot = Math.max(mostInASlot, inSlot);
+      return query(command, at);
+    }
+
+    @Override
+    public String query(String query, Moment at) {
+      return Character.isDigit(query.charAt(0)) ? "x".repeat(Integer.parseInt(query)) : query;
+    }
+
+    @Override
+    public Feed<String> feed() {
+      return feed;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return out -> out.write(0);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      in.readAllBytes();
+    }
+  }
+
+  private void start(SessionLimits limits, PaxosConfig config) throws IOException {
+    member =
+        Endpoint.start(
+            SERVICE,
+            new Sizes(),
+            limits,
+            node -> {
+              node.self(1)
+                  .members(DrivenCluster.members(1))
+                  .config(config)
+                  .log(driver.newLog(new MemoryDisk(1)))
+                  .transport(driver.network().newTransport());
+              driver.place(node);
+            });
+    driver.await(member.node().whenReady());
+  }
+
+  private void start() throws IOException {
+    start(SessionLimits.defaults(), PaxosConfig.defaults());
+  }
+
+  private PaxosClient<String, String, String> client() {
+    ClientOptions options = ClientOptions.defaults().withExecutor(Runnable::run);
+    return LinkedClient.start(new LocalLink<>(member), options, new DrivenClock(driver), () -> 1);
+  }
+
+  private List<CompletableFuture<String>> burst(
+      int clients, int count, IntFunction<String> command) {
+    var all = IntStream.range(0, clients).mapToObj(i -> client()).toList();
+    var results =
+        IntStream.range(0, count)
+            .mapToObj(i -> all.get(i % clients).exec(command.apply(i)))
+            .toList();
+    driver.advance(ofSeconds(2));
+    return results;
+  }
+
+  @Test
+  void widensABurstAndKeepsItsOrderAndTheOutcomeOfEachCommand() throws IOException {
+    start();
+    IntFunction<String> command = i -> i % 100 == 99 ? "invalid" : "c" + i;
+
+    var results = burst(1, 3000, command);
+
+    assertThat(mostInASlot).isGreaterThan(8 * GRANTED);
+    for (int i = 0; i < results.size(); i++) {
+      assertThat(results.get(i).exceptionally(it -> it.getClass().getName()))
+          .isCompletedWithValue(i % 100 == 99 ? RefusedException.class.getName() : "c" + i);
+    }
+    assertThat(applied)
+        .isEqualTo(IntStream.range(0, 3000).filter(i -> i % 100 != 99).mapToObj(command).toList());
+  }
+
+  @Test
+  void offersNothingUntilTheClusterIsUpgraded() throws IOException {
+    start(SessionLimits.defaults(), PaxosConfig.builder().upgradeDelay(Duration.ZERO).build());
+    var wide = SessionRequest.wide(1, new SessionCommand.Exec<>(new SessionId(1, 0), 99, 0, "c"));
+
+    assertThat(burst(1, 500, i -> "c")).allMatch(it -> it.join().equals("c"));
+    assertThat(mostInASlot).isLessThanOrEqualTo(GRANTED);
+    assertThat(member.propose(wide, ofSeconds(1)).handle((reply, failure) -> failure).join())
+        .isInstanceOf(RejectedException.class);
+
+    driver.await(member.node().changeMembers(to -> to.upgrade()));
+    burst(1, 3000, i -> "c");
+
+    assertThat(mostInASlot).isGreaterThan(GRANTED);
+  }
+
+  @Test
+  void offersNothingIfTheSessionsHaveALowLimit() throws IOException {
+    start(SessionLimits.defaults().withMaxInFlightCommands(2), PaxosConfig.defaults());
+
+    burst(1, 100, i -> "c");
+
+    assertThat(mostInASlot).isEqualTo(2);
+  }
+
+  @Test
+  void offersLittleWhileResultsOrCommandsAreLarge() throws IOException {
+    start();
+
+    burst(1, 300, i -> "65536");
+    assertThat(mostInASlot).isLessThanOrEqualTo(2 * GRANTED);
+    assertThat(member.window(1000)).isEqualTo(GRANTED);
+
+    burst(1, 1000, i -> "c");
+    assertThat(member.window(1000)).isEqualTo(1000);
+
+    burst(1, 20, i -> "0".repeat(200_000));
+    assertThat(member.window(1000)).isLessThan(2 * GRANTED);
+  }
+
+  @Test
+  void dividesItsBudgetAmongTheSessionsThatAreWide() {
+    WindowOffer offer = new WindowOffer(SessionLimits.defaults());
+    for (int session = 0; session < 10; session++) {
+      for (int i = 0; i < (session < 4 ? 100 : GRANTED); i++) {
+        offer.onProposed(new SessionId(1, session));
+      }
+    }
+    assertThat(offer.share(1000)).isEqualTo(250);
+
+    for (int i = 0; i < 100; i++) {
+      offer.onEnded(new SessionId(1, 0));
+      offer.onEnded(new SessionId(1, 1));
+    }
+    assertThat(offer.share(1000)).isEqualTo(500);
+  }
+}
