@@ -36,4 +36,9 @@ record BareType(StoredType holder) implements StoredType {
   public String describe(TypeNames names) {
     return holder.describe(names);
   }
+
+  @Override
+  public void encode(Object value, CborWriter out) {
+    holder.encode(new Value<>(value), out);
+  }
 }

@@ -97,7 +97,7 @@ import java.util.function.Function;
  * {@code io.github.multipaxos.codec}, unless it is exported and the records are public.
  *
  * <p>The format is CBOR (RFC 8949), which tools for many languages can read. Instances are
- * immutable and thread-safe.
+ * thread-safe.
  *
  * @param <T> the command type
  */
@@ -106,9 +106,14 @@ public final class CborCodec<T> implements Codec<T> {
   /** The maximum depth of records, collections and maps within each other. */
   public static final int MAX_DEPTH = 100;
 
+  private static final int MAX_EXPECTED_BYTES = 4 << 10;
+
   private final Class<?> type;
   private final StoredType stored;
   private final boolean hasNulls;
+
+  /** Only a guess of the next size, so threads need not see each other's. */
+  private int expectedBytes = 64;
 
   private CborCodec(Class<?> type, StoredType stored, boolean hasNulls) {
     this.type = type;
@@ -156,13 +161,20 @@ public final class CborCodec<T> implements Codec<T> {
    */
   @Override
   public byte[] encode(T command) {
-    CborWriter out = new CborWriter(new ValuePath("encode", type).withNulls(hasNulls));
+    CborWriter out =
+        new CborWriter(new ValuePath("encode", type).withNulls(hasNulls), expectedBytes);
     if (hasNulls && command == null) {
       out.writeNull();
     } else {
-      stored.write(stored.capture(command, out.path()), out);
+      stored.encode(command, out);
     }
-    return out.toByteArray();
+    byte[] bytes = out.finish();
+    int size = Math.min(bytes.length, MAX_EXPECTED_BYTES);
+    if (size > expectedBytes
+        || size < expectedBytes / 2) { // seldom written, since threads share it
+      expectedBytes = size;
+    }
+    return bytes;
   }
 
   /**
@@ -174,8 +186,7 @@ public final class CborCodec<T> implements Codec<T> {
   // The stored form is that of T, and returns null only for the null that it was given.
   @SuppressWarnings({"unchecked", "NullAway"})
   public T decode(ByteBuffer bytes) {
-    CborReader in =
-        new CborReader(bytes.slice(), new ValuePath("decode", type).withNulls(hasNulls));
+    CborReader in = new CborReader(bytes, new ValuePath("decode", type).withNulls(hasNulls));
     Object command = hasNulls && in.skipNull() ? null : stored.read(in);
     in.finish();
     bytes.position(bytes.limit());

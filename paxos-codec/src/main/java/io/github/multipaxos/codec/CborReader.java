@@ -15,23 +15,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class CborReader {
 
+  /** The result of {@link #readSmall} if the value is of another kind. */
+  static final int OTHER = -1;
+
   private static final char REPLACEMENT = '\uFFFD';
-  private static final byte[] NULL = {(byte) MajorType.NULL};
   private static final int STREAM_BYTES = 8 << 10;
 
   /** The length of the largest array that every JVM can create. */
   private static final int MAX_LENGTH = Integer.MAX_VALUE - 8;
 
-  private final ByteBuffer in;
+  /** Follows the bytes in the array, so that whole words can be read up to their end. */
+  private static final int PADDING = EncodedName.SHORT_BYTES;
+
+  private final byte[] in;
+  private int position;
+  private int limit;
   private final @Nullable InputStream source;
   private final ValuePath path;
 
   /** How many announced values have not begun. Each has a byte, which may be read ahead. */
   private long dueValues = 1;
 
-  /** Reads the remaining bytes of the buffer, in big-endian order, and moves its position. */
-  CborReader(ByteBuffer in, ValuePath path) {
-    this.in = in;
+  /** Reads a copy of the remaining bytes: a read-only buffer hides its array, and is slower. */
+  CborReader(ByteBuffer bytes, ValuePath path) {
+    this.limit = bytes.remaining();
+    this.in = new byte[limit + PADDING];
+    bytes.get(bytes.position(), in, 0, limit);
     this.source = null;
     this.path = path;
   }
@@ -41,7 +50,7 @@ final class CborReader {
    * UncheckedIOException}.
    */
   CborReader(InputStream source, ValuePath path) {
-    this.in = ByteBuffer.allocate(STREAM_BYTES).limit(0);
+    this.in = new byte[STREAM_BYTES + PADDING];
     this.source = source;
     this.path = path;
   }
@@ -68,8 +77,7 @@ final class CborReader {
     if (first != MajorType.DOUBLE) {
       throw unexpected("a floating-point number", first);
     }
-    need(Double.BYTES);
-    return in.getDouble();
+    return Double.longBitsToDouble(readBigEndian(Double.BYTES));
   }
 
   boolean readBoolean() {
@@ -81,31 +89,41 @@ final class CborReader {
   }
 
   String readText() {
-    byte[] utf8 = readContent(MajorType.TEXT, "a text");
-    String text = new String(utf8, StandardCharsets.UTF_8);
+    int length = readLength(MajorType.TEXT, "a text");
+    if (length > remaining()) {
+      return text(readContent(length), 0, length);
+    }
+    position += length;
+    return text(in, position - length, length);
+  }
+
+  private String text(byte[] utf8, int start, int length) {
+    String text = new String(utf8, start, length, StandardCharsets.UTF_8);
     // Invalid bytes become replacement characters, which may also be part of the text.
     if (text.indexOf(REPLACEMENT) >= 0
-        && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), utf8)) {
+        && !Arrays.equals(
+            text.getBytes(StandardCharsets.UTF_8),
+            Arrays.copyOfRange(utf8, start, start + length))) {
       throw path.error("the text is not valid UTF-8");
     }
     return text;
   }
 
   byte[] readBytes() {
-    return readContent(MajorType.BYTES, "a byte string");
+    return readContent(readLength(MajorType.BYTES, "a byte string"));
   }
 
-  private byte[] readContent(int major, String expected) {
-    int length = readLength(major, expected);
-    byte[] content = new byte[Math.min(length, in.capacity())];
+  private byte[] readContent(int length) {
+    byte[] content = new byte[Math.min(length, capacity())];
     int filled = 0;
     while (filled < length) {
-      need(Math.min(length - filled, in.capacity()));
+      need(Math.min(length - filled, capacity()));
       if (filled == content.length) {
         content = Arrays.copyOf(content, (int) Math.min(length, 2L * filled));
       }
-      int count = Math.min(in.remaining(), content.length - filled);
-      in.get(content, filled, count);
+      int count = Math.min(remaining(), content.length - filled);
+      System.arraycopy(in, position, content, filled, count);
+      position += count;
       filled += count;
     }
     return content;
@@ -132,26 +150,61 @@ final class CborReader {
     path.leave();
   }
 
-  /** Skips the next value if it consists of the given bytes. Returns whether it does. */
-  boolean skipIf(byte[] encoded) {
+  /** Skips the next value if it is the given name. Returns whether it is. */
+  boolean skipIf(EncodedName name) {
+    if (name.length() <= remaining() ? name.isAt(in, position) : follows(name.bytes())) {
+      position += name.length();
+      dueValues--;
+      return true;
+    }
+    return false;
+  }
+
+  /** Reads only as far as the bytes agree, because a shorter value may be the last of a stream. */
+  private boolean follows(byte[] encoded) {
     for (int i = 0; i < encoded.length; i++) {
-      if (!has(i + 1) || in.get(in.position() + i) != encoded[i]) {
+      if (!has(i + 1) || in[position + i] != encoded[i]) {
         return false;
       }
     }
-    in.position(in.position() + encoded.length);
-    dueValues--;
     return true;
+  }
+
+  /**
+   * Reads the head of the next value if it has that major type and an argument that fits an int,
+   * and returns the argument. It cannot fail, and otherwise reads nothing.
+   */
+  int readSmall(int major) {
+    long word = (long) EncodedName.WORD.get(in, position);
+    int argument = (int) (word >>> 56) - (major << MajorType.SHIFT);
+    int length = 1;
+    if (argument >= MajorType.ONE_BYTE && argument < MajorType.EIGHT_BYTES) {
+      int count = 1 << (argument - MajorType.ONE_BYTE);
+      argument = (int) (word << Byte.SIZE >>> (Long.SIZE - Byte.SIZE * count));
+      length += count;
+    } else if (argument >= MajorType.ONE_BYTE) {
+      return OTHER;
+    }
+    if (argument < 0 || length > remaining()) {
+      return OTHER;
+    }
+    position += length;
+    dueValues--;
+    return argument;
   }
 
   /** Skips the next value if it is null. Returns whether it is. */
   boolean skipNull() {
-    return skipIf(NULL);
+    if (!has(1) || in[position] != (byte) MajorType.NULL) {
+      return false;
+    }
+    readByte();
+    return true;
   }
 
   /** Skips the next value, of any type. */
   void skip() {
-    int first = has(1) ? in.get(in.position()) & 0xFF : 0;
+    int first = has(1) ? in[position] & 0xFF : 0;
     switch (first >> MajorType.SHIFT) {
       case MajorType.UNSIGNED, MajorType.NEGATIVE -> readInteger();
       case MajorType.BYTES, MajorType.TEXT -> skipBytes(readLength(first >> MajorType.SHIFT, ""));
@@ -170,9 +223,9 @@ final class CborReader {
   private void skipBytes(int length) {
     int left = length;
     while (left > 0) {
-      need(Math.min(left, in.capacity()));
-      int count = Math.min(left, in.remaining());
-      in.position(in.position() + count);
+      need(Math.min(left, capacity()));
+      int count = Math.min(left, remaining());
+      position += count;
       left -= count;
     }
   }
@@ -186,8 +239,8 @@ final class CborReader {
 
   /** Throws an exception if there are bytes after the last value. */
   void finish() {
-    if (in.hasRemaining()) {
-      throw path.error("unexpected bytes follow the value: " + in.remaining());
+    if (position < limit) {
+      throw path.error("unexpected bytes follow the value: " + remaining());
     }
   }
 
@@ -197,12 +250,15 @@ final class CborReader {
    * that is known.
    */
   private int readLength(int major, String expected) {
-    int first = readByte();
-    if (first >> MajorType.SHIFT != major) {
-      throw unexpected(expected, first);
+    long length = readSmall(major);
+    if (length == OTHER) {
+      int first = readByte();
+      if (first >> MajorType.SHIFT != major) {
+        throw unexpected(expected, first);
+      }
+      length = readArgument(first);
     }
-    long length = readArgument(first);
-    if (length < 0 || length > (source == null ? in.remaining() : MAX_LENGTH)) {
+    if (length < 0 || length > (source == null ? remaining() : MAX_LENGTH)) {
       throw truncated();
     }
     return (int) length;
@@ -217,12 +273,13 @@ final class CborReader {
     if (argument > MajorType.EIGHT_BYTES) {
       throw path.error("the bytes were not written by CborCodec: values of unknown length");
     }
-    int count = 1 << (argument - MajorType.ONE_BYTE);
+    return readBigEndian(1 << (argument - MajorType.ONE_BYTE));
+  }
+
+  private long readBigEndian(int count) {
     need(count);
-    long value = 0;
-    for (int i = 0; i < count; i++) {
-      value = value << Byte.SIZE | in.get() & 0xFF;
-    }
+    long value = (long) EncodedName.WORD.get(in, position) >>> (Long.SIZE - Byte.SIZE * count);
+    position += count;
     return value;
   }
 
@@ -230,7 +287,15 @@ final class CborReader {
   private int readByte() {
     need(1);
     dueValues--;
-    return in.get() & 0xFF;
+    return in[position++] & 0xFF;
+  }
+
+  private int capacity() {
+    return in.length - PADDING;
+  }
+
+  private int remaining() {
+    return limit - position;
   }
 
   private void need(int count) {
@@ -241,21 +306,22 @@ final class CborReader {
 
   /** Returns whether the buffer has that many bytes, after it was refilled from the stream. */
   private boolean has(int count) {
-    if (in.remaining() < count && source != null) {
+    if (remaining() < count && source != null) {
       refill(source, count);
     }
-    return in.remaining() >= count;
+    return remaining() >= count;
   }
 
   private void refill(InputStream from, int count) {
-    in.compact();
-    int end = (int) Math.min(in.capacity(), count + Math.max(0, dueValues - 1));
+    limit -= position;
+    System.arraycopy(in, position, in, 0, limit);
+    position = 0;
+    int end = (int) Math.min(capacity(), count + Math.max(0, dueValues - 1));
     try {
-      in.position(in.position() + from.readNBytes(in.array(), in.position(), end - in.position()));
+      limit += from.readNBytes(in, limit, end - limit);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    in.flip();
   }
 
   private IllegalArgumentException truncated() {

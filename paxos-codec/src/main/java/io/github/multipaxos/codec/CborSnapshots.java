@@ -85,9 +85,11 @@ public final class CborSnapshots<T> {
   }
 
   Snapshot capture(T state, ValuePath.Order order) {
-    ValuePath path = path("write a snapshot of").inOrder(order);
-    Object captured = stored.capture(state, path);
     SnapshotContext context = SnapshotContext.current();
+    // A node that asks about uses or nulls needs the answer now, and for every element.
+    boolean isSharing = context == null || (context.hasNulls() && context.uses() == null);
+    ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
+    Object captured = stored.capture(state, path);
     if (context != null && path.firstNull() != null && !context.hasNulls()) {
       throw path.error(
           path.firstNull()
@@ -95,8 +97,8 @@ public final class CborSnapshots<T> {
               + " library, wait for upgradeDelay or run 'paxos members upgrade'");
     }
     return out -> {
-      CborWriter writer =
-          new CborWriter(new ValuePath("write a snapshot of", type).inOrder(order), out);
+      ValuePath writing = new ValuePath("write a snapshot of", type).withNulls(true);
+      CborWriter writer = new CborWriter(writing.inOrder(order).sharing(isSharing), out);
       try {
         stored.write(captured, writer);
         writer.flush();
@@ -136,7 +138,7 @@ public final class CborSnapshots<T> {
   }
 
   LongSupplier digestLater(T value) {
-    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest();
+    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest().sharing(true);
     Object captured = stored.capture(value, path);
     return () -> hash(captured, path);
   }

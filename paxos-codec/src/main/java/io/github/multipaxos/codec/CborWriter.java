@@ -25,9 +25,14 @@ final class CborWriter {
 
   /** Writes to an array that grows. */
   CborWriter(ValuePath path) {
+    this(path, FIRST_BYTES);
+  }
+
+  /** Writes to an array that grows, and need not be copied if the value has the expected size. */
+  CborWriter(ValuePath path, int expectedBytes) {
     this.path = path;
     this.sink = null;
-    this.bytes = new byte[FIRST_BYTES];
+    this.bytes = new byte[expectedBytes];
   }
 
   /**
@@ -63,6 +68,11 @@ final class CborWriter {
     return Arrays.copyOf(bytes, size);
   }
 
+  /** Returns what was written. Nothing may be written afterwards. */
+  byte[] finish() {
+    return size == bytes.length ? bytes : toByteArray();
+  }
+
   /** Returns what was written, and begins anew. */
   byte[] take() {
     byte[] written = toByteArray();
@@ -96,6 +106,13 @@ final class CborWriter {
   }
 
   void writeText(String text) {
+    int length = text.length();
+    if ((sink == null || length <= bytes.length) && isAscii(text)) {
+      writeHead(MajorType.TEXT, length);
+      reserve(length);
+      copyAscii(text);
+      return;
+    }
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     // getBytes replaces half of a surrogate pair by a question mark, and nothing else.
     if (!new String(utf8, StandardCharsets.UTF_8).equals(text)) {
@@ -103,6 +120,20 @@ final class CborWriter {
     }
     writeHead(MajorType.TEXT, utf8.length);
     writeEncoded(utf8);
+  }
+
+  private static boolean isAscii(String text) {
+    int all = 0;
+    for (int i = 0; i < text.length(); i++) {
+      all |= text.charAt(i);
+    }
+    return all < 0x80;
+  }
+
+  @SuppressWarnings("deprecation") // it is right for ASCII, and the only way without an array
+  private void copyAscii(String text) {
+    text.getBytes(0, text.length(), bytes, size);
+    size += text.length();
   }
 
   void writeBytes(byte[] content) {
@@ -122,9 +153,33 @@ final class CborWriter {
     writeHead(MajorType.MAP, count);
   }
 
+  /**
+   * Starts a map of fewer than {@link MajorType#ONE_BYTE} entries, which are counted only later.
+   * Returns the argument for {@link #endSmallMap}. Not for a stream.
+   */
+  int startSmallMap() {
+    startMap(0);
+    return size - 1;
+  }
+
+  void endSmallMap(int start, int count) {
+    bytes[start] = (byte) (MajorType.MAP << MajorType.SHIFT | count);
+    end();
+  }
+
   /** Ends an array or a map. */
   void end() {
     path.leave();
+  }
+
+  void writeName(EncodedName name) {
+    if (name.length() <= EncodedName.SHORT_BYTES
+        && EncodedName.SHORT_BYTES <= bytes.length - size) {
+      name.putShort(bytes, size);
+      size += name.length();
+    } else {
+      writeEncoded(name.bytes());
+    }
   }
 
   /** Writes bytes that are CBOR already. */
@@ -140,18 +195,24 @@ final class CborWriter {
   }
 
   private void writeHead(int majorType, long argument) {
-    reserve(1 + Long.BYTES);
     int major = majorType << MajorType.SHIFT;
     if (argument < MajorType.ONE_BYTE) {
+      reserve(1);
       bytes[size++] = (byte) (major | (int) argument);
       return;
     }
     int log = argument <= 0xFF ? 0 : argument <= 0xFFFF ? 1 : argument <= 0xFFFF_FFFFL ? 2 : 3;
+    reserve(1 + (1 << log));
     bytes[size++] = (byte) (major | MajorType.ONE_BYTE + log);
     writeBigEndian(argument, 1 << log);
   }
 
   private void writeBigEndian(long value, int count) {
+    if (Long.BYTES <= bytes.length - size) {
+      EncodedName.WORD.set(bytes, size, value << (Long.SIZE - Byte.SIZE * count));
+      size += count;
+      return;
+    }
     for (int shift = (count - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
       bytes[size++] = (byte) (value >>> shift);
     }

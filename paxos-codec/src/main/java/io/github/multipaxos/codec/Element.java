@@ -40,7 +40,7 @@ record Element(StoredType type, Nulls nulls) {
 
   @Nullable Object capture(@Nullable Object value, ValuePath path) {
     if (value != null) {
-      return type.capture(value, path);
+      return isShared(path) ? value : type.capture(value, path);
     } else if (!takesNull(path)) {
       throw path.error(
           "the collection contains null; leave out the element, or declare its type as "
@@ -54,8 +54,13 @@ record Element(StoredType type, Nulls nulls) {
     if (captured == null) {
       out.writeNull();
     } else {
-      type.write(captured, out);
+      type.write(isShared(out.path()) ? type.capture(captured, out.path()) : captured, out);
     }
+  }
+
+  /** Returns whether values are captured only when they are written, which shortens the pause. */
+  private boolean isShared(ValuePath path) {
+    return path.isSharing() && type.isImmutable();
   }
 
   @Nullable Object read(CborReader in) {

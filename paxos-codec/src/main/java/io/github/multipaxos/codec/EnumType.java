@@ -89,4 +89,9 @@ final class EnumType implements StoredType {
   public boolean isLeaf() {
     return true;
   }
+
+  @Override
+  public boolean isImmutable() {
+    return true;
+  }
 }

@@ -24,7 +24,7 @@ final class ForeignTypes {
 
   /** Returns the first thing in a command that the other release cannot read. */
   Optional<String> unreadable(ByteBuffer command) {
-    CborReader in = new CborReader(command.slice(), new ValuePath("check", ownType));
+    CborReader in = new CborReader(command, new ValuePath("check", ownType));
     return Optional.ofNullable(unreadable(types.root(), ownType.getSimpleName(), in));
   }
 

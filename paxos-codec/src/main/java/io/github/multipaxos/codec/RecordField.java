@@ -1,6 +1,6 @@
 package io.github.multipaxos.codec;
 
-import java.lang.reflect.InvocationTargetException;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Map;
@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the stored name
  * @param encodedName the stored name in CBOR
  * @param accessor returns the value
+ * @param getter does the same faster, from an {@code Object} to an {@code Object}
+ * @param scalar the class of a component that is a scalar, or null
  * @param element the type; of an {@code Optional}, the type of its value
  * @param optional the kind of optional that the component is, or null
  * @param whenMissing the value that is not stored, and that commands without this field have; null
@@ -23,14 +25,20 @@ record RecordField(
     String place,
     int index,
     String name,
-    byte[] encodedName,
+    EncodedName encodedName,
     Method accessor,
+    MethodHandle getter,
+    @Nullable Class<?> scalar,
     Element element,
     @Nullable OptionalKind optional,
     @Nullable Object whenMissing) {
 
   /** Stands for a null that is stored. */
-  static final Object NULL = new Object();
+  private static final Object NULL = new Object();
+
+  static boolean isNull(Object stored) {
+    return NULL.equals(stored);
+  }
 
   StoredType type() {
     return element.type();
@@ -43,7 +51,37 @@ record RecordField(
 
   /** Captures the value to be stored. Returns null if it is the one that is not stored. */
   @Nullable Object captureIn(Object record, ValuePath path) {
-    Object value = valueIn(record, path);
+    return capture(valueIn(record, path), path);
+  }
+
+  /** Writes the name and the live value, and returns false if it is the one that is not stored. */
+  boolean encodeIn(Object record, CborWriter out) {
+    Object value = valueIn(record, out.path());
+    if (value == null || whenMissing != null) {
+      Object captured = capture(value, out.path());
+      if (captured != null) {
+        write(captured, out);
+      }
+      return captured != null;
+    }
+    out.writeName(encodedName);
+    if (scalar == Long.class) { // the usual types spare the calls that could go to any type
+      out.writeInteger((Long) value);
+    } else if (scalar == Integer.class) {
+      out.writeInteger((Integer) value);
+    } else {
+      String outer = out.path().moveTo(place);
+      if (scalar == String.class) {
+        out.writeText((String) value);
+      } else {
+        type().encode(value, out);
+      }
+      out.path().moveTo(outer);
+    }
+    return true;
+  }
+
+  private @Nullable Object capture(@Nullable Object value, ValuePath path) {
     if (value == null) {
       return captureNull(path);
     }
@@ -61,12 +99,10 @@ record RecordField(
 
   private @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
     try {
-      return accessor.invoke(record);
-    } catch (InvocationTargetException e) {
+      return (Object) getter.invokeExact(record);
+    } catch (Throwable e) {
       throw (path == null ? new ValuePath("examine", record.getClass()) : path)
-          .error("the accessor " + place + "() fails: " + e.getCause(), e.getCause());
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the access was granted when the codec was created", e);
+          .error("the accessor " + place + "() fails: " + e, e);
     }
   }
 
@@ -108,15 +144,28 @@ record RecordField(
   /** Writes the name and the captured value. */
   void write(Object value, CborWriter out) {
     String outer = out.path().moveTo(place);
-    out.writeEncoded(encodedName);
-    element.write(NULL.equals(value) ? null : value, out);
+    out.writeName(encodedName);
+    if (isNull(value)) {
+      out.writeNull();
+    } else {
+      type().write(value, out);
+    }
     out.path().moveTo(outer);
   }
 
   /** Reads the value, which follows the name. Returns {@link #NULL} for null. */
   Object read(CborReader in) {
+    if (scalar == Long.class || scalar == Integer.class) {
+      int small = in.readSmall(MajorType.UNSIGNED);
+      if (small != CborReader.OTHER) {
+        return scalar == Long.class
+            ? (Object) Long.valueOf(small)
+            : (Object) Integer.valueOf(small);
+      }
+    }
     String outer = in.path().moveTo(place);
-    Object value = element.read(in);
+    Object value =
+        scalar == String.class && !element.takesNull(in.path()) ? in.readText() : element.read(in);
     in.path().moveTo(outer);
     return value == null ? NULL : optional == null ? value : optional.wrap(value);
   }

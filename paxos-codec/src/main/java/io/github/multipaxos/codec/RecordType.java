@@ -22,6 +22,7 @@ final class RecordType implements StoredType {
   private final MethodHandle constructor;
   private final RecordField[] fields;
   private final Map<String, Integer> positionByName = new HashMap<>();
+  private final boolean isImmutable;
   private final String use;
   private final String[] usesWith;
   private final String[] usesWithout;
@@ -45,7 +46,9 @@ final class RecordType implements StoredType {
             .asSpreader(Object[].class, components.size());
     fields = components.toArray(new RecordField[0]);
     // The order of the bytes, so that it does not depend on the order in the class.
-    Arrays.sort(fields, Comparator.comparing(RecordField::encodedName, Arrays::compareUnsigned));
+    Arrays.sort(
+        fields, Comparator.comparing(it -> it.encodedName().bytes(), Arrays::compareUnsigned));
+    isImmutable = components.stream().allMatch(it -> it.type().isImmutable());
     use = TypeGraph.use(typeName(), "");
     usesWith = new String[fields.length];
     usesWithout = new String[fields.length];
@@ -94,36 +97,58 @@ final class RecordType implements StoredType {
   }
 
   @Override
+  public void encode(Object value, CborWriter out) {
+    if (fields.length >= MajorType.ONE_BYTE) {
+      StoredType.super.encode(value, out);
+      return;
+    }
+    int start = out.startSmallMap();
+    int count = 0;
+    for (RecordField field : fields) {
+      count += field.encodeIn(value, out) ? 1 : 0;
+    }
+    out.endSmallMap(start, count);
+  }
+
+  @Override
   public Object read(CborReader in) {
     Object[] values = new Object[fields.length];
-    int count = in.startMap();
-    int expected = 0;
-    for (int i = 0; i < count; i++) {
-      int position = readName(in, expected);
-      if (position == REMOVED) {
-        in.skip();
-      } else {
-        RecordField field = fields[position];
-        if (values[field.index()] != null) {
-          throw in.path().error(field.place() + " is there twice; the bytes are damaged");
-        }
-        values[field.index()] = field.read(in);
-        expected = position + 1;
+    int left = in.startMap();
+    int found = 0;
+    // Usually the names are known and in this order, and then no text has to be decoded.
+    for (RecordField field : fields) {
+      if (left > 0 && in.skipIf(field.encodedName())) {
+        Object value = field.read(in);
+        values[field.index()] = value;
+        found += RecordField.isNull(value) ? 0 : 1;
+        left--;
       }
     }
+    for (; left > 0; left--) {
+      readByName(in, values);
+    }
     in.end();
-    addMissing(values, in.path());
+    if (found < fields.length) {
+      addMissing(values, in.path());
+    }
     return create(values, in.path());
   }
 
-  /**
-   * Reads the name of a field and returns its position in {@link #fields}, or {@link #REMOVED}.
-   * Usually it is the expected one, and then no text has to be decoded.
-   */
-  private int readName(CborReader in, int expected) {
-    if (expected < fields.length && in.skipIf(fields[expected].encodedName())) {
-      return expected;
+  private void readByName(CborReader in, Object[] values) {
+    int position = readName(in);
+    if (position == REMOVED) {
+      in.skip();
+      return;
     }
+    RecordField field = fields[position];
+    if (values[field.index()] != null) {
+      throw in.path().error(field.place() + " is there twice; the bytes are damaged");
+    }
+    values[field.index()] = field.read(in);
+  }
+
+  /** Reads the name of a field and returns its position in {@link #fields}, or {@link #REMOVED}. */
+  private int readName(CborReader in) {
     String name = in.readText();
     Integer position = positionByName.get(name);
     if (position == null && in.path().drops(TypeGraph.use(typeName(), name))) {
@@ -151,7 +176,7 @@ final class RecordType implements StoredType {
                   + "; if this node was rolled back, run the newer release; if the component is new, add @DefaultValue or declare it as Optional");
         }
         values[field.index()] = field.missing();
-      } else if (RecordField.NULL.equals(values[field.index()])) {
+      } else if (RecordField.isNull(values[field.index()])) {
         values[field.index()] = null;
       }
     }
@@ -210,5 +235,10 @@ final class RecordType implements StoredType {
       }
     }
     return true;
+  }
+
+  @Override
+  public boolean isImmutable() {
+    return isImmutable;
   }
 }

@@ -35,13 +35,19 @@ record ScalarType<T>(
     return copy == null ? checked : copy.apply(checked);
   }
 
-  boolean isImmutable() {
+  @Override
+  public boolean isImmutable() {
     return copy == null;
   }
 
   @Override
   public void write(Object value, CborWriter out) {
     writer.accept(out, type.cast(value));
+  }
+
+  @Override
+  public void encode(Object value, CborWriter out) {
+    write(value, out);
   }
 
   @Override

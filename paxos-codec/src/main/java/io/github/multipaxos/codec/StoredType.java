@@ -14,6 +14,11 @@ interface StoredType {
   /** Writes what {@link #capture} has returned. */
   void write(Object captured, CborWriter out);
 
+  /** Writes a live value, which is not null, to a writer without a stream. */
+  default void encode(Object value, CborWriter out) {
+    write(capture(value, out.path()), out);
+  }
+
   /** Reads a value of this type. */
   Object read(CborReader in);
 
@@ -32,6 +37,11 @@ interface StoredType {
   /** Shows the parts of a live value, in their order. Returns false if that was stopped. */
   default boolean visitParts(Object value, Parts parts) {
     return true;
+  }
+
+  /** Returns whether the type shows that no value can change. */
+  default boolean isImmutable() {
+    return false;
   }
 
   /** Returns whether values have no parts, and are compared by {@code equals}. */

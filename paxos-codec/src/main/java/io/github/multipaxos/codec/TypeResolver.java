@@ -5,6 +5,7 @@ import io.github.multipaxos.watch.Feed;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -386,8 +387,10 @@ final class TypeResolver {
         place,
         index,
         name,
-        encoded(name),
+        new EncodedName(name),
         accessor,
+        getter(accessor),
+        optional == null && type instanceof ScalarType<?> scalar ? scalar.type() : null,
         new Element(type, nulls),
         optional,
         value == null ? whenMissing : parse(value.value(), type, whenMissing, place));
@@ -417,6 +420,14 @@ final class TypeResolver {
       return type.parse(text);
     } catch (IllegalArgumentException e) {
       throw rejected(place, "@DefaultValue(\"" + text + "\"): " + e.getMessage());
+    }
+  }
+
+  private static MethodHandle getter(Method accessor) {
+    try {
+      return MethodHandles.lookup().unreflect(accessor).asType(MethodType.genericMethodType(1));
+    } catch (IllegalAccessException e) {
+      throw closed(accessor.getDeclaringClass());
     }
   }
 

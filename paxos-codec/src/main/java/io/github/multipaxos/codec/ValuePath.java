@@ -34,6 +34,7 @@ final class ValuePath {
   private int depth;
   private boolean hasNulls;
   private boolean isDigest;
+  private boolean isSharing;
   private String part = "";
   private @Nullable SnapshotContext context;
   private @Nullable Set<String> uses;
@@ -60,6 +61,16 @@ final class ValuePath {
   ValuePath inOrder(Order wanted) {
     order = wanted;
     return this;
+  }
+
+  /** Lets a capture skip immutable elements, and returns this path. The write needs it too. */
+  ValuePath sharing(boolean isAllowed) {
+    isSharing = isAllowed;
+    return this;
+  }
+
+  boolean isSharing() {
+    return isSharing;
   }
 
   Order order() {

@@ -17,13 +17,18 @@ final class VariantType implements StoredType {
 
   private static final int ELEMENTS = 2;
 
+  /** Up to this number, comparing with each variant is faster than a lookup. */
+  private static final int FEW = 12;
+
   private final Class<?> type;
+  private final Variant[] few;
+  private final boolean isImmutable;
   private final Set<String> removed;
   private final Map<Class<?>, Variant> variantByClass = new HashMap<>();
   private final Map<String, StoredType> typeByName = new HashMap<>();
 
   /** A record or enum, and its stored name in CBOR. */
-  private record Variant(byte[] encodedName, String use, StoredType type) {}
+  private record Variant(Class<?> owner, EncodedName encodedName, String use, StoredType type) {}
 
   /** A captured value of a variant. */
   private record Captured(Variant variant, Object value) {}
@@ -49,17 +54,24 @@ final class VariantType implements StoredType {
           variantByClass.put(
               each.raw(),
               new Variant(
-                  TypeResolver.encoded(name), TypeGraph.use(type.getSimpleName(), name), stored));
+                  each.raw(),
+                  new EncodedName(name),
+                  TypeGraph.use(type.getSimpleName(), name),
+                  stored));
           typeByName.put(name, stored);
         });
+    isImmutable = typeByName.values().stream().allMatch(StoredType::isImmutable);
+    few =
+        classByName.size() > FEW
+            ? new Variant[0]
+            : classByName.values().stream()
+                .map(it -> variantByClass.get(it.raw()))
+                .toArray(Variant[]::new);
   }
 
   @Override
   public Object capture(Object value, ValuePath path) {
-    Variant variant = variantOf(value);
-    if (variant == null) {
-      throw path.error(value.getClass().getName() + " is not a " + type.getSimpleName());
-    }
+    Variant variant = requireVariant(value, path);
     path.use(variant.use());
     String outer = path.usePart(variant.use()); // a converter may make it a scalar
     Object captured = variant.type().capture(value, path);
@@ -71,9 +83,26 @@ final class VariantType implements StoredType {
   public void write(Object captured, CborWriter out) {
     Variant variant = ((Captured) captured).variant();
     out.startArray(ELEMENTS);
-    out.writeEncoded(variant.encodedName());
+    out.writeName(variant.encodedName());
     variant.type().write(((Captured) captured).value(), out);
     out.end();
+  }
+
+  @Override
+  public void encode(Object value, CborWriter out) {
+    Variant variant = requireVariant(value, out.path());
+    out.startArray(ELEMENTS);
+    out.writeName(variant.encodedName());
+    variant.type().encode(value, out);
+    out.end();
+  }
+
+  private Variant requireVariant(Object value, ValuePath path) {
+    Variant variant = variantOf(value);
+    if (variant == null) {
+      throw path.error(value.getClass().getName() + " is not a " + type.getSimpleName());
+    }
+    return variant;
   }
 
   @Override
@@ -83,14 +112,23 @@ final class VariantType implements StoredType {
       throw in.path()
           .error("expected a type name and a value; the bytes were not written by CborCodec");
     }
+    Object value = readName(in).read(in);
+    in.end();
+    return value;
+  }
+
+  private StoredType readName(CborReader in) {
+    for (Variant variant : few) {
+      if (in.skipIf(variant.encodedName())) {
+        return variant.type();
+      }
+    }
     String name = in.readText();
     StoredType stored = typeByName.get(name);
     if (stored == null) {
       throw in.path().error(unknown(name));
     }
-    Object value = stored.read(in);
-    in.end();
-    return value;
+    return stored;
   }
 
   private String unknown(String name) {
@@ -123,8 +161,18 @@ final class VariantType implements StoredType {
   }
 
   private @Nullable Variant variantOf(Object value) {
+    for (Variant variant : few) {
+      if (variant.owner() == value.getClass()) {
+        return variant;
+      }
+    }
     // A constant of an enum may have a class of its own.
     return variantByClass.get(
         value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
+  }
+
+  @Override
+  public boolean isImmutable() {
+    return isImmutable;
   }
 }

@@ -1,9 +1,12 @@
 package io.github.multipaxos.node.state;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -79,9 +82,6 @@ final class ResultHash {
   }
 
   private long hash(@Nullable Object result) {
-    if (result instanceof Long || result instanceof Integer || result instanceof String) {
-      return result.hashCode(); // spares the most usual results the lookup
-    }
     try {
       return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
@@ -90,9 +90,12 @@ final class ResultHash {
   }
 
   private long hash(@Nullable Object value, int levels) throws ReflectiveOperationException {
-    return value == null || levels == 0
-        ? ABSENT
-        : hashers.get(value.getClass()).hash(value, levels);
+    if (value == null || levels == 0) {
+      return ABSENT;
+    } else if (value instanceof Long || value instanceof Integer || value instanceof String) {
+      return value.hashCode(); // spares the most usual values the lookup
+    }
+    return hashers.get(value.getClass()).hash(value, levels);
   }
 
   private Hasher hasherOf(Class<?> type) {
@@ -168,25 +171,56 @@ final class ResultHash {
   }
 
   private Hasher recordHasher(Class<?> type) {
-    Method[] accessors =
-        Arrays.stream(type.getRecordComponents())
-            .map(RecordComponent::getAccessor)
-            .toArray(Method[]::new);
-    for (Method accessor : accessors) {
-      if (!accessor.trySetAccessible()) { // the record's module is not open to this one
-        return (value, levels) -> 0;
+    RecordComponent[] declared = type.getRecordComponents();
+    Component[] components = new Component[declared.length];
+    for (int i = 0; i < declared.length; i++) {
+      Method accessor = declared[i].getAccessor();
+      try {
+        if (!accessor.trySetAccessible()) { // the record's module is not open to this one
+          return (value, levels) -> 0;
+        }
+        components[i] = new Component(MethodHandles.lookup().unreflect(accessor));
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException("the access was granted", e);
       }
     }
     return (value, levels) -> {
-      long hash = isSparse ? 1 : accessors.length;
-      for (Method accessor : accessors) {
-        long component = hash(accessor.invoke(value), levels - 1);
+      long hash = isSparse ? 1 : components.length;
+      for (Component each : components) {
+        long component = each.hashIn(value, levels - 1);
         if (!isSparse || !isEmpty(component)) {
           hash = 31 * hash + component;
         }
       }
       return hash;
     };
+  }
+
+  /** A component of a record. */
+  private final class Component {
+
+    private final boolean isLong;
+    private final MethodHandle accessor;
+
+    Component(MethodHandle declared) {
+      isLong = declared.type().returnType() == long.class;
+      accessor =
+          declared.asType(MethodType.methodType(isLong ? long.class : Object.class, Object.class));
+    }
+
+    long hashIn(Object record, int levels) throws ReflectiveOperationException {
+      Object value;
+      try {
+        if (isLong) { // spares the box
+          long number = (long) accessor.invokeExact(record);
+          return levels == 0 ? ABSENT : Long.hashCode(number);
+        }
+        value = (Object) accessor.invokeExact(record);
+      } catch (Throwable e) {
+        throw new InvocationTargetException(e);
+      }
+      return hash(value, levels);
+    }
   }
 
   /** Recognizes null, zero, false, and an empty text, collection or optional by the hash. */
