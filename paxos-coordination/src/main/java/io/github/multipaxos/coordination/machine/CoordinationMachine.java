@@ -208,7 +208,11 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   public void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
     int format = data.readInt();
-    if (format != FORMAT && format != FORMAT_WITH_REVOKED) {
+    if (format < FORMAT || format > Byte.MAX_VALUE) { // no release has such a format
+      throw new IOException(
+          "the snapshot was written by another kind of state machine, but this node was started"
+              + " with Coordination; start the application that wrote it");
+    } else if (format != FORMAT && format != FORMAT_WITH_REVOKED) {
       throw new IOException(
           "the snapshot of the coordination service has format "
               + format

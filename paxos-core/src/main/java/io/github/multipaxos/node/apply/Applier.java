@@ -547,6 +547,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       skip(slot, decree);
       afterSlot(slot);
     } else {
+      state.bad().checkKind(slot, decree);
       observers.beforeSlot();
       state.apply(slot, decree, this, turn);
       afterCommands();

@@ -35,6 +35,7 @@ final class GroupRecovery {
     try {
       state = firstState(settings, host, recovered);
       snapshots.restoreAtStart(state, recovered);
+      state.bad().checkKindAtStart(host.found().commands().take(), recovered.firstRetained());
     } catch (StateMachineFailure e) {
       snapshots.onStateMachineFailure();
       throw new IOException(e.getMessage(), e);

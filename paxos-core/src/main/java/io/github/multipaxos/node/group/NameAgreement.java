@@ -84,7 +84,7 @@ final class NameAgreement {
     this.inbox = inbox;
     this.repeatTicks = host.ticks().of(settings.config().electionTimeout());
     this.isSettled = own.isEmpty();
-    if (!isSettled) {
+    if (!isSettled || state.bad().isKindInDoubt()) {
       screen.hold();
     }
   }
@@ -119,6 +119,10 @@ final class NameAgreement {
 
   @SuppressWarnings("ReferenceEquality") // both are immutable, and replaced when they change
   void afterStep(ProtocolCore core, long tick) {
+    if (isSettled && state.bad().isKindInDoubt()) { // a node with names waits for the log anyway
+      screen.expire(tick);
+      return;
+    }
     MemberNames names = state.names();
     ClusterConfiguration members = core.configuration();
     boolean isChanged = names != seen || members != seenMembers;

@@ -6,8 +6,10 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.TypeGaps.Gap;
 import io.github.multipaxos.node.state.TypeGaps.Kind;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,6 +31,7 @@ public final class MachineSnapshots {
   private final int digestVersion;
   private final boolean hasStore;
   private final ReleaseNames own;
+  private final NodeSettings<?, ?> settings;
   private volatile boolean needsRoom;
   private volatile boolean converts;
 
@@ -45,6 +48,7 @@ public final class MachineSnapshots {
   }
 
   MachineSnapshots(NodeSettings<?, ?> settings, StateMachine<?, ?> machine, boolean hasStore) {
+    this.settings = settings;
     this.self = settings.self();
     this.machine = machine;
     this.digestVersion = settings.machine().digestOnlyVersion();
@@ -198,15 +202,22 @@ public final class MachineSnapshots {
   }
 
   /** Restores the state of the application, which follows that of the library. */
-  void restore(Checkpoint library, InputStream in) throws IOException {
+  void restore(Checkpoint library, InputStream in) throws IOException, StateMachineFailure {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
-    var unused =
-        context.around(
-            () -> {
-              machine.restore(in);
-              return in;
-            });
+    KindOfSnapshot watched = new KindOfSnapshot(settings, in);
+    try {
+      var unused =
+          context.around(
+              () -> {
+                machine.restore(new DataInputStream(watched));
+                return in;
+              });
+    } catch (IOException | RuntimeException | OutOfMemoryError e) { // a header read as a length
+      watched.explain(e);
+      throw e;
+    }
+    watched.checkRestored(machine);
     Set<String> read = namesOf(context, StateMachine.NO_DIGEST);
     var members = library.names().releases().values();
     converts =

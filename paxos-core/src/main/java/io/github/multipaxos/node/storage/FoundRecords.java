@@ -11,9 +11,14 @@ import java.util.function.Consumer;
  * @param position the highest durable ballot and slot
  * @param damage counts the damaged and missing records
  * @param noops tells whether the log holds more than no-ops
+ * @param commands the first commands of the log
  */
 public record FoundRecords(
-    RecoveredState state, DurablePosition position, LogDamage damage, FoundNoops noops)
+    RecoveredState state,
+    DurablePosition position,
+    LogDamage damage,
+    FoundNoops noops,
+    FoundCommands commands)
     implements Consumer<LogRecord> {
 
   /**
@@ -22,7 +27,12 @@ public record FoundRecords(
    * @param votesBytes the memory budget for votes above the commit index (rule A9)
    */
   public FoundRecords(long votesBytes) {
-    this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage(), new FoundNoops());
+    this(
+        new RecoveredState(votesBytes),
+        new DurablePosition(),
+        new LogDamage(),
+        new FoundNoops(),
+        new FoundCommands());
   }
 
   @Override
@@ -31,5 +41,6 @@ public record FoundRecords(
     position.found(record);
     damage.onReplayed(record);
     noops.onReplayed(record);
+    commands.onReplayed(record);
   }
 }

@@ -1,0 +1,286 @@
+package io.github.multipaxos.commit.participant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.coordination.machine.CoordinationMachine;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionMachine;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts each kind of state machine on the data of each other. Only this module sees them all. */
+class OtherKindTest {
+
+  private static final SessionLimits LIMITS = SessionLimits.defaults();
+  private static final Codec<Long> LONGS = Codec.longs();
+  private static final String OTHER_KIND = "the data is of another kind of state machine";
+
+  /** Reads a number from whatever it is given, as does its codec. */
+  private static final class Sum<C> implements Participant<C, Long>, OwningStateMachine<C, Long> {
+    private long sum;
+
+    @Override
+    public Long apply(C command, Moment at) {
+      return sum += command instanceof Long number ? number : 1;
+    }
+
+    @Override
+    public Vote prepare(C command, Moment at) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void commit(C command, Moment at) {}
+
+    @Override
+    public void rollback(C command, Moment at) {}
+
+    @Override
+    public Snapshot snapshot() {
+      long copy = sum;
+      return out -> new DataOutputStream(out).writeLong(copy);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      sum = new DataInputStream(new BufferedInputStream(in)).readLong();
+    }
+  }
+
+  private record Kind(String name, Supplier<PaxosNode.Builder<?, ?>> builder, Object command) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static final Kind PLAIN =
+      new Kind("a plain StateMachine", () -> PaxosNode.builder(new Sum<>(), LONGS), -7L);
+  private static final Kind TEXT = plain(Codec.strings(), "seven");
+  private static final Kind SESSIONS =
+      new Kind(
+          "a SessionMachine",
+          () ->
+              PaxosNode.builder(
+                  new SessionMachine<>(new Sum<Long>(), LONGS, LIMITS),
+                  SessionCommand.codec(LONGS)),
+          new SessionCommand.Plain<>(7L));
+  private static final Kind OWNING = owning(Sum::new, LONGS, LONGS, 7L);
+  private static final Kind PARTICIPANT =
+      new Kind(
+          "a ParticipantMachine",
+          () ->
+              PaxosNode.builder(
+                  new ParticipantMachine<>(new Sum<>(), LONGS), ParticipantCommand.codec(LONGS)),
+          ParticipantCommand.of(7L));
+
+  private final DrivenCluster<Object, Object> cluster = new DrivenCluster<>(1);
+
+  private static <C> Kind plain(Codec<C> codec, C command) {
+    return new Kind(PLAIN.name, () -> PaxosNode.builder(new Sum<>(), codec), command);
+  }
+
+  private static <C, R> Kind owning(
+      Supplier<OwningStateMachine<C, R>> machine, Codec<C> commands, Codec<R> results, C command) {
+    return new Kind(
+        "OwningSessions",
+        () ->
+            PaxosNode.builder(
+                new OwningSessions<>(machine.get(), results, LIMITS),
+                SessionRequest.codec(commands)),
+        SessionRequest.of(0, new SessionCommand.Plain<>(command)));
+  }
+
+  static List<Arguments> pairs() {
+    List<Arguments> pairs = new ArrayList<>();
+    List<Kind> kinds = List.of(PLAIN, SESSIONS, OWNING, PARTICIPANT);
+    for (Kind data : kinds) {
+      for (Kind started : kinds) {
+        if (!data.equals(started)) {
+          pairs.add(Arguments.of(data, started, "log"));
+          pairs.add(Arguments.of(data, started, "snapshot"));
+        }
+      }
+    }
+    pairs.add(Arguments.of(OWNING, TEXT, "log"));
+    return pairs;
+  }
+
+  @ParameterizedTest
+  @MethodSource("pairs")
+  void refusesTheStartAndLeavesTheDataToTheRightKind(Kind data, Kind started, String place) {
+    write(data, place);
+    cluster.kill(1);
+
+    Throwable refusal = catchThrowable(() -> start(1, started));
+
+    assertSays(refusal.getMessage(), place, data, started);
+    start(1, data);
+    assertThat(cluster.node(1).propose(data.command).join().toString()).contains("14");
+  }
+
+  @ParameterizedTest
+  @MethodSource("pairs")
+  void stopsANewMemberBeforeItProposes(Kind data, Kind started, String place) {
+    write(data, place);
+    start(3, started);
+    var early = cluster.node(3).propose(started.command);
+    cluster.process(3).holdStateMachine(true); // it finds the leader before it has applied anything
+
+    var unused = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
+    cluster.advance(Duration.ofSeconds(1));
+    cluster.process(3).holdStateMachine(false);
+    cluster.advance(Duration.ofSeconds(1));
+
+    assertThat(early).isCompletedExceptionally();
+    assertSays(cluster.node(3).status().failure().orElseThrow(), place, data, started);
+    cluster.kill(3);
+    start(3, data);
+    cluster.advance(Duration.ofSeconds(2));
+    assertThat(cluster.node(3).propose(data.command).join().toString()).contains("14");
+  }
+
+  @Test
+  void letsANewMemberOfTheRightKindProposeEarlyToAnEmptyCluster() {
+    start(1, PLAIN);
+    cluster.node(1).whenReady().join();
+    start(3, PLAIN);
+    var early = cluster.node(3).propose(3L);
+
+    cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3")).join();
+
+    assertThat(early.join()).isEqualTo(3L);
+  }
+
+  @Test
+  void knowsAWideRequest() {
+    start(1, OWNING);
+    var exec = new SessionCommand.Exec<>(new SessionId(1, 0), 1, 0, 7L);
+    cluster.node(1).propose(SessionRequest.wide(0, exec)).join();
+    cluster.kill(1);
+
+    assertSays(catchThrowable(() -> start(1, PLAIN)).getMessage(), "log", OWNING, PLAIN);
+  }
+
+  @Test
+  void tellsASessionFromText() {
+    start(1, SESSIONS);
+    Object opened = cluster.node(1).propose(new SessionCommand.Open<>(30_000)).join();
+    SessionId id = ((SessionReply.Opened<?>) opened).session();
+    cluster.node(1).propose(new SessionCommand.Exec<>(id, 1, 0, 7L)).join();
+    cluster.kill(1);
+
+    assertSays(catchThrowable(() -> start(1, TEXT)).getMessage(), "log", SESSIONS, TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log", "snapshot"})
+  void tellsCoordinationThatTheSessionsAreOfAnotherMachine(String place) {
+    write(OWNING, place);
+    cluster.advance(Duration.ofSeconds(2));
+    cluster.kill(1);
+    var service = CoordinationService.SERVICE;
+    Kind locks = owning(CoordinationMachine::new, service.requests(), service.replies(), null);
+
+    Throwable refusal = catchThrowable(() -> start(1, locks));
+    cluster.advance(Duration.ofSeconds(1));
+
+    assertThat(refusal != null ? refusal.getMessage() : cluster.node(1).status().failure().get())
+        .contains("another kind of state machine", "Coordination")
+        .doesNotContain("skip", "format");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ff", "0101", "010000000000", "01010000000000007530"})
+  void keepsAPlainMachineWhoseCommandsLookLikeThoseOfAWrapper(String hex) {
+    byte[] command = HexFormat.of().parseHex(hex);
+    Codec<byte[]> nextFormat =
+        Codec.of(it -> ByteBuffer.allocate(9).put((byte) 2).array(), unread -> new byte[0]);
+    write(plain(Codec.bytes(), command), "log");
+    cluster.kill(1);
+
+    start(1, plain(nextFormat, command));
+
+    assertThat(cluster.node(1).propose(command).join()).isEqualTo(2L);
+  }
+
+  @Test
+  void keepsAPlainMachineThatConvertsTheSnapshotOfSessions() {
+    write(SESSIONS, "snapshot");
+    cluster.kill(1);
+    Sum<Long> sum = new Sum<>();
+    StateMachine<Long, Long> converting =
+        new StateMachine<>() {
+          @Override
+          public Long apply(Long command, Moment at) {
+            return sum.apply(command, at);
+          }
+
+          @Override
+          public Snapshot snapshot() {
+            return sum.snapshot();
+          }
+
+          @Override
+          public void restore(InputStream in) throws IOException {
+            new SessionMachine<>(sum, LONGS, LIMITS).restore(in);
+          }
+        };
+
+    start(1, new Kind("", () -> PaxosNode.builder(converting, LONGS), 7L));
+
+    assertThat(cluster.node(1).propose(7L).join()).isEqualTo(14L);
+  }
+
+  private void write(Kind kind, String place) {
+    start(1, kind);
+    cluster.node(1).propose(kind.command).join();
+    if (place.equals("snapshot")) {
+      cluster.node(1).snapshot().join();
+      // The log is kept back to the older of two snapshots.
+      cluster.node(1).changeMembers(to -> to.addLearner(2, "memory:2")).join();
+      cluster.node(1).snapshot().join();
+    }
+  }
+
+  @SuppressWarnings("unchecked") // each kind is given only its own commands
+  private void start(int id, Kind kind) {
+    cluster.start(id, (PaxosNode.Builder<Object, Object>) kind.builder.get());
+  }
+
+  private static void assertSays(String message, String place, Kind data, Kind started) {
+    assertThat(message)
+        .contains(
+            OTHER_KIND, "was written by " + data, "started with " + started, "Nothing is lost")
+        .doesNotContain("skip", "format");
+    assertThat(message).contains("the " + place + " was written");
+  }
+}

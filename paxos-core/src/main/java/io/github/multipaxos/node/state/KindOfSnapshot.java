@@ -1,0 +1,99 @@
+package io.github.multipaxos.node.state;
+
+import static io.github.multipaxos.node.state.MachineKind.PLAIN;
+
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * The stream from which a state machine is restored. Keeps its beginning, to notice that it is of
+ * another {@link MachineKind}. Its looks stop nothing: the restore must also fail, or lose a part.
+ */
+final class KindOfSnapshot extends InputStream {
+
+  private static final int HEAD_BYTES = 4096;
+
+  private final NodeSettings<?, ?> settings;
+  private final InputStream in;
+  private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
+
+  KindOfSnapshot(NodeSettings<?, ?> settings, InputStream in) {
+    this.settings = settings;
+    this.in = in;
+  }
+
+  @Override
+  public int read() throws IOException {
+    int next = in.read();
+    if (next >= 0 && head.hasRemaining()) {
+      head.put((byte) next);
+    }
+    return next;
+  }
+
+  @Override
+  public int read(byte[] to, int offset, int length) throws IOException {
+    int count = in.read(to, offset, length);
+    head.put(to, offset, Math.min(Math.max(0, count), head.remaining()));
+    return count;
+  }
+
+  @Override
+  public int available() throws IOException {
+    return in.available();
+  }
+
+  /** Leaves the stream open, as the node closes it: {@link #explain} may have to read on. */
+  @Override
+  public void close() {}
+
+  /** Throws if another kind is why the restore has failed. */
+  void explain(Throwable thrown) throws IOException, StateMachineFailure {
+    MachineKind started = MachineKind.of(settings).orElse(null);
+    if (started != null) {
+      MachineKind data = MachineKind.ofSnapshot(wholeHead());
+      if (data != started) {
+        throw started.failure(settings, "snapshot", data.text, thrown);
+      }
+    }
+  }
+
+  /** Throws if a plain state machine has taken a wrapper's header for its whole state. */
+  void checkRestored(StateMachine<?, ?> machine) throws IOException, StateMachineFailure {
+    if (MachineKind.isWrapperMark(head.getInt(0))
+        && MachineKind.of(settings).orElse(null) == PLAIN) {
+      ByteBuffer bytes = wholeHead();
+      MachineKind data = MachineKind.ofSnapshot(bytes);
+      if (data != PLAIN && writesOnlyTheStartOf(bytes, machine)) {
+        throw PLAIN.failure(settings, "snapshot", data.text, null);
+      }
+    }
+  }
+
+  private ByteBuffer wholeHead() throws IOException {
+    return head.put(in.readNBytes(head.remaining())).slice(0, head.position());
+  }
+
+  private static boolean writesOnlyTheStartOf(ByteBuffer bytes, StateMachine<?, ?> machine) {
+    OutputStream comparing =
+        new OutputStream() {
+          @Override
+          public void write(int value) throws IOException {
+            if (!bytes.hasRemaining() || bytes.get() != (byte) value) {
+              throw new IOException("the state is not the beginning of the snapshot");
+            }
+          }
+        };
+    try {
+      machine.snapshot().writeTo(comparing);
+      return bytes.position() > 0 && bytes.hasRemaining();
+    } catch (IOException | RuntimeException e) {
+      return false;
+    }
+  }
+}
