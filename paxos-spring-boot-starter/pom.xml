@@ -40,6 +40,10 @@
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-replica</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-coordination</artifactId>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 /** A starter for Spring Boot 3 and 4, and locks for ShedLock and Spring Integration. */
 module io.github.multipaxos.spring {
   requires transitive io.github.multipaxos.coordination;
+  requires transitive io.github.multipaxos.replica;
   requires io.github.multipaxos.commit;
   requires io.github.multipaxos.host;
   requires io.github.multipaxos.log;

@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
  *
  * <p>On a {@code Service}, {@code Codec}, {@code SessionLimits}, {@code Authorizer} or {@link
  * NodeCustomizer}, it says to which group the bean belongs. At an injection point, it selects the
- * client, endpoint or node of the state machine that has the same annotation.
+ * replica, client, endpoint or node of the state machine that has the same annotation.
  */
 @Documented
 @Qualifier

@@ -4,10 +4,12 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.replica.Replica;
 import java.util.Objects;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -31,6 +33,13 @@ final class ClientBeans {
     return ClientOptions.defaults().with(properties.settings());
   }
 
+  @Bean(destroyMethod = "") // the replica closes it
+  @ConditionalOnSingleCandidate(Replica.class)
+  @ConditionalOnMissingBean({Endpoint.class, Groups.class})
+  Endpoint<?, ?, ?> paxosReplicaEndpoint(Replica<?, ?, ?> replica) {
+    return replica.endpoint();
+  }
+
   @Bean(destroyMethod = "") // the endpoint closes it, after its clients
   @ConditionalOnSingleCandidate(Endpoint.class)
   @ConditionalOnMissingBean({PaxosNode.class, Groups.class})
@@ -48,8 +57,8 @@ final class ClientBeans {
 
   /** The application's own Coordination is no client of its state machine. */
   @Bean
-  @ConditionalOnBean(value = NodeSetup.class, name = "paxosEndpoint")
-  @ConditionalOnMissingBean(PaxosClient.class)
+  @ConditionalOnBean({NodeSetup.class, ServiceMachine.class})
+  @ConditionalOnMissingBean({PaxosClient.class, Groups.class})
   PaxosClient<?, ?, ?> paxosEndpointClient(
       Endpoint<?, ?, ?> endpoint, ClientOptions options, PaxosProperties properties) {
     return paxosClient(endpoint, options, properties);

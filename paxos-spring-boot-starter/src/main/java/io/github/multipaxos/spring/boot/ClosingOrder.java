@@ -13,6 +13,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.spring.NodeCustomizer;
@@ -44,6 +45,7 @@ final class ClosingOrder implements DisposableBean {
       List.of(
           Coordination.class,
           PaxosClient.class,
+          Replica.class,
           Endpoint.class,
           PaxosNode.class,
           PaxosHost.class,

@@ -13,6 +13,8 @@ import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.spring.NodeCustomizer;
 import io.github.multipaxos.spring.boot.Layout.Group;
@@ -30,9 +32,16 @@ import org.springframework.core.ResolvableType;
 /** Starts the groups of a {@link Layout} on a host, each with the beans that belong to it. */
 final class Groups {
 
-  record Started(PaxosNode<?, ?> node, Optional<Endpoint<?, ?, ?>> endpoint) {
+  record Started(
+      PaxosNode<?, ?> node,
+      Optional<Endpoint<?, ?, ?>> endpoint,
+      Optional<Replica<?, ?, ?>> replica) {
     static Started of(Endpoint<?, ?, ?> endpoint) {
-      return new Started(endpoint.node(), Optional.of(endpoint));
+      return new Started(endpoint.node(), Optional.of(endpoint), Optional.empty());
+    }
+
+    static Started of(Replica<?, ?, ?> replica) {
+      return new Started(replica.node(), Optional.of(replica.endpoint()), Optional.of(replica));
     }
   }
 
@@ -127,13 +136,22 @@ final class Groups {
       return Started.of(CoordinationService.start(place));
     }
     StateMachine machine = group.machine().get().get(StateMachine.class, HostBeans.HOST);
+    if (group.part().isEmpty() && machine instanceof RecordMachine records) {
+      if (!records.name().equals(group.kind())) {
+        throw new IllegalStateException(
+            "the state machine %s injects a bean of another group, so its name() must return a constant; change that, or inject the bean with @Lazy"
+                .formatted(group.machine().get()));
+      }
+      return Started.of(Replica.start(records, limitsOf(group), place));
+    }
+    RecordMachines.refuseHidden(machine);
     Object part = group.part().orElseThrow().get(Object.class, HostBeans.HOST);
     if (part instanceof Service service) {
       return Started.of(Endpoint.start(service, (ServiceMachine) machine, limitsOf(group), place));
     }
     PaxosNode.Builder builder = PaxosNode.builder(machine, (Codec) part);
     place.accept(builder);
-    return new Started(builder.start(), Optional.empty());
+    return new Started(builder.start(), Optional.empty(), Optional.empty());
   }
 
   @SuppressWarnings("rawtypes") // a class literal has no arguments

@@ -8,11 +8,15 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.text.Settings;
+import java.io.IOException;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -22,8 +26,8 @@ import org.springframework.util.function.ThrowingSupplier;
 
 /**
  * Declares the beans of a member with several groups: the host, and for each state machine {@code
- * BEAN.node}, or {@code BEAN.endpoint} and {@code BEAN.client}. A group starts when its bean is
- * created, so a state machine may inject the beans of another group.
+ * BEAN.node}, or {@code BEAN.endpoint}, {@code BEAN.client} and perhaps {@code BEAN.replica}. A
+ * group starts when its bean is created, so a state machine may inject the beans of another group.
  */
 final class HostBeans implements ImportBeanDefinitionRegistrar {
 
@@ -80,6 +84,13 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
       addOfHost(node, definition, () -> groups(node).start(Optional.of(machine)).node());
       return;
     }
+    if (machine.is(RecordMachine.class)) {
+      String replica = machine.name() + ".replica";
+      addOfHost(
+          replica,
+          machine.derived(Replica.class, RecordMachine.class),
+          () -> replica(machine, replica));
+    }
     String endpoint = machine.name() + ".endpoint";
     addOfHost(
         endpoint,
@@ -99,6 +110,13 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
           definition,
           () -> new Declared(endpoint, beans).get(Endpoint.class, client).client(options(client)));
     }
+  }
+
+  /** The host closes the node, but the replica's client must end its session before that. */
+  private Replica<?, ?, ?> replica(Declared machine, String name) throws IOException {
+    Replica<?, ?, ?> replica = groups(name).start(Optional.of(machine)).replica().orElseThrow();
+    ((DefaultSingletonBeanRegistry) beans).registerDisposableBean(name, replica.client()::close);
+    return replica;
   }
 
   private Groups groups(String dependent) {

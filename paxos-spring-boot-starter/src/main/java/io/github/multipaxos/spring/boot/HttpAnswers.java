@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
  * Answers the failures that a controller lets through. The application's own handlers come first.
- * The messages of the library name hosts and sessions, so only those of a validator, and of a codec
+ * The messages of the library name hosts and sessions, so only those of a refusal, and of a codec
  * about a command, are passed on.
  */
 @ControllerAdvice

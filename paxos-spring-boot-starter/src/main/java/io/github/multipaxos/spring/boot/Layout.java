@@ -6,6 +6,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ record Layout(List<Group> groups, Optional<Group> main) {
    *
    * @param kind its name without an annotation, which as main is also its cluster's by default
    * @param machine empty for the lock service
-   * @param part its {@code Service} or {@code Codec}
+   * @param part its {@code Service} or {@code Codec}; empty for a {@link RecordMachine}
    */
   record Group(String name, String kind, Optional<Declared> machine, Optional<Declared> part) {
 
@@ -106,6 +107,10 @@ record Layout(List<Group> groups, Optional<Group> main) {
   }
 
   private static Group groupOf(Declared machine) {
+    if (machine.is(RecordMachine.class)) {
+      String kind = RecordMachines.nameOf(machine);
+      return new Group(machine.group().orElse(kind), kind, Optional.of(machine), Optional.empty());
+    }
     boolean isServed = machine.is(ServiceMachine.class);
     ResolvableType[] types =
         machine.argumentsAs(isServed ? ServiceMachine.class : StateMachine.class);

@@ -10,6 +10,8 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.Arrays;
@@ -43,6 +45,20 @@ final class MemberBeans {
     return new NodeSetup(properties, bundles, test, beans);
   }
 
+  /** Comes first: once there is a member, the conditions of the others no longer hold. */
+  @Bean
+  @Conditional({MemberKind.OnNode.class, MemberKind.OnRecordMachine.class})
+  <S, C, R> Replica<S, C, R> paxosReplica(
+      NodeSetup setup, ObjectProvider<SessionLimits> limits, ConfigurableListableBeanFactory beans)
+      throws IOException {
+    @SuppressWarnings("unchecked") // the bean gets the type arguments of this machine
+    RecordMachine<S, C, R> machine =
+        MemberKind.onlyRecordMachine(beans).orElseThrow().get(RecordMachine.class, "paxosReplica");
+    SessionLimits chosen = limits.getIfAvailable(SessionLimits::defaults);
+    return setup.startAlone(
+        machine.name(), node -> Replica.start(machine, chosen, node), Replica::node);
+  }
+
   @Bean
   @Conditional(MemberKind.OnNode.class)
   @ConditionalOnBean(ServiceMachine.class)
@@ -50,8 +66,9 @@ final class MemberBeans {
       NodeSetup setup, ObjectProvider<SessionLimits> limits, ConfigurableListableBeanFactory beans)
       throws IOException {
     ResolvableType[] types = GenericTypes.argumentsOf(ServiceMachine.class, beans);
-    Service<C, R, E> service = required(Service.class, types, beans);
     ServiceMachine<C, R, E> machine = required(ServiceMachine.class, types, beans);
+    RecordMachines.refuseHidden(machine);
+    Service<C, R, E> service = required(Service.class, types, beans);
     SessionLimits chosen = limits.getIfAvailable(SessionLimits::defaults);
     return setup.startAlone(
         service.name(), node -> Endpoint.start(service, machine, chosen, node), Endpoint::node);
@@ -65,6 +82,7 @@ final class MemberBeans {
       throws IOException {
     ResolvableType[] types = GenericTypes.argumentsOf(StateMachine.class, beans);
     StateMachine<C, R> machine = required(StateMachine.class, types, beans);
+    RecordMachines.refuseHidden(machine);
     Codec<C> codec = required(Codec.class, Arrays.copyOf(types, Math.min(1, types.length)), beans);
     return setup.startAlone(
         Layout.PLAIN,

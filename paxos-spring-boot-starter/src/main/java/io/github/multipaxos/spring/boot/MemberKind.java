@@ -6,6 +6,8 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +43,9 @@ enum MemberKind {
       return NONE;
     } else if (machines.stream().anyMatch(it -> it.group().isPresent())) {
       return HOST;
-    } else if (has(PaxosNode.class, beans) || has(Endpoint.class, beans)) {
+    } else if (has(PaxosNode.class, beans)
+        || has(Endpoint.class, beans)
+        || has(Replica.class, beans)) {
       return NONE;
     }
     boolean isPlaced = properties.settings().has("id") || properties.isTestMember();
@@ -56,6 +60,10 @@ enum MemberKind {
     List<Declared> served = Declared.candidates(ServiceMachine.class, beans);
     return Declared.unique(
         served.isEmpty() ? Declared.candidates(StateMachine.class, beans) : served);
+  }
+
+  static Optional<Declared> onlyRecordMachine(ConfigurableListableBeanFactory beans) {
+    return onlyMachine(beans).filter(it -> it.is(RecordMachine.class));
   }
 
   /** Refuses a bean of the application where properties ask the starter for the same. */
@@ -103,6 +111,16 @@ enum MemberKind {
   static final class OnNode extends On {
     OnNode() {
       super("a member with one group", it -> it == NODE);
+    }
+  }
+
+  static final class OnRecordMachine extends SpringBootCondition {
+    @Override
+    public ConditionOutcome getMatchOutcome(
+        ConditionContext context, AnnotatedTypeMetadata unused) {
+      return new ConditionOutcome(
+          onlyRecordMachine(Objects.requireNonNull(context.getBeanFactory())).isPresent(),
+          "needs a RecordMachine");
     }
   }
 }

@@ -45,6 +45,11 @@ public final class PaxosBeans {
   }
 
   @Bean
+  static RecordMachines paxosRecordMachines() {
+    return new RecordMachines();
+  }
+
+  @Bean
   static MissingLocks paxosMissingLocks() {
     return new MissingLocks();
   }

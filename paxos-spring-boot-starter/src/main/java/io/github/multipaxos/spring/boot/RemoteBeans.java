@@ -3,6 +3,7 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.machine.CoordinationService;
@@ -10,21 +11,23 @@ import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.function.ThrowingSupplier;
 
@@ -46,14 +49,14 @@ final class RemoteBeans {
   }
 
   @Bean
-  @ConditionalOnMissingBean(Service.class)
+  @ConditionalOnMissingBean({Service.class, RecordMachine.class})
   PaxosClient<Request, Reply, Event> paxosCoordinationClient() throws IOException {
     return start(CoordinationService.SERVICE, Optional.empty());
   }
 
   @Bean("paxosCoordination")
   @Conditional(OnProperties.Locks.class)
-  @ConditionalOnBean(Service.class)
+  @ConditionalOnMissingBean(name = "paxosCoordinationClient")
   Coordination locksBesideAService() throws IOException {
     refuseCommonGroup();
     return Coordination.over(start(CoordinationService.SERVICE, Optional.empty()));
@@ -77,7 +80,10 @@ final class RemoteBeans {
     return client.settings(settings).start();
   }
 
-  /** Declares a client for the service, or {@code BEAN.client} for each of several. */
+  /**
+   * Declares a client for the service, or {@code BEAN.client} for each of several and for a record
+   * machine.
+   */
   static final class OfServices implements ImportBeanDefinitionRegistrar {
 
     private final ConfigurableListableBeanFactory beans;
@@ -89,17 +95,32 @@ final class RemoteBeans {
     @Override
     public void registerBeanDefinitions(
         AnnotationMetadata unused, BeanDefinitionRegistry registry) {
-      List<Declared> all = Declared.candidates(Service.class, beans);
+      List<Declared> all = new ArrayList<>(Declared.candidates(Service.class, beans));
+      all.addAll(
+          Declared.candidates(RecordMachine.class, beans).stream()
+              .filter(this::lacksService)
+              .toList());
       boolean hasGroups = all.stream().anyMatch(it -> it.group().isPresent());
       List<Declared> services =
           Declared.unique(all).filter(it -> !hasGroups).map(List::of).orElse(all);
       for (Declared service : services) {
-        String name = services.size() == 1 ? "paxosServiceClient" : service.name() + ".client";
-        RootBeanDefinition definition = service.derived(PaxosClient.class, Service.class);
+        boolean isMachine = service.is(RecordMachine.class);
+        String name =
+            services.size() == 1 && !isMachine ? "paxosServiceClient" : service.name() + ".client";
+        RootBeanDefinition definition =
+            service.derived(PaxosClient.class, isMachine ? ServiceMachine.class : Service.class);
         definition.setInstanceSupplier(
             ThrowingSupplier.of(() -> start(service, name, services.size() > 1)));
         registry.registerBeanDefinition(name, definition);
       }
+    }
+
+    private boolean lacksService(Declared machine) {
+      ResolvableType[] own = machine.argumentsAs(ServiceMachine.class);
+      return Declared.candidates(Service.class, beans).stream()
+          .filter(it -> it.group().equals(machine.group()))
+          .map(it -> it.argumentsAs(Service.class))
+          .noneMatch(it -> it.length == 0 || own.length == 0 || it[0].isAssignableFrom(own[0]));
     }
 
     private PaxosClient<?, ?, ?> start(Declared service, String name, boolean hasOthers)
@@ -109,7 +130,11 @@ final class RemoteBeans {
       if (hasOthers) {
         remote.refuseCommonGroup();
       }
-      Service<?, ?, ?> bean = service.get(Service.class, name);
+      Object found = service.get(Object.class, name);
+      Service<?, ?, ?> bean =
+          found instanceof RecordMachine<?, ?, ?> machine
+              ? machine.service()
+              : (Service<?, ?, ?>) found;
       return remote.start(bean, service.group());
     }
   }

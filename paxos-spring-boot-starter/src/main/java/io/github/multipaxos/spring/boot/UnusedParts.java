@@ -2,10 +2,13 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +22,9 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
   @Override
   public void afterSingletonsInstantiated() {
     connection.host().ifPresent(host -> host.warnings().forEach(UnusedParts::warn));
+    if (connection.isMember()) {
+      Declared.candidates(RecordMachine.class, beans).forEach(this::warnOfService);
+    }
     if (!Declared.all(Groups.class, beans).isEmpty()) {
       return;
     }
@@ -26,6 +32,18 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
       MemberKind.onlyMachine(beans).ifPresent(this::warnOfOthers);
     } else if (settings.has("id")) {
       reportOwnMember();
+    }
+  }
+
+  private void warnOfService(Declared machine) {
+    Service<?, ?, ?> own = beans.getBean(machine.name(), RecordMachine.class).service();
+    for (Declared other : Declared.candidates(Service.class, beans)) {
+      Service<?, ?, ?> service = beans.getBean(other.name(), Service.class);
+      if (service.name().equals(own.name()) && !service.equals(own)) {
+        warn(
+            "the RecordMachine %s has its own service, so a member ignores the bean %s and its validator; remove the bean, and override service() to add one"
+                .formatted(machine, other));
+      }
     }
   }
 
@@ -43,7 +61,8 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
 
   private void reportOwnMember() {
     List<Declared> own =
-        Stream.of(PaxosHost.class, Endpoint.class, PaxosNode.class, Coordination.class)
+        Stream.of(
+                PaxosHost.class, Replica.class, Endpoint.class, PaxosNode.class, Coordination.class)
             .flatMap(type -> Declared.all(type, beans).stream())
             .limit(1)
             .toList();
