@@ -47,10 +47,6 @@
       <artifactId>paxos-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-codec</artifactId>
-    </dependency>
-    <dependency>
       <!-- For the launcher to start its processes. The service does not need it. -->
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>

@@ -1,5 +1,7 @@
 package io.github.multipaxos.seats;
 
+import io.github.multipaxos.client.RefusedException;
+
 /** The commands, and the one query. */
 sealed interface Command {
 
@@ -26,7 +28,7 @@ sealed interface Command {
   /** Asks for all seats and the last run of the job. */
   record Show() implements Command {}
 
-  /** Refuses a request before it reaches the log. */
+  /** Refuses a command that is invalid in every state. */
   default void check() {}
 
   private static void checkSeatAndPerson(long seat, String person) {
@@ -36,7 +38,7 @@ sealed interface Command {
 
   private static void require(boolean holds, String message) {
     if (!holds) {
-      throw new IllegalArgumentException(message);
+      throw new RefusedException(message);
     }
   }
 }

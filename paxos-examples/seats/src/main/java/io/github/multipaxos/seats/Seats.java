@@ -1,14 +1,11 @@
 package io.github.multipaxos.seats;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.codec.CborSnapshots;
+import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.seats.Change.Job;
 import io.github.multipaxos.seats.Change.Seat;
 import io.github.multipaxos.seats.Change.Status;
-import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -18,19 +15,24 @@ import org.springframework.stereotype.Component;
 
 /** The state machine: seats, the holds that expire, and the last run of the job. */
 @Component
-final class Seats implements ServiceMachine<Command, Reply, Change> {
+final class Seats extends RecordMachine<Seats.State, Command, Reply> {
 
   static final int COUNT = 40;
 
-  static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
-
-  private final Feed<Change> feed = Feed.retaining(1 << 20, change -> 128);
-  private State state = new State(new TreeMap<>(), new Timers<>(), new Job(0, 0, 0));
-
   record State(TreeMap<Long, Seat> taken, Timers<Long> holds, Job job) {}
+
+  Seats() {
+    super(new State(new TreeMap<>(), new Timers<>(), new Job(0, 0, 0)));
+  }
+
+  @Override
+  public String name() {
+    return "seats";
+  }
 
   @Override
   public Reply apply(Command command, Moment at) {
+    command.check();
     if (command instanceof Command.Hold hold) {
       return hold(hold, at);
     } else if (command instanceof Command.Book book) {
@@ -42,11 +44,11 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
   }
 
   private Reply hold(Command.Hold hold, Moment at) {
-    if (state.taken().containsKey(hold.seat()) && !isHeld(hold.seat(), hold.person())) {
+    if (state().taken().containsKey(hold.seat()) && !isHeld(hold.seat(), hold.person())) {
       return new Reply.Conflict("seat " + hold.seat() + " is taken");
     }
     long untilMillis = at.timeMillis() + hold.seconds() * 1000L;
-    state.holds().schedule(hold.seat(), untilMillis);
+    state().holds().schedule(hold.seat(), untilMillis);
     return take(new Seat(hold.seat(), Status.HELD, hold.person(), untilMillis));
   }
 
@@ -54,38 +56,39 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
     if (!isHeld(book.seat(), book.person())) {
       return new Reply.Conflict("you do not hold seat " + book.seat());
     }
-    state.holds().cancel(book.seat());
+    state().holds().cancel(book.seat());
     return take(new Seat(book.seat(), Status.BOOKED, book.person(), 0));
   }
 
   private boolean isHeld(long number, String person) {
-    Seat seat = state.taken().get(number);
+    Seat seat = state().taken().get(number);
     return seat != null && seat.status() == Status.HELD && seat.person().equals(person);
   }
 
   private Reply take(Seat seat) {
-    state.taken().put(seat.seat(), seat);
-    feed.publish("seats", seat);
+    state().taken().put(seat.seat(), seat);
+    publish("seats", seat);
     return new Reply.Done();
   }
 
   /** The check of the token keeps out a deposed leader that has not noticed yet. */
   private Reply report(Command.Report report) {
-    Job job = state.job();
+    Job job = state().job();
     if (report.token() < job.token()) {
       return new Reply.Conflict("the job has moved to instance " + job.instance());
     }
     Job next = new Job(report.token(), report.instance(), job.runs() + 1);
-    state = new State(state.taken(), state.holds(), next);
-    feed.publish("job", next);
+    setState(new State(state().taken(), state().holds(), next));
+    publish("job", next);
     return new Reply.Done();
   }
 
   @Override
   public void onTime(Moment at) {
-    for (var due = state.holds().pollDue(at); due.isPresent(); due = state.holds().pollDue(at)) {
-      state.taken().remove(due.get());
-      feed.publish("seats", free(due.get()));
+    Timers<Long> holds = state().holds();
+    for (var due = holds.pollDue(at); due.isPresent(); due = holds.pollDue(at)) {
+      state().taken().remove(due.get());
+      publish("seats", free(due.get()));
     }
   }
 
@@ -95,30 +98,25 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
 
   @Override
   public long nextDeadlineMillis() {
-    return state.holds().nextDeadlineMillis();
+    return state().holds().nextDeadlineMillis();
   }
 
   @Override
   public Reply query(Command query, Moment at) {
-    List<Change> changes = new ArrayList<>(List.of(state.job()));
+    List<Change> changes = new ArrayList<>(List.of(state().job()));
     for (long number = 1; number <= COUNT; number++) {
-      changes.add(state.taken().getOrDefault(number, free(number)));
+      changes.add(state().taken().getOrDefault(number, free(number)));
     }
     return new Reply.Hall(changes);
   }
 
   @Override
-  public Feed<Change> feed() {
-    return feed;
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    return SNAPSHOTS.capture(state);
+  protected Class<?> eventType() {
+    return Change.class;
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    state = SNAPSHOTS.restore(TimersFirst.converted(in));
+    super.restore(TimersFirst.converted(in));
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.seats;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.codec.CborSnapshots;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,9 +24,10 @@ final class TimersFirst {
     }
     Timers<Long> holds = new Timers<>();
     holds.restore(in, Codec.longs());
-    Seats.State rest = Seats.SNAPSHOTS.restore(in);
+    CborSnapshots<Seats.State> snapshots = CborSnapshots.of(Seats.State.class);
+    Seats.State rest = snapshots.restore(in);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Seats.SNAPSHOTS.capture(new Seats.State(rest.taken(), holds, rest.job())).writeTo(out);
+    snapshots.capture(new Seats.State(rest.taken(), holds, rest.job())).writeTo(out);
     return new ByteArrayInputStream(out.toByteArray());
   }
 }
