@@ -1,4 +1,6 @@
 package io.github.multipaxos.benchmarks.failover;
+import picocli.CommandLine.Mixin;
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
 import io.github.multipaxos.benchmarks.child.Systems;
 import io.github.multipaxos.benchmarks.report.Spread;
@@ -59,23 +61,7 @@ public final class FailoverCommand implements Callable<Integer> {
       description = "The seconds of writes before each fault. Default: ${DEFAULT-VALUE}.")
   private double warmupSeconds = 3;
 
-  @Option(
-      names = "--jvm",
-      paramLabel = "OPTIONS",
-      description = "The JVM options of each process, in one argument. Default: ${DEFAULT-VALUE}.")
-  private String jvm = "-Xmx1g -XX:+UseParallelGC";
-
-  @Option(
-      names = "--directory",
-      paramLabel = "DIR",
-      description =
-          "The directory for the members, on the disk to measure. Their files are deleted at the"
-              + " end. Default: the directory for temporary files.")
-  private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
-
-  @SuppressWarnings("UnusedVariable") // picocli reads it
-  @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
-  private boolean helpRequested;
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx1g -XX:+UseParallelGC");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -135,30 +121,24 @@ public final class FailoverCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    require(repeats >= 1 && repeats <= 1000, "--repeat must be 1 to 1000, was " + repeats);
-    require(
+    processes.requireRange("--repeat", repeats, 1, 1000);
+    processes.require(
         warmupSeconds >= 0 && warmupSeconds <= 600,
         "--warmup must be 0 to 600 seconds, was " + warmupSeconds);
     for (String name : systems) {
       try {
-        require(WritingMember.system(name).elects(), name + " elects no leader; omit it");
+        processes.require(WritingMember.system(name).elects(), name + " elects no leader; omit it");
       } catch (IllegalArgumentException e) {
         throw new ParameterException(spec.commandLine(), e.getMessage(), e);
       }
     }
   }
 
-  private void require(boolean condition, String message) {
-    if (!condition) {
-      throw new ParameterException(spec.commandLine(), message);
-    }
-  }
-
   private void measure(Samples samples) throws IOException, InterruptedException {
     ReplicatedSystem system = WritingMember.system(samples.system());
     long warmupMillis = Math.round(warmupSeconds * 1000);
-    try (Site site = Site.in(directory)) {
-      Trio trio = new Trio(site, system, jvm.isBlank() ? List.of() : List.of(jvm.split("\\s+")));
+    try (Site site = Site.in(processes.directory())) {
+      Trio trio = new Trio(site, system, processes.jvm());
       trio.start();
       samples.kills().add((double) trio.loseLeader(true, warmupMillis));
       if (!Systems.isPeer(system.name())) {

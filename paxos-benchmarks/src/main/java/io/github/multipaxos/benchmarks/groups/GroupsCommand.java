@@ -1,4 +1,6 @@
 package io.github.multipaxos.benchmarks.groups;
+import picocli.CommandLine.Mixin;
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
 import io.github.multipaxos.benchmarks.groups.Hosts.Interval;
 import io.github.multipaxos.benchmarks.paxos.PaxosGroups;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Spec;
     description =
         "Starts three hosts of each system in turn, and measures threads, rate and CPU time with 1"
             + " and 16 synced commands of 128 B outstanding at each group's leader, and when idle."
-            + " Then kills, restarts and floods hosts of this library that use TLS. CPU time is that"
+            + " Then kills, restarts and floods hosts of this library that use TLS; these get"
+            + " -Xmx512m, and not the default of --jvm. CPU time is that"
             + " of all hosts together. Threads and memory are those of the host that has most.",
     footerHeading = "%nExit codes: 0 success, 1 a measurement failed, 2 invalid options.%n")
 public final class GroupsCommand implements Callable<Integer> {
@@ -36,7 +39,7 @@ public final class GroupsCommand implements Callable<Integer> {
   private static final int MOST_GROUPS = 1000;
   private static final int LARGE_BYTES = 16 << 10;
   private static final String WARM_JVM = "-Xms1g -Xmx1g -XX:+UseParallelGC";
-  private static final String SMALL_HEAP = " -Xmx512m -XX:+ExitOnOutOfMemoryError";
+  private static final List<String> SMALL_HEAP = List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError");
 
   @Option(
       names = "--systems",
@@ -72,26 +75,7 @@ public final class GroupsCommand implements Callable<Integer> {
       description = "The duration of each measurement. Default: ${DEFAULT-VALUE}.")
   private double seconds = 10;
 
-  @Option(
-      names = "--jvm",
-      paramLabel = "OPTIONS",
-      description =
-          "The JVM options of every host, in one argument. Default: \""
-              + WARM_JVM
-              + "\"; none for the hosts that are flooded, which always get -Xmx512m.")
-  private @Nullable String jvm;
-
-  @Option(
-      names = "--directory",
-      paramLabel = "DIR",
-      description =
-          "The directory for the hosts, on the disk to measure. Their files are deleted at the"
-              + " end. Default: the directory for temporary files.")
-  private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
-
-  @SuppressWarnings("UnusedVariable") // picocli reads it
-  @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
-  private boolean helpRequested;
+  @Mixin private final ProcessOptions processes = new ProcessOptions(WARM_JVM);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -104,7 +88,7 @@ public final class GroupsCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     List<GroupSystem> compared = checkOptions();
     if (groups > 0) {
-      List<String> options = words(Objects.requireNonNullElse(jvm, WARM_JVM));
+      List<String> options = processes.jvm();
       List<Column> columns = new ArrayList<>();
       for (GroupSystem system : compared) {
         columns.add(run(system, groups, options, this::compare));
@@ -112,7 +96,8 @@ public final class GroupsCommand implements Callable<Integer> {
       print(groups, options, columns);
     }
     if (faultGroups > 0) {
-      List<String> options = words(Objects.requireNonNullElse(jvm, "") + SMALL_HEAP);
+      List<String> options = new ArrayList<>(processes.hasJvm() ? processes.jvm() : List.of());
+ options.addAll(SMALL_HEAP);
       print(
           faultGroups,
           options,
@@ -121,22 +106,14 @@ public final class GroupsCommand implements Callable<Integer> {
     return hasFailed ? 1 : 0;
   }
 
-  private static List<String> words(String text) {
-    return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
-  }
-
   private List<GroupSystem> checkOptions() {
-    require(
-        groups >= 0 && groups <= MOST_GROUPS,
-        "--groups must be 0 to " + MOST_GROUPS + ", was " + groups);
-    require(
-        faultGroups >= 0 && faultGroups <= MOST_GROUPS,
-        "--fault-groups must be 0 to " + MOST_GROUPS + ", was " + faultGroups);
-    require(groups + faultGroups > 0, "--groups and --fault-groups are both 0; raise one of them");
-    require(
+    processes.requireRange("--groups", groups, 0, MOST_GROUPS);
+    processes.requireRange("--fault-groups", faultGroups, 0, MOST_GROUPS);
+    processes.require(groups + faultGroups > 0, "--groups and --fault-groups are both 0; raise one of them");
+    processes.require(
         warmupSeconds >= 0 && warmupSeconds <= 600,
         "--warmup must be 0 to 600 seconds, was " + warmupSeconds);
-    require(seconds >= 0.01 && seconds <= 600, "--seconds must be 0.01 to 600, was " + seconds);
+    processes.require(seconds >= 0.01 && seconds <= 600, "--seconds must be 0.01 to 600, was " + seconds);
     try {
       return systems.stream().map(GroupSystems::named).toList();
     } catch (IllegalArgumentException e) {
@@ -144,17 +121,11 @@ public final class GroupsCommand implements Callable<Integer> {
     }
   }
 
-  private void require(boolean condition, String message) {
-    if (!condition) {
-      throw new ParameterException(spec.commandLine(), message);
-    }
-  }
-
   /** Returns what was measured. If a system fails, that is a part, and the others still run. */
   private Column run(GroupSystem system, int count, List<String> options, Procedure procedure)
       throws IOException, InterruptedException {
     Column column = new Column(system);
-    try (Hosts hosts = new Hosts(system, count, options, directory)) {
+    try (Hosts hosts = new Hosts(system, count, options, processes.directory())) {
       column.put("seconds of the first start", "%.1f", hosts.start());
       hosts.awaitSpreadLeaders();
       procedure.run(hosts, column);

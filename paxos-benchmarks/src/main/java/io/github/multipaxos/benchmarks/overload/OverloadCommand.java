@@ -1,4 +1,6 @@
 package io.github.multipaxos.benchmarks.overload;
+import picocli.CommandLine.Mixin;
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.logging.Progress;
@@ -88,23 +90,7 @@ public final class OverloadCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}.")
   private int parallel = 4;
 
-  @Option(
-      names = "--jvm",
-      paramLabel = "OPTIONS",
-      description = "The JVM options of each process, in one argument. Default: ${DEFAULT-VALUE}.")
-  private String jvm = "-Xmx2g -XX:+UseParallelGC";
-
-  @Option(
-      names = "--directory",
-      paramLabel = "DIR",
-      description =
-          "The directory for the members, on the disk to measure. Their files are deleted at the"
-              + " end. Default: the directory for temporary files.")
-  private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
-
-  @SuppressWarnings("UnusedVariable") // picocli reads it
-  @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
-  private boolean helpRequested;
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx2g -XX:+UseParallelGC");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -115,30 +101,23 @@ public final class OverloadCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    loads.forEach(load -> require("--loads", load, 1, 1000));
-    require("--seconds", seconds, 1, 600);
-    require("--warmup", warmupSeconds, 0, 600);
-    require("--groups", groups, 1, 1000);
-    require("--parallel", parallel, 1, 64);
+    loads.forEach(load -> processes.requireRange("--loads", load, 1, 1000));
+    processes.requireRange("--seconds", seconds, 1, 600);
+    processes.requireRange("--warmup", warmupSeconds, 0, 600);
+    processes.requireRange("--groups", groups, 1, 1000);
+    processes.requireRange("--parallel", parallel, 1, 64);
     List<List<String>> table = new ArrayList<>();
     table.add(new ArrayList<>(List.of("row", "load")));
     table.get(0).addAll(OverloadProcess.COLUMNS);
     PrintWriter err = spec.commandLine().getErr();
     Progress progress = Progress.of((long) rows.size() * loads.size(), "", err::println);
-    try (Site site = Site.in(directory, jvm.isBlank() ? List.of() : List.of(jvm.split("\\s+")))) {
+    try (Site site = Site.in(processes.directory(), processes.jvm())) {
       table.addAll(measureAll(site, true, progress));
       table.addAll(measureAll(site, false, progress));
     }
     Table.aligned(table, 1).forEach(spec.commandLine().getOut()::println);
     spec.commandLine().getOut().flush();
     return hasFailed ? 1 : 0;
-  }
-
-  private void require(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new ParameterException(
-          spec.commandLine(), option + " must be " + least + " to " + most + ", was " + value);
-    }
   }
 
   private List<List<String>> measureAll(Site site, boolean sleeping, Progress progress)
