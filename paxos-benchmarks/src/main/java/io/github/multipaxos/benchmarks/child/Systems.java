@@ -5,6 +5,7 @@ import io.github.multipaxos.benchmarks.paxos.Paxos;
 import io.github.multipaxos.benchmarks.paxos.PaxosExec;
 import io.github.multipaxos.benchmarks.paxos.PaxosFollower;
 import io.github.multipaxos.benchmarks.paxos.PaxosMetrics;
+import io.github.multipaxos.benchmarks.paxos.PaxosRecordMachine;
 import io.github.multipaxos.benchmarks.paxos.PaxosRecords;
 import io.github.multipaxos.benchmarks.paxos.PaxosRemote;
 import io.github.multipaxos.benchmarks.paxos.PaxosSpin;
@@ -51,6 +52,7 @@ public final class Systems {
             new PaxosExec(),
             new PaxosFollower(),
             new PaxosMetrics(),
+            new PaxosRecordMachine(),
             new PaxosRecords(),
             new PaxosRemote(),
             new PaxosSpin(),

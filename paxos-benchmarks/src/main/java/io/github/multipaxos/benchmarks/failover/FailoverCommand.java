@@ -1,15 +1,13 @@
 package io.github.multipaxos.benchmarks.failover;
-import picocli.CommandLine.Mixin;
-import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
 import io.github.multipaxos.benchmarks.child.Systems;
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 import io.github.multipaxos.benchmarks.report.Spread;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

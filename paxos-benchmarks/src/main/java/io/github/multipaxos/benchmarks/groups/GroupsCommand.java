@@ -1,23 +1,20 @@
 package io.github.multipaxos.benchmarks.groups;
-import picocli.CommandLine.Mixin;
-import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
 import io.github.multipaxos.benchmarks.groups.Hosts.Interval;
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 import io.github.multipaxos.benchmarks.paxos.PaxosGroups;
 import io.github.multipaxos.benchmarks.system.GroupSystem;
 import io.github.multipaxos.testkit.process.FailedRunException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -97,7 +94,7 @@ public final class GroupsCommand implements Callable<Integer> {
     }
     if (faultGroups > 0) {
       List<String> options = new ArrayList<>(processes.hasJvm() ? processes.jvm() : List.of());
- options.addAll(SMALL_HEAP);
+      options.addAll(SMALL_HEAP);
       print(
           faultGroups,
           options,
@@ -109,11 +106,13 @@ public final class GroupsCommand implements Callable<Integer> {
   private List<GroupSystem> checkOptions() {
     processes.requireRange("--groups", groups, 0, MOST_GROUPS);
     processes.requireRange("--fault-groups", faultGroups, 0, MOST_GROUPS);
-    processes.require(groups + faultGroups > 0, "--groups and --fault-groups are both 0; raise one of them");
+    processes.require(
+        groups + faultGroups > 0, "--groups and --fault-groups are both 0; raise one of them");
     processes.require(
         warmupSeconds >= 0 && warmupSeconds <= 600,
         "--warmup must be 0 to 600 seconds, was " + warmupSeconds);
-    processes.require(seconds >= 0.01 && seconds <= 600, "--seconds must be 0.01 to 600, was " + seconds);
+    processes.require(
+        seconds >= 0.01 && seconds <= 600, "--seconds must be 0.01 to 600, was " + seconds);
     try {
       return systems.stream().map(GroupSystems::named).toList();
     } catch (IllegalArgumentException e) {

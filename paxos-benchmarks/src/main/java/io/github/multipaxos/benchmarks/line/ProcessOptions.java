@@ -1,12 +1,11 @@
 package io.github.multipaxos.benchmarks.line;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.List;
+
 import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options that the commands share which start processes, and the check of their own. */
 public final class ProcessOptions {

@@ -1,7 +1,6 @@
 package io.github.multipaxos.benchmarks.overload;
-import picocli.CommandLine.Mixin;
-import io.github.multipaxos.benchmarks.line.ProcessOptions;
 
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.Line;
@@ -9,7 +8,6 @@ import io.github.multipaxos.testkit.process.ReplicaProcess;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,9 +17,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Measures what a cluster answers when it is offered more than its capacity. */

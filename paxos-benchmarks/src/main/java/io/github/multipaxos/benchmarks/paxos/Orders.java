@@ -1,51 +1,21 @@
 package io.github.multipaxos.benchmarks.paxos;
 
-import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.benchmarks.paxos.Order.Receipt;
-import io.github.multipaxos.client.Service;
-import io.github.multipaxos.client.member.ServiceMachine;
-import io.github.multipaxos.codec.CborCodec;
-import io.github.multipaxos.codec.CborSnapshots;
-import io.github.multipaxos.watch.Feed;
-import java.io.IOException;
-import java.io.InputStream;
+import io.github.multipaxos.replica.RecordMachine;
 
 /** A state machine that counts orders. */
-final class Orders implements ServiceMachine<Order, Receipt, Long> {
+final class Orders extends RecordMachine<Orders.State, Order, Receipt> {
 
-  static final Service<Order, Receipt, Long> SERVICE =
-      Service.of("benchmark", Order.CODEC, CborCodec.of(Receipt.class), Codec.longs());
+  record State(long count) {}
 
-  private static final CborSnapshots<Receipt> SNAPSHOTS = CborSnapshots.of(Receipt.class);
-
-  private final Feed<Long> feed = Feed.retaining(1 << 16, event -> Long.BYTES);
-  private Receipt last = new Receipt(0);
+  Orders() {
+    super(new State(0));
+  }
 
   @Override
   public Receipt apply(Order command, Moment at) {
-    last = new Receipt(last.number() + 1);
-    return last;
-  }
-
-  @Override
-  public Receipt query(Order query, Moment at) {
-    return last;
-  }
-
-  @Override
-  public Feed<Long> feed() {
-    return feed;
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    return SNAPSHOTS.capture(last);
-  }
-
-  @Override
-  public void restore(InputStream in) throws IOException {
-    last = SNAPSHOTS.restore(in);
+    setState(new State(state().count() + 1));
+    return new Receipt(state().count());
   }
 }

@@ -2,7 +2,8 @@ package io.github.multipaxos.benchmarks.paxos;
 
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
-import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.Replica;
 import java.io.IOException;
 
 /** This library with commands in the session of a client in the member's process. */
@@ -15,14 +16,13 @@ public final class PaxosExec extends PaxosPath {
 
   @Override
   public String settings() {
-    return "records through exec of one embedded client, with defaults";
+    return "as paxos-replica, through exec of Replica.client()";
   }
 
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
-    var endpoint =
-        Endpoint.start(
-            Orders.SERVICE, new Orders(), node -> PaxosReplica.place(node, placement, network()));
-    return adapter(endpoint.node(), new OrderClient(endpoint::client)::driver, endpoint::close);
+    PaxosHost host = startHost(placement);
+    var replica = Replica.start(new Orders(), host.main());
+    return adapter(replica.node(), new OrderClient(replica::client)::driver, host::close);
   }
 }

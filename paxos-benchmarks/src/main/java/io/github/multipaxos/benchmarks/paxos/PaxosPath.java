@@ -3,8 +3,11 @@ package io.github.multipaxos.benchmarks.paxos;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
+import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.Workload;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Role;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -19,6 +22,18 @@ abstract class PaxosPath extends Paxos {
   @Override
   public boolean reads() {
     return false;
+  }
+
+  /** Starts the host of {@code Replica.start}, but with the durability that the run asks for. */
+  final PaxosHost startHost(ReplicaPlacement placement) throws IOException {
+    return PaxosHost.builder()
+        .self(placement.id())
+        .members(PaxosReplica.members(placement))
+        .data(placement.directory())
+        .config(PaxosReplica.config())
+        .log(PaxosReplica.log(placement.durability()))
+        .transport(network())
+        .start();
   }
 
   static Driver driver(Workload workload, Function<Order, CompletableFuture<?>> write) {

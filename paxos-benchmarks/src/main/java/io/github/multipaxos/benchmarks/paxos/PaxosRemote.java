@@ -3,8 +3,9 @@ package io.github.multipaxos.benchmarks.paxos;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.client.member.ClientServer;
-import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.Replica;
 import java.io.IOException;
 import java.util.StringJoiner;
 
@@ -20,7 +21,7 @@ public final class PaxosRemote extends PaxosPath {
 
   @Override
   public String settings() {
-    return "records through exec of one RemoteClient, with defaults";
+    return "as paxos-replica, through exec of one RemoteClient";
   }
 
   @Override
@@ -40,7 +41,7 @@ public final class PaxosRemote extends PaxosPath {
       seeds.add(address(placement, id));
     }
     return new OrderClient(
-        () -> RemoteClient.builder(Orders.SERVICE).seeds(seeds.toString()).start());
+        () -> RemoteClient.builder(new Orders().service()).seeds(seeds.toString()).start());
   }
 
   @Override
@@ -49,21 +50,20 @@ public final class PaxosRemote extends PaxosPath {
     for (int id = 1; id <= placement.replicas(); id++) {
       addresses.add(id + "=" + address(placement, id));
     }
-    var endpoint =
-        Endpoint.start(
-            Orders.SERVICE, new Orders(), node -> PaxosReplica.place(node, placement, network()));
+    PaxosHost host = startHost(placement);
+    var replica = Replica.start(new Orders(), host.main());
     var server =
-        ClientServer.builder(endpoint)
+        ClientServer.builder(replica.endpoint())
             .bind(ReplicaPlacement.HOST)
             .port(placement.port(placement.id(), CLIENT_PORT))
             .clientAddresses(addresses.toString())
             .start();
     return adapter(
-        endpoint.node(),
+        replica.node(),
         connect(placement)::driver,
         () -> {
           server.close();
-          endpoint.close();
+          host.close();
         });
   }
 

@@ -44,16 +44,20 @@ final class PaxosReplica implements ReplicaAdapter {
   /** Sets the options that all plain nodes share. */
   static void place(
       PaxosNode.Builder<?, ?> node, ReplicaPlacement placement, NettyOptions network) {
+    node.cluster("benchmark")
+        .self(placement.id())
+        .members(members(placement))
+        .config(config())
+        .log(FileLog.in(placement.directory(), log(placement.durability())))
+        .transport(NettyTransport.create(network));
+  }
+
+  static PaxosConfig config() {
     PaxosConfig.Builder config = PaxosConfig.builder().closeTimeout(Duration.ZERO);
     if (Boolean.getBoolean(Paxos.KEEP_LOG_PROPERTY)) {
       config.snapshotBytes(0);
     }
-    node.cluster("benchmark")
-        .self(placement.id())
-        .members(members(placement))
-        .config(config.build())
-        .log(FileLog.in(placement.directory(), log(placement.durability())))
-        .transport(NettyTransport.create(network));
+    return config.build();
   }
 
   PaxosNode<byte[], Long> node() {
@@ -68,7 +72,7 @@ final class PaxosReplica implements ReplicaAdapter {
     return Members.of(members);
   }
 
-  private static FileLogOptions log(DurabilityMode durability) {
+  static FileLogOptions log(DurabilityMode durability) {
     return FileLogOptions.DEFAULT.withDurability(
         durability == DurabilityMode.FSYNC
             ? io.github.multipaxos.log.Durability.FSYNC

@@ -19,6 +19,7 @@ class SystemsTest {
           "paxos-metrics",
           "paxos-records",
           "paxos-remote",
+          "paxos-replica",
           "paxos-spin",
           "paxos-tls");
 

@@ -1,0 +1,28 @@
+package io.github.multipaxos.benchmarks.paxos;
+
+import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
+import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.Replica;
+import java.io.IOException;
+
+/** This library as the README teaches it: a {@code RecordMachine} and {@code Replica.propose}. */
+public final class PaxosRecordMachine extends PaxosPath {
+
+  @Override
+  public String name() {
+    return "paxos-replica";
+  }
+
+  @Override
+  public String settings() {
+    return "records of five components through Replica.propose to a RecordMachine, with defaults";
+  }
+
+  @Override
+  public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
+    PaxosHost host = startHost(placement);
+    var replica = Replica.start(new Orders(), host.main());
+    return adapter(replica.node(), workload -> driver(workload, replica::propose), host::close);
+  }
+}
