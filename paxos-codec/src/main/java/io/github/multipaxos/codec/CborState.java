@@ -29,11 +29,13 @@ public final class CborState<S> {
   private final CborSnapshots<S> snapshots;
   private final String name;
   private final Copies copies;
+  private final int digestVersion;
 
   private CborState(Type type, Converter<?>[] converters) {
     snapshots = new CborSnapshots<>(type, converters);
     name = Declared.erased(type).getSimpleName();
     copies = new Copies(converters);
+    digestVersion = TypeNames.removals(snapshots.stored());
   }
 
   /**
@@ -100,6 +102,15 @@ public final class CborState<S> {
    */
   public long digest(S state) {
     return snapshots.digest(state);
+  }
+
+  /**
+   * Returns a number to add to the {@linkplain io.github.multipaxos.StateMachine#digestOnlyVersion
+   * version of the digest}. It changes with a {@linkplain RemovedComponents removed component},
+   * which the digest of an earlier release still covers.
+   */
+  public int digestVersion() {
+    return digestVersion;
   }
 
   /**

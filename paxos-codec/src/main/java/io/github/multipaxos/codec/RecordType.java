@@ -222,6 +222,7 @@ final class RecordType implements StoredType {
               (name, position) -> {
                 if (position == REMOVED) {
                   names.add("optional", label, TypeNames.ANY, name);
+                  names.onRemoved(name);
                 }
               });
         });

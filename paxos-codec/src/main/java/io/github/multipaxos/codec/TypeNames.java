@@ -43,6 +43,7 @@ final class TypeNames {
   private final Set<String> taken = new HashSet<>();
 
   private final boolean isState;
+  private int removals;
 
   private TypeNames(boolean isState) {
     this.isState = isState;
@@ -52,6 +53,17 @@ final class TypeNames {
     TypeNames names = new TypeNames(isState);
     names.add("root", root.describe(names));
     return Collections.unmodifiableSet(names.facts);
+  }
+
+  /** Returns a hash of the removed components; 0 if there are none. */
+  static int removals(StoredType root) {
+    TypeNames names = new TypeNames(/* isState= */ true);
+    root.describe(names);
+    return names.removals;
+  }
+
+  void onRemoved(String component) {
+    removals += 31 * component.hashCode() + 1;
   }
 
   boolean isState() {

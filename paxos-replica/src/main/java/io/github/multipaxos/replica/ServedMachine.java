@@ -121,7 +121,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
 
   @Override
   public final int digestOnlyVersion() {
-    return comparison.version(machine.digestOnlyVersion());
+    return comparison.version(machine.digestOnlyVersion() + type.digestVersion());
   }
 
   @Override

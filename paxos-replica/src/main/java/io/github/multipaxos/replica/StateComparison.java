@@ -30,8 +30,8 @@ final class StateComparison<S> {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final int SMALL_ENTRIES = 256;
 
-  /** Hashing so many entries takes about a hundredth of a second. */
-  private static final int ENTRIES_PER_SECOND = 16_384;
+  /** Copying and hashing so many entries takes about a hundredth of a second. */
+  private static final int ENTRIES_PER_SECOND = 8192;
 
   /** A replay passes many periods in a second, and must not spend its time on copies. */
   private static final int REST_PER_COPY = 10;

@@ -2,6 +2,8 @@
  * The way in: extend {@link io.github.multipaxos.replica.RecordMachine}, start a {@link
  * io.github.multipaxos.replica.Replica} on each machine, and test with a {@link
  * io.github.multipaxos.replica.TestCluster}.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.replica;

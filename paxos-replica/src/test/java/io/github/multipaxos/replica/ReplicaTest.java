@@ -207,7 +207,7 @@ class ReplicaTest {
   @Test
   void replicasWithDifferentSamplesOfALargeStateGoOn() {
     found();
-    propose(new Shop.Fill(40_000)); // a period of four seconds
+    propose(new Shop.Fill(40_000)); // a period of eight seconds
     List<Integer> counts = new ArrayList<>();
     for (int round = 0; round < 12; round++) {
       int restarted = 2 + round % 2;

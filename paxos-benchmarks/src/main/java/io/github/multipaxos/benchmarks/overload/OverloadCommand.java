@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         "For each row and load, starts three members with default settings in one process, and"
             + " measures their capacity in a closed loop. Then offers half of it, the overload, and"
             + " half again until all is normal: for a second every operation succeeds, with at most"
-            + " twice the usual latency plus 20 ms. Takes about five minutes.",
+            + " twice the usual latency plus 20 ms. Takes about twelve minutes.",
     footerHeading = "%nRows, with 128 B, a timeout of 5 s and a cost of 1 ms unless stated:%n",
     footer = {
       "  sustained       commands at the leader",
@@ -84,9 +84,9 @@ public final class OverloadCommand implements Callable<Integer> {
       names = "--parallel",
       paramLabel = "COUNT",
       description =
-          "How many measurements with a cost run at once; they mostly sleep. Default:"
+          "How many measurements with a cost run at once; each needs two cores. Default:"
               + " ${DEFAULT-VALUE}.")
-  private int parallel = 4;
+  private int parallel = 1;
 
   @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx2g -XX:+UseParallelGC");
 

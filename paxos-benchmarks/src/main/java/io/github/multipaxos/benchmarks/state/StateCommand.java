@@ -46,7 +46,7 @@ public final class StateCommand implements Callable<Integer> {
       description =
           "The duration of the measurement. Use a power of two, as the time between comparisons is"
               + " one. Default: ${DEFAULT-VALUE}.")
-  private int seconds = 64;
+  private int seconds = 128;
 
   @Option(
       names = "--warmup",
