@@ -252,7 +252,7 @@ class CborStateTest {
   @Test
   void refusesWhatWouldReadTheStateLater() {
     List<Object> list = new ArrayList<>();
-    Iterable<Object> lazy = list::iterator;
+    Iterable<Object> lazy = () -> List.copyOf(list).iterator();
     for (Object value : List.of(list.stream(), Optional.of(list.iterator()), lazy)) {
       assertThatThrownBy(() -> BANKS.detach(value))
           .isInstanceOf(IllegalArgumentException.class)

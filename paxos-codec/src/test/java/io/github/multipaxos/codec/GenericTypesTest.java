@@ -27,6 +27,7 @@ class GenericTypesTest {
 
   record Pair<A, B>(A first, B second) {}
 
+  @SuppressWarnings("UnusedTypeParameter") // it only marks the type
   record Id<T>(long number) {}
 
   record Marked(Id<String> one, Id<Long> other) {}
