@@ -104,6 +104,7 @@ final class CodecFormats {
                 Map.of("z", Colour.RED, "yy", Colour.GRAY),
                 Optional.of(new Renamed(7))),
             new Renamed(6))
+        .value("bare", CborCodec.of(BigDecimal.class), new BigDecimal("1.50"))
         .value("default", codec, new Renamed(5))
         .value("empty", codec, new Containers(List.of(), Set.of(), Map.of(), Optional.empty()))
         .example(
