@@ -88,9 +88,11 @@ final class SessionResults {
 
   /** Removes an entry that was evicted. */
   void remove(int index) {
-    System.arraycopy(sequences, first, sequences, first + 1, index);
-    System.arraycopy(numbers, first, numbers, first + 1, index);
-    System.arraycopy(bytes, first, bytes, first + 1, index);
+    for (int i = first + index; i > first; i--) {
+      sequences[i] = sequences[i - 1];
+      numbers[i] = numbers[i - 1];
+      bytes[i] = bytes[i - 1];
+    }
     bytes[first++] = null;
     size--;
     shrink();
