@@ -96,8 +96,8 @@ public final class ClientOptions {
   /**
    * Returns what completes futures and calls listeners; by default a pool of daemon threads, whose
    * tasks have the context class loader of the thread that started the client. The pool runs
-   * callbacks one after the other, and takes further threads when one blocks for a millisecond or
-   * two. Warnings, such as the status of a session, do not wait for it: they come on threads of the
+   * callbacks one after the other, and takes further threads when one blocks for some milliseconds.
+   * Warnings, such as the status of a session, do not wait for it: they come on threads of the
    * client.
    */
   public Executor executor() {

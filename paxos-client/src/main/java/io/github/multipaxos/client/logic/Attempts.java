@@ -90,8 +90,11 @@ final class Attempts implements RetryPolicy, RetryTimer {
   /** Starts a command or a query that has come through a queue. */
   <T> Retry<T> begin(
       Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos, CallQueue.Call queued) {
-    RetryPolicy policy = link.noticesLoss() ? patient : this;
-    return Retry.begin(attempt, policy, this, Duration.ofNanos(timeoutNanos), false, queued);
+    return Retry.begin(attempt, ofQueued(), this, Duration.ofNanos(timeoutNanos), false, queued);
+  }
+
+  RetryPolicy ofQueued() {
+    return link.noticesLoss() ? patient : this;
   }
 
   /** Ends the pauses, which were meant for the member that is lost. */

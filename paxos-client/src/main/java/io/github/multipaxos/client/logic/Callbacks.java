@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -16,8 +17,11 @@ final class Callbacks implements Executor {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.client");
 
-  /** A callback that blocks holds up the others for at most two of these. */
-  static final long CHECK_NANOS = 1_000_000;
+  /** A callback that waits for another thread holds up the others for at most two of these. */
+  private static final long CHECK_NANOS = 1_000_000;
+
+  /** A thread that does not wait may only lack a core, and more threads would make that worse. */
+  private static final int PATIENT_CHECKS = 16;
 
   /** Callbacks are slow if fewer than these begin between two checks. */
   private static final int QUICK_TASKS = 32;
@@ -37,6 +41,7 @@ final class Callbacks implements Executor {
   private int waitedAtCheck;
   private long begunSinceCheck;
   private int newThreads;
+  private int slowChecks;
 
   Callbacks(Executor threads, ClientClock clock) {
     this.threads = threads;
@@ -45,18 +50,24 @@ final class Callbacks implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    Worker first = null;
+    Worker first;
     synchronized (this) {
       tasks.add(task);
-      if (latest == null) {
-        first = new Worker();
-        latest = first;
-      } else if (!isWatched) {
-        watch();
+      if (latest != null) {
+        ensureWatched();
+        return;
       }
+      first = new Worker();
+      latest = first;
     }
-    if (first != null) {
-      threads.execute(first);
+    if (Wakeups.FOR_REPLIES.wake(() -> threads.execute(first))) {
+      ensureWatched();
+    }
+  }
+
+  private synchronized void ensureWatched() {
+    if (!isWatched) {
+      watch();
     }
   }
 
@@ -75,7 +86,9 @@ final class Callbacks implements Executor {
   private void check() {
     int count;
     synchronized (this) {
-      boolean isHeldUp = begunSinceCheck < Math.min(waitedAtCheck, QUICK_TASKS);
+      slowChecks = begunSinceCheck < Math.min(waitedAtCheck, QUICK_TASKS) ? slowChecks + 1 : 0;
+      boolean isHeldUp =
+          slowChecks >= PATIENT_CHECKS || (slowChecks > 0 && latest != null && latest.isWaiting());
       count = isHeldUp ? Math.min(Math.min(2 * newThreads + 1, MAX_NEW_THREADS), tasks.size()) : 0;
       newThreads = count;
       isWatched = false;
@@ -103,9 +116,18 @@ final class Callbacks implements Executor {
   }
 
   private final class Worker implements Runnable {
+    private volatile @Nullable Thread runner;
+
+    boolean isWaiting() {
+      Thread thread = runner;
+      Thread.State state = thread == null ? Thread.State.NEW : thread.getState();
+      return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    }
+
     @Override
     public void run() {
       Thread thread = Thread.currentThread();
+      runner = thread;
       ClassLoader loader = thread.getContextClassLoader();
       for (Runnable task = next(this); task != null; task = next(this)) {
         try {

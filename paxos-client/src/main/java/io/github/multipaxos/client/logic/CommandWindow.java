@@ -21,6 +21,7 @@ final class CommandWindow {
   private final int granted;
   private final IntSupplier offered;
   private int width;
+  private boolean isFull;
   private long usedNanos;
   private long leastNanos = Long.MAX_VALUE / 4;
   private long cautiousUntilNanos;
@@ -52,12 +53,14 @@ final class CommandWindow {
     if (rank > granted && rank <= width) {
       width = Math.max(granted, Math.min(width, offered.getAsInt()));
     }
-    if (rank <= width) {
+    // A full window opens by a quarter at a time, or the slots would become ever smaller.
+    isFull = rank > (isFull ? Math.max(granted, width - width / 4) : width);
+    if (!isFull) {
       lastSequence = sequence;
     } else if (probe <= acknowledged) {
       probe = lastSequence;
     }
-    return rank <= width;
+    return !isFull;
   }
 
   void onReply(long sequence, long tookNanos, long timeoutNanos, long nowNanos) {

@@ -123,9 +123,15 @@ final class LiveSession<C, R> {
 
   private CompletableFuture<Timed<R>> send(SessionCommand<C> command, Duration timeout) {
     Stamp sent = stamp();
+    return timed(command, sent, propose(command, timeout));
+  }
+
+  /** Follows an attempt to its end. */
+  CompletableFuture<Timed<R>> timed(
+      SessionCommand<C> command, Stamp sent, CompletableFuture<SessionResponse<R>> attempt) {
     CompletableFuture<Timed<R>> result = new CompletableFuture<>();
     Futures.when(
-        propose(command, timeout),
+        attempt,
         Runnable::run,
         response -> {
           context.onSeen(response.slot());
@@ -146,7 +152,7 @@ final class LiveSession<C, R> {
     return result;
   }
 
-  private Stamp stamp() {
+  Stamp stamp() {
     return new Stamp(context.clock().nanos(), context.clock().wallNanos());
   }
 
@@ -177,9 +183,15 @@ final class LiveSession<C, R> {
   }
 
   CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
+    Stamp sent = stamp();
+    return timed(command, sent, proposeUnlessEnded(command, timeout));
+  }
+
+  CompletableFuture<SessionResponse<R>> proposeUnlessEnded(
+      SessionCommand<C> command, Duration timeout) {
     RuntimeException ended = end;
     return ended == null
-        ? send(command, timeout)
+        ? propose(command, timeout)
         : CompletableFuture.failedFuture(
             noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.task.Wakeups;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -24,7 +25,7 @@ public final class Serial implements Executor {
   private static final int INLINE_TASKS = 64;
 
   /** How many tasks run before callbacks have their turn again. */
-  private static final int RUN_TASKS = 4096;
+  private static final int RUN_TASKS = 1024;
 
   private final Executor threads;
   private final int inlineTasks;
@@ -71,8 +72,13 @@ public final class Serial implements Executor {
   private void runAfter(Callbacks callbacks) {
     callbacks.execute(
         () -> {
-          if (!run(RUN_TASKS)) {
-            runAfter(callbacks);
+          boolean isOutermost = Wakeups.FOR_REQUESTS.hold();
+          try {
+            if (!run(RUN_TASKS)) {
+              runAfter(callbacks);
+            }
+          } finally {
+            Wakeups.FOR_REQUESTS.release(isOutermost);
           }
         });
   }

@@ -8,6 +8,8 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.LiveSession.Stamp;
+import io.github.multipaxos.client.logic.LiveSession.Timed;
 import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.LostResults;
 import io.github.multipaxos.retry.Retry;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -165,47 +168,81 @@ final class SessionCommands<C, R> {
     return window;
   }
 
+  /** Makes the first attempt. Nearly all succeed, and need nothing of a {@link Retry}. */
   private void send(Call<?> call, SessionId id, long leftNanos) {
-    Retry<LiveSession.Timed<R>> retry =
+    Stamp sent = owner.stamp();
+    SessionCommand<C> command = exec(call, id);
+    CompletableFuture<SessionResponse<R>> first;
+    try {
+      Duration timeout = Duration.ofNanos(context.attempts().ofQueued().attemptNanos(leftNanos));
+      first = owner.proposeUnlessEnded(command, timeout);
+    } catch (Exception | Error e) { // of the codec; the number must still be released
+      call.onOutcome(() -> onFailure(call, e, false));
+      return;
+    }
+    var unused =
+        first.whenComplete(
+            (response, failure) -> {
+              if (failure == null) {
+                context.onSeen(response.slot());
+                call.onOutcome(() -> onReply(call, new Timed<>(response, sent), false));
+              } else {
+                long left = leftNanos - (context.clock().nanos() - sent.nanos());
+                repeat(call, id, owner.timed(command, sent, first), left);
+              }
+            });
+  }
+
+  private SessionCommand<C> exec(Call<?> call, SessionId id) {
+    return new SessionCommand.Exec<>(id, call.sequence, completedThrough, call.command);
+  }
+
+  private void repeat(
+      Call<?> call, SessionId id, CompletableFuture<Timed<R>> first, long leftNanos) {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    Retry<Timed<R>> retry =
         context
             .attempts()
             .begin(
                 timeout ->
-                    owner.sendUnlessEnded(
-                        new SessionCommand.Exec<>(
-                            id, call.sequence, completedThrough, call.command),
-                        timeout),
+                    isFirst.getAndSet(false)
+                        ? first
+                        : owner.sendUnlessEnded(exec(call, id), timeout),
                 leftNanos,
                 call);
     Futures.when(
         retry.outcome(),
         call::onOutcome,
-        timed -> {
-          owner.onReply(timed);
-          SessionResponse<R> response = timed.response();
-          window.onReply(
-              call.sequence, call.endedNanos - call.sentNanos, call.timeoutNanos, call.endedNanos);
-          onCompleted(call, null);
-          OutcomeUnknownException lost = LostResults.failureOf(response.reply());
-          if (lost != null) {
-            call.fail(lost);
-          } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
-            if (applied.result() instanceof RefusedException refusal) {
-              call.fail(refusal);
-            } else {
-              call.complete(new Answer<>(applied.result(), response.slot()));
-            }
-          } else {
-            call.fail(failureOf(response.reply(), retry.mayBeApplied()));
-          }
-        },
-        failure -> {
-          if (retry.mayBeApplied()) {
-            window.narrow(call.sequence);
-          }
-          onCompleted(call, failure);
-          call.fail(retry.mayBeApplied() ? unknown(failure) : failure);
-        });
+        timed -> onReply(call, timed, retry.mayBeApplied()),
+        failure -> onFailure(call, failure, retry.mayBeApplied()));
+  }
+
+  private void onReply(Call<?> call, Timed<R> timed, boolean mayBeApplied) {
+    owner.onReply(timed);
+    window.onReply(
+        call.sequence, call.endedNanos - call.sentNanos, call.timeoutNanos, call.endedNanos);
+    onCompleted(call, null);
+    SessionResponse<R> response = timed.response();
+    OutcomeUnknownException lost = LostResults.failureOf(response.reply());
+    if (lost != null) {
+      call.fail(lost);
+    } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
+      if (applied.result() instanceof RefusedException refusal) {
+        call.fail(refusal);
+      } else {
+        call.complete(new Answer<>(applied.result(), response.slot()));
+      }
+    } else {
+      call.fail(failureOf(response.reply(), mayBeApplied));
+    }
+  }
+
+  private void onFailure(Call<?> call, Throwable failure, boolean mayBeApplied) {
+    if (mayBeApplied) {
+      window.narrow(call.sequence);
+    }
+    onCompleted(call, failure);
+    call.fail(mayBeApplied ? unknown(failure) : failure);
   }
 
   /** Returns the failure of a command that an earlier attempt may have applied. */

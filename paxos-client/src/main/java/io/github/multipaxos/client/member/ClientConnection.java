@@ -263,6 +263,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
           RefusedException.denied(
               "the certificate of the client has expired; connect with a new one"));
     } else {
+      served.requests().onTick();
       output.onTick(nowNanos);
       served.watches().resume();
     }

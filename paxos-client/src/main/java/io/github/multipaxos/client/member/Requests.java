@@ -8,7 +8,7 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.proto.Wire;
-import io.github.multipaxos.client.wire.Loops;
+import io.github.multipaxos.client.wire.LoopQueue;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.retry.LostResults;
@@ -16,10 +16,10 @@ import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.task.Wakeups;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class Requests<C, R> {
   private static final int SMALL_ANSWER_BYTES = 1024;
 
   private final Output output;
-  private final Executor loop;
+  private final LoopQueue loop;
   private final Gate<C, R, ?> gate;
   private final Limits limits;
   private final Load load;
@@ -68,13 +68,18 @@ final class Requests<C, R> {
       String principal,
       Rate rate) {
     this.output = output;
-    this.loop = task -> Loops.execute(loop, task);
+    this.loop = new LoopQueue(loop, Wakeups.FOR_REPLIES, task -> {});
     this.gate = gate;
     this.limits = limits;
     this.load = load;
     this.principal = principal;
     this.keys = new SessionKeys(principal);
     this.rate = rate;
+  }
+
+  /** Sends the replies that wait for the end of a run in which a command blocks. */
+  void onTick() {
+    loop.wake();
   }
 
   void accept(Wire.Request request, Wire.Cluster cluster, long nowNanos) {

@@ -9,11 +9,13 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.client.logic.MeanSize;
+import io.github.multipaxos.client.wire.LoopQueue;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.watch.Update;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -45,6 +47,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private final Service<C, R, E> service;
   private final SharedThreads threads = SharedThreads.acquire();
   private final EventLoop loop = threads.loops.next();
+  private final LoopQueue submitted = new LoopQueue(loop, Wakeups.FOR_REQUESTS, Runnable::run);
   private final Navigator navigator;
   private final @Nullable ClassLoader loader;
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
@@ -106,17 +109,21 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     if (call.isExec) {
       commands.add(call.size);
     }
-    if (isClosed.get() || !Loops.execute(loop, () -> accept(call, madeIn))) {
+    if (isClosed.get()) {
       call.fail(closed());
+    } else {
+      submitted.execute(() -> accept(call, madeIn));
     }
     return call.result;
   }
 
   private void accept(Call<?> call, int madeIn) {
-    RefusedException refusal = navigator.wake();
-    if (isClosed.get()) {
+    if (isClosed.get()) { // on any thread, if the loop has ended
       call.fail(closed());
-    } else if (madeIn != era.get()) {
+      return;
+    }
+    RefusedException refusal = navigator.wake();
+    if (madeIn != era.get()) {
       call.fail(otherCluster());
     } else if (refusal != null && !call.isUrgent) {
       call.fail(refusal);

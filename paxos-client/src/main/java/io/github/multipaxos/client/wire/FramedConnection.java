@@ -3,6 +3,7 @@ package io.github.multipaxos.client.wire;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.github.multipaxos.task.Wakeups;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -50,6 +51,8 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
   @Override
   public final void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf in = (ByteBuf) message;
+    boolean holdsReplies = Wakeups.FOR_REPLIES.hold();
+    boolean holdsRequests = Wakeups.FOR_REQUESTS.hold();
     try {
       while (!isEnded && in.isReadable()) {
         byte[] frame = arriving == null ? begin(in) : arriving;
@@ -59,6 +62,8 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
       }
     } finally {
       in.release();
+      Wakeups.FOR_REQUESTS.release(holdsRequests);
+      Wakeups.FOR_REPLIES.release(holdsReplies);
     }
   }
 

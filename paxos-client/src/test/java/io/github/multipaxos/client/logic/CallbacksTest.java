@@ -1,15 +1,18 @@
 package io.github.multipaxos.client.logic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +53,9 @@ class CallbacksTest {
     callbacks.execute(
         () -> {
           callbacks.execute(() -> seen.add(1));
-          clock.advance(2);
+          clock.advance(15);
+          assertThat(threads).isEmpty();
+          clock.advance(1);
           threads.remove().run();
           threads.forEach(Runnable::run);
           threads.clear();
@@ -62,6 +67,40 @@ class CallbacksTest {
     threads.remove().run();
 
     assertThat(seen).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void waitsOnlyOneCheckForACallbackThatWaitsForAnother() throws InterruptedException {
+    CompletableFuture<Integer> other = new CompletableFuture<>();
+    callbacks.execute(other::join);
+    callbacks.execute(() -> other.complete(1));
+    Thread first = new Thread(threads.remove());
+    first.start();
+    await().until(() -> first.getState() == Thread.State.WAITING);
+
+    clock.advance(2);
+    threads.forEach(Runnable::run);
+
+    assertThat(other.complete(0)).isFalse();
+    first.join();
+  }
+
+  @Test
+  void beginsAtTheEndOfARunOfRepliesOrWhenThatTakesLong() {
+    boolean isOutermost = Wakeups.FOR_REPLIES.hold();
+    try {
+      callbacks.execute(() -> seen.add(1));
+      assertThat(threads).isEmpty();
+      clock.advance(16);
+      threads.remove().run();
+      callbacks.execute(() -> seen.add(2));
+      assertThat(threads).isEmpty();
+    } finally {
+      Wakeups.FOR_REPLIES.release(isOutermost);
+    }
+    threads.forEach(Runnable::run);
+
+    assertThat(seen).containsExactly(1, 2);
   }
 
   @Test

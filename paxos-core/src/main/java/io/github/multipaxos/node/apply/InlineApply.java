@@ -9,6 +9,7 @@ import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.observe.Stopwatch;
 import io.github.multipaxos.node.state.Turn;
+import io.github.multipaxos.task.Wakeups;
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -80,6 +81,7 @@ public final class InlineApply {
     if (!isTimingSlot) {
       stopwatch.applyBegins();
     }
+    boolean isOutermost = Wakeups.FOR_REPLIES.hold();
     try {
       boolean isDone = applier.runOnce(beganNanos);
       stopwatch.applyEnds(before, applier.appliedThrough());
@@ -95,6 +97,8 @@ public final class InlineApply {
       if (!(e instanceof IOException)) {
         scheduler.onUnexpected(e);
       }
+    } finally {
+      Wakeups.FOR_REPLIES.release(isOutermost);
     }
     return false;
   }

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ final class ProposalQueue<R> {
   private final long batchBytes;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final Inbox inbox;
+  private final Runnable wake;
 
   private @Nullable OpenRun open; // guarded by this
   private @Nullable ProposalScreen<R> screen; // guarded by this
@@ -37,6 +39,7 @@ final class ProposalQueue<R> {
     this.batchBytes = batchBytes;
     this.proposals = proposals;
     this.inbox = inbox;
+    this.wake = inbox::wake;
   }
 
   private final class OpenRun implements Supplier<Event> {
@@ -79,7 +82,7 @@ final class ProposalQueue<R> {
     if (rejection != null) { // outside the lock, because callbacks run
       proposals.fail(proposals.add(operation), () -> rejection);
     } else if (isNew) {
-      inbox.wake(); // outside the lock, which the protocol thread needs at once
+      Wakeups.FOR_REQUESTS.wake(wake); // outside the lock, which the protocol thread needs at once
     }
   }
 
