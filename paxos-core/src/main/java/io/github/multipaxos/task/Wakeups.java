@@ -21,6 +21,7 @@ public final class Wakeups {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.client");
 
+  @SuppressWarnings("ThreadLocalUsage") // the only two instances are static
   private final ThreadLocal<@Nullable List<Runnable>> deferred = new ThreadLocal<>();
 
   private Wakeups() {}
