@@ -38,7 +38,8 @@ module io.github.multipaxos.core {
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.codec,
-      io.github.multipaxos.log;
+      io.github.multipaxos.log,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.slots to

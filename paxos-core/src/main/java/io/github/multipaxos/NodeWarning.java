@@ -65,11 +65,12 @@ public final class NodeWarning {
   public static final String OVERLOADED = "OVERLOADED";
 
   /**
-   * The state has a map or a set whose order differs between replicas.
+   * The state has a part that a restarted replica would have in another way, such as the order of a
+   * hash map.
    *
    * @since 0.1.0
    */
-  public static final String UNORDERED_STATE = "UNORDERED_STATE";
+  public static final String UNSAFE_STATE = "UNORDERED_STATE";
 
   private final String code;
   private final String message;

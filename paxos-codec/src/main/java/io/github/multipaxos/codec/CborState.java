@@ -53,7 +53,8 @@ public final class CborState<S> {
    * and its plain maps and sets add new keys at the end. Those that had a defined order, such as a
    * {@code LinkedHashMap}, keep it. The others get one that is the same in every process.
    *
-   * @throws IllegalArgumentException if the value cannot be stored
+   * @throws IllegalArgumentException if the value cannot be stored, or has a collection that sorts
+   *     or evicts although its declared type does not
    */
   public S initial(S value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -132,6 +133,16 @@ public final class CborState<S> {
    */
   public Optional<String> unordered(S state, long limit) {
     return StateWalk.unordered(snapshots.stored(), state, limit).map(path -> name + path);
+  }
+
+  /**
+   * Returns the path of a mutable collection that an earlier part of the state has too. A restored
+   * state has two collections there.
+   *
+   * @param limit about how many entries to look at
+   */
+  public Optional<String> shared(S state, long limit) {
+    return StateWalk.shared(snapshots.stored(), state, limit).map(path -> name + path);
   }
 
   /**

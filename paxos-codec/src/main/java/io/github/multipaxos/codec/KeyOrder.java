@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,9 @@ enum KeyOrder {
   /** Rejects a map or set that would be read in another order than it has. */
   void requireRestorable(Object collection, ValuePath path) {
     if (this != NATURAL) {
+      if (path.order() == ValuePath.Order.DEFINED) {
+        requirePlain(collection, path);
+      }
       return;
     }
     Comparator<?> comparator = comparator(collection);
@@ -33,6 +37,24 @@ enum KeyOrder {
           "the collection has a comparator, which cannot be stored, so it would be read in another"
               + " order; use keys whose natural order is the wanted one, or copy it into a"
               + " component that is a LinkedHashMap or a List");
+    }
+  }
+
+  /** Rejects an initial collection that would silently stop doing what it was chosen for. */
+  private static void requirePlain(Object collection, ValuePath path) {
+    if (collection instanceof SortedMap || collection instanceof SortedSet) {
+      throw path.error(
+          "the collection is sorted, but its declared type is not, so it would add new keys at the"
+              + " end; declare it as SortedMap or SortedSet, or begin with Map.of() or Set.of()");
+    }
+    for (Class<?> at = collection.getClass();
+        collection instanceof LinkedHashMap && at != LinkedHashMap.class;
+        at = at.getSuperclass()) {
+      if (Arrays.stream(at.getDeclaredMethods())
+          .anyMatch(it -> it.getName().equals("removeEldestEntry"))) {
+        throw path.error(
+            "the map evicts entries, which a restored one would not; remove them in apply()");
+      }
     }
   }
 

@@ -5,8 +5,12 @@ import io.github.multipaxos.model.Bytes;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at a live state without copying it, up to a number of entries. Used once. */
@@ -19,24 +23,42 @@ final class StateWalk implements StoredType.Parts {
   private static final int MAX_DEPTH = 5 * CborCodec.MAX_DEPTH;
 
   private final long limit;
-  private final boolean checksOrder;
+  private final @Nullable BiPredicate<StoredType, Object> wanted;
   private long entries;
   private int depth;
   private @Nullable String found;
 
-  private StateWalk(long limit, boolean checksOrder) {
+  private StateWalk(long limit, @Nullable BiPredicate<StoredType, Object> wanted) {
     this.limit = limit;
-    this.checksOrder = checksOrder;
+    this.wanted = wanted;
   }
 
   static long size(StoredType type, Object state, long limit) {
-    StateWalk walk = new StateWalk(limit, /* checksOrder= */ false);
+    StateWalk walk = new StateWalk(limit, null);
     walk.visit(null, type, state);
     return walk.entries > limit ? limit + 1 : walk.entries; // where it stopped depends on the order
   }
 
   static Optional<String> unordered(StoredType type, Object state, long limit) {
-    StateWalk walk = new StateWalk(limit, /* checksOrder= */ true);
+    return find(type, state, limit, StoredType::losesOrder);
+  }
+
+  /** Of the JDK's collections, those that can be cloned can be changed. */
+  static Optional<String> shared(StoredType type, Object state, long limit) {
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    return find(
+        type,
+        state,
+        limit,
+        (stored, part) ->
+            (stored instanceof ListType || stored instanceof SetType || stored instanceof MapType)
+                && part instanceof Cloneable
+                && !seen.add(part));
+  }
+
+  private static Optional<String> find(
+      StoredType type, Object state, long limit, BiPredicate<StoredType, Object> wanted) {
+    StateWalk walk = new StateWalk(limit, wanted);
     walk.visit(null, type, state);
     return Optional.ofNullable(walk.found);
   }
@@ -53,10 +75,10 @@ final class StateWalk implements StoredType.Parts {
     } else if (type instanceof ScalarType
         || type instanceof TimersType
         || (type instanceof ArrayType array && array.component().isPrimitive())) {
-      entries += checksOrder ? 0 : bytes(part) / ENTRY_BYTES;
+      entries += wanted != null ? 0 : bytes(part) / ENTRY_BYTES;
       return entries <= limit;
     }
-    if (checksOrder && type.losesOrder(part)) {
+    if (wanted != null && wanted.test(type, part)) {
       found = "";
     }
     boolean goesOn = found == null && ++depth <= MAX_DEPTH && type.visitParts(part, this);

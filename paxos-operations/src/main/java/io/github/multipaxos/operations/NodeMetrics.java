@@ -44,7 +44,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.NOT_COMPARED,
           NodeWarning.OPTIONS,
           NodeWarning.OVERLOADED,
-          NodeWarning.UNORDERED_STATE,
+          NodeWarning.UNSAFE_STATE,
           NodeWarning.SHORTAGE,
           NodeWarning.SILENT_PEER,
           NodeWarning.SKIP_NOT_STORED,

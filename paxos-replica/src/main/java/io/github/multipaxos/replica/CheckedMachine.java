@@ -87,7 +87,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
 
   @Override
   public void onTime(Moment at) {
-    boolean isDue = nextDeadlineMillis() <= at.timeMillis();
+    boolean isDue = machine().nextDeadlineMillis() <= at.timeMillis();
     var unused =
         check(
             "onTime()", isDue, () -> done(() -> super.onTime(at)), it -> done(() -> it.onTime(at)));
@@ -142,6 +142,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       events.clear();
       reply = onOwn.get();
       List<Event> published = List.copyOf(events);
+      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE)
+          .ifPresent(it -> report("after " + step + ", " + it));
       if (reply instanceof RefusedException) {
         difference(other)
             .or(() -> published.stream().findFirst().map(it -> "it has published " + it.key))

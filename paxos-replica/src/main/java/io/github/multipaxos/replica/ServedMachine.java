@@ -10,7 +10,6 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.session.SessionId;
-import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,12 +31,12 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
   private final StateComparison<S> comparison;
-  private Moment last = new Moment(0, 0);
 
   ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
     this.type = types.state();
-    this.comparison = new StateComparison<>(type, Daemons.POOL);
+    this.comparison =
+        new StateComparison<>(type, () -> machine.digestOnlyVersion() + type.digestVersion());
   }
 
   final RecordMachine<S, C, R> machine() {
@@ -65,6 +64,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
 
   /** Returns the result of a command, or its {@link RefusedException}. */
   Object run(C command, @Nullable SessionId session, Moment at) {
+    comparison.onChange();
     try {
       return type.detach(
           session == null ? machine.apply(command, at) : machine.apply(command, session, at));
@@ -80,7 +80,14 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
     private static final long serialVersionUID = 1L;
 
     NotARefusal(RuntimeException cause) {
-      super("(only a RefusedException fails just its caller) " + cause, cause, false, false);
+      super(hint(cause) + cause, cause, false, false);
+    }
+
+    private static String hint(RuntimeException cause) {
+      return cause instanceof UnsupportedOperationException
+          ? "(copy a collection of a command before you keep and change it; only a"
+              + " RefusedException fails just its caller) "
+          : "(only a RefusedException fails just its caller) ";
     }
 
     @Override
@@ -101,7 +108,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
 
   @Override
   public void onTime(Moment at) {
-    last = at;
+    comparison.onTime(at);
     machine.onTime(at);
   }
 
@@ -112,21 +119,17 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
 
   @Override
   public long digest() {
-    long own = machine.digest();
-    // Until a command follows a restore, the slot of the state is not known here.
-    return last.slot() == 0
-        ? comparison.unsampled(own)
-        : comparison.digest(own, machine.state(), last);
+    return comparison.digest(machine.digest(), machine.state());
   }
 
   @Override
   public final int digestOnlyVersion() {
-    return comparison.version(machine.digestOnlyVersion() + type.digestVersion());
+    return comparison.version();
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    last = new Moment(0, 0);
+    comparison.onRestore();
     machine.restore(in);
   }
 
@@ -157,7 +160,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
 
   @Override
   public final long nextDeadlineMillis() {
-    return machine.nextDeadlineMillis();
+    return Math.min(machine.nextDeadlineMillis(), comparison.nextDeadlineMillis());
   }
 
   @Override

@@ -1,19 +1,24 @@
 package io.github.multipaxos.replica;
 
+import static io.github.multipaxos.StateMachine.NO_DIGEST;
+
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
-import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.state.AwaitedDigest;
+import io.github.multipaxos.task.Daemons;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
  * Gives the node a digest of the state at a bounded cost, and warns of a state that replicas cannot
- * keep alike. Called by the thread that applies commands.
+ * keep alike (rule L10). Called by the thread that applies commands.
  *
  * <p>A small state is hashed whenever the node asks. A larger one is copied after the first slot of
  * each period of the replicated clock, and hashed on another thread. The period grows with the
@@ -25,7 +30,7 @@ import org.slf4j.Logger;
 final class StateComparison<S> {
 
   /** The digest of a state that is too large to hash at once. */
-  static final long LARGE = StateMachine.NO_DIGEST + 1;
+  static final long LARGE = NO_DIGEST + 1;
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final int SMALL_ENTRIES = 256;
@@ -39,77 +44,140 @@ final class StateComparison<S> {
   /** Spreads slots over all versions, so that none looks like the next version of a release. */
   private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
 
+  private static final Moment UNKNOWN = new Moment(0, 0);
+
+  /** The digest of the state after a slot. */
+  private record Sample(long slot, long digest) {}
+
   private final CborState<S> type;
-  private final Executor hasher;
+  private final IntSupplier ownVersion;
+  private Moment last = UNKNOWN;
   private long period = -1;
   private int periodShift;
-  private long sampledSlot;
-  private CompletableFuture<Long> sample =
-      CompletableFuture.completedFuture(StateMachine.NO_DIGEST);
+  private Sample finished = new Sample(0, NO_DIGEST);
+  private CompletableFuture<Sample> newest = CompletableFuture.completedFuture(finished);
   private long restedNanos = System.nanoTime();
   private boolean isLarge;
+  private boolean isChanged;
+  private long comparedSecond;
   private volatile List<NodeWarning> warnings = List.of();
 
-  StateComparison(CborState<S> type, Executor hasher) {
+  StateComparison(CborState<S> type, IntSupplier ownVersion) {
     this.type = type;
-    this.hasher = hasher;
+    this.ownVersion = ownVersion;
   }
 
   static <S> long digestIfSmall(CborState<S> type, S state) {
     try {
       return type.size(state, SMALL_ENTRIES + 1) > SMALL_ENTRIES ? LARGE : type.digest(state);
     } catch (IllegalArgumentException e) {
-      return StateMachine.NO_DIGEST; // the snapshot fails too, and says why; the node can go on
+      return NO_DIGEST; // the snapshot fails too, and says why; the node can go on
     }
   }
 
-  /**
-   * Returns the digest for the node.
-   *
-   * @param own the digest of the state machine
-   * @param at the moment of the last command
-   */
-  long digest(long own, S state, Moment at) {
+  /** Called before each request, so the state is always that of this slot. */
+  void onTime(Moment at) {
+    last = at;
+  }
+
+  /** Notes that the state should be compared once more, even if the cluster is idle from now on. */
+  void onChange() {
+    isChanged = true;
+  }
+
+  void onRestore() {
+    last = UNKNOWN;
+  }
+
+  /** Returns when an idle cluster needs a slot: one to take the sample, and one to compare it. */
+  long nextDeadlineMillis() {
+    long second = last.timeMillis() / 1000;
+    if (!isLarge || last.slot() == 0) {
+      return Timers.NONE;
+    } else if (isChanged) {
+      return (((second >> periodShift) + 1) << periodShift) * 1000;
+    }
+    return second < comparedSecond ? comparedSecond * 1000 : Timers.NONE;
+  }
+
+  /** Returns the digest for the node, given that of the state machine. */
+  long digest(long own, S state) {
     isLarge = own == LARGE;
-    long second = at.timeMillis() / 1000;
-    if (second >> periodShift != period
-        && sample.isDone()
-        && System.nanoTime() - restedNanos >= 0) {
-      try {
-        examine(state, at);
-      } catch (IllegalArgumentException e) {
-        LOG.debug("the state cannot be hashed", e); // as in digestIfSmall
+    boolean isIdle = newest.isDone();
+    if (isIdle) {
+      finished = newest.join();
+    } else if (comparedSecond == last.timeMillis() / 1000) {
+      comparedSecond += 2;
+    }
+    try {
+      if (last.slot() != 0 && !isAwaited(finished.slot)) {
+        if (isAwaited(last.slot())) {
+          finished = new Sample(last.slot(), type.digest(state));
+          newest = CompletableFuture.completedFuture(finished);
+        } else if (isIdle && isDue()) {
+          examine(state);
+        }
       }
-      period = second >> periodShift;
+    } catch (IllegalArgumentException e) {
+      isChanged = false;
+      warn(List.of(NodeWarning.of(NodeWarning.SNAPSHOT_FAILED, String.valueOf(e.getMessage()))));
     }
-    return isLarge ? sample.getNow(StateMachine.NO_DIGEST) : own;
+    return isLarge ? finished.digest : own;
   }
 
-  /** Returns the digest of a state that no command has changed since its start or restore. */
-  long unsampled(long own) {
-    isLarge = own == LARGE;
-    return isLarge ? StateMachine.NO_DIGEST : own;
+  private boolean isAwaited(long slot) {
+    return isLarge && AwaitedDigest.has(versionAt(slot));
   }
 
-  private void examine(S state, Moment at) {
+  private boolean isDue() {
+    return (last.timeMillis() / 1000) >> periodShift != period
+        && System.nanoTime() - restedNanos >= 0;
+  }
+
+  private void examine(S state) {
     long began = System.nanoTime();
-    periodShift = 0;
+    long second = last.timeMillis() / 1000;
+    long seconds = isLarge ? type.size(state, Long.MAX_VALUE) / ENTRIES_PER_SECOND : 0;
+    periodShift = Long.SIZE - Long.numberOfLeadingZeros(seconds);
+    period = second >> periodShift;
+    warn(hazard(type, state, ENTRIES_PER_SECOND).map(StateComparison::unsafe).stream().toList());
     if (isLarge) {
-      long seconds = type.size(state, Long.MAX_VALUE) / ENTRIES_PER_SECOND;
-      periodShift = Long.SIZE - Long.numberOfLeadingZeros(seconds);
       LongSupplier hash = type.digestLater(state);
-      sampledSlot = at.slot();
-      sample =
-          CompletableFuture.supplyAsync(hash::getAsLong, hasher)
-              .exceptionally(failure -> StateMachine.NO_DIGEST);
-    }
-    warn(
-        type.unordered(state, ENTRIES_PER_SECOND).map(StateComparison::unordered).stream()
-            .toList());
-    if (isLarge) {
+      long slot = last.slot();
+      newest =
+          CompletableFuture.supplyAsync(hash::getAsLong, Daemons.POOL)
+              .handle((digest, failure) -> new Sample(slot, failure == null ? digest : NO_DIGEST));
+      if (isChanged) {
+        comparedSecond = second + 2 + seconds / 16;
+        isChanged = false;
+      }
       long ended = System.nanoTime();
       restedNanos = ended + REST_PER_COPY * (ended - began);
     }
+  }
+
+  /** Describes a part of the state that a restored replica would have in another way. */
+  static <S> Optional<String> hazard(CborState<S> type, S state, long limit) {
+    return type.unordered(state, limit)
+        .map(
+            path ->
+                path
+                    + " has an order that a restarted replica does not share, so replicas differ if"
+                    + " apply() iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or"
+                    + " declare it as sorted")
+        .or(
+            () ->
+                type.shared(state, limit)
+                    .map(
+                        path ->
+                            path
+                                + " is the same object as another part of the state, but a restarted"
+                                + " replica has two, so replicas differ if apply() changes it. Store"
+                                + " it once and refer to it by a key, or store copies"));
+  }
+
+  private static NodeWarning unsafe(String hazard) {
+    return NodeWarning.of(NodeWarning.UNSAFE_STATE, hazard);
   }
 
   private void warn(List<NodeWarning> found) {
@@ -119,18 +187,13 @@ final class StateComparison<S> {
     warnings = found;
   }
 
-  private static NodeWarning unordered(String path) {
-    return NodeWarning.of(
-        NodeWarning.UNORDERED_STATE,
-        path
-            + " has an order that a restarted replica does not share, so replicas differ if apply()"
-            + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as"
-            + " sorted");
+  /** Returns what identifies the last {@link #digest}. */
+  int version() {
+    return isLarge ? versionAt(finished.slot) : ownVersion.getAsInt();
   }
 
-  /** Returns what identifies the last {@link #digest}, given the version of the state machine. */
-  int version(int own) {
-    return isLarge ? own + Long.hashCode((sampledSlot + 1) * GOLDEN_RATIO) : own;
+  private int versionAt(long slot) {
+    return ownVersion.getAsInt() + Long.hashCode((slot + 1) * GOLDEN_RATIO);
   }
 
   /** Called by any thread. */

@@ -9,7 +9,10 @@ import io.github.multipaxos.client.RefusedException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MachineTypesTest {
@@ -46,6 +49,33 @@ class MachineTypesTest {
     assertThatThrownBy(() -> new Log<String>().service())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("Log leaves a type open", "Items<T>", "anonymous class");
+  }
+
+  static final class Names extends RecordMachine<Map<String, Long>, String, Long> {
+    Names(Map<String, Long> initial) {
+      super(initial);
+    }
+
+    @Override
+    public Long apply(String name, Moment at) {
+      return state().merge(name, 1L, Long::sum);
+    }
+  }
+
+  @Test
+  void anInitialMapThatWouldLoseItsBehaviourIsRefused() {
+    Map<String, Long> bounded =
+        new LinkedHashMap<>() {
+          private static final long serialVersionUID = 1L;
+
+          @Override
+          protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+            return size() > 3;
+          }
+        };
+
+    assertThatThrownBy(new Names(new TreeMap<>())::snapshot).hasMessageContaining("SortedMap");
+    assertThatThrownBy(new Names(bounded)::snapshot).hasMessageContaining("remove them in apply()");
   }
 
   @Test

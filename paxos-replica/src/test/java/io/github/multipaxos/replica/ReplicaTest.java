@@ -10,12 +10,17 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.node.apply.ReplayCheck;
+import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.replica.Shop.Command;
 import io.github.multipaxos.replica.Shop.Deliver;
 import io.github.multipaxos.replica.Shop.Reply;
 import io.github.multipaxos.replica.Shop.Sell;
 import io.github.multipaxos.replica.Shop.State;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,9 +42,14 @@ class ReplicaTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private IntFunction<Shop> machines = id -> new Shop();
+  private final HeldClock clock = new HeldClock();
   private final Cluster cluster = new Cluster();
 
   private final class Cluster extends ClusterFixture<Replica<State, Command, Reply<Set<String>>>> {
+    Cluster() {
+      super("127.0.0.1", clock);
+    }
+
     @Override
     protected Replica<State, Command, Reply<Set<String>>> launch(
         int id, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
@@ -160,7 +170,7 @@ class ReplicaTest {
               passTime();
               assertThat(cluster.node(1).details().warnings())
                   .singleElement()
-                  .returns(NodeWarning.UNORDERED_STATE, NodeWarning::code)
+                  .returns(NodeWarning.UNSAFE_STATE, NodeWarning::code)
                   .satisfies(it -> assertThat(it.message()).contains("tags", "HashSet"));
             });
   }
@@ -193,6 +203,67 @@ class ReplicaTest {
     assertThat(List.of(cluster.node(1), cluster.node(2)))
         .extracting(it -> it.status().failure())
         .containsOnly(Optional.empty());
+  }
+
+  @Test
+  void aLargeStateIsComparedOnceMoreWhenTheClusterFallsIdle() {
+    machines = id -> id == 3 ? new Forgetful() : new Shop();
+    found();
+    propose(new Shop.Fill(1_000));
+    propose(new Sell("salt"));
+
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(20))
+        .until(
+            () -> {
+              clock.advance(Duration.ofMillis(20));
+              return cluster.node(3).status().failure().isPresent();
+            });
+
+    assertThat(cluster.node(3).status().failure().orElseThrow()).contains("in the digest");
+  }
+
+  @Test
+  void aReleaseThatRewritesThePastOfALargeStateStopsInItsReplay() throws Exception {
+    found();
+    propose(new Sell("salt"));
+    propose(new Shop.Fill(1_000));
+    long filled = cluster.node(1).status().appliedSlot();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              passTime();
+              clock.advance(Duration.ofMillis(300));
+              cluster.stop(3);
+              StateHash stored = storedHash(3);
+              boolean hasSample = stored.slot() > filled && HashPart.DIGEST.isIn(stored);
+              machines = id -> hasSample ? new Forgetful() : new Shop();
+              cluster.start(3);
+              cluster.elect(1);
+              clock.advance(Duration.ofMillis(300));
+              return hasSample;
+            });
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              clock.advance(Duration.ofMillis(20));
+              return cluster.node(3).status().failure().isPresent();
+            });
+
+    assertThat(cluster.node(3).status().failure().orElseThrow())
+        .contains("the replay of the log gives another state");
+  }
+
+  private StateHash storedHash(int id) {
+    return MemoryLog.threaded(cluster.disk(id))
+        .facts()
+        .flatMap(it -> it.get("agreed"))
+        .flatMap(ReplayCheck::decode)
+        .orElse(StateHash.NONE);
   }
 
   private static final class Forgetful extends Shop {

@@ -7,9 +7,12 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -18,14 +21,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TestClusterTest {
 
-  record State(Map<String, String> values, TreeSet<String> sorted, Timers<String> timers) {}
+  record State(
+      Map<String, String> values,
+      TreeSet<String> sorted,
+      Timers<String> timers,
+      List<Set<String>> sets) {}
 
   /** Makes the mistake that the command names. */
   static final class Careless extends RecordMachine<State, String, Integer> {
     private int calls;
 
     Careless() {
-      super(new State(Map.of(), new TreeSet<>(), new Timers<>()));
+      super(new State(Map.of(), new TreeSet<>(), new Timers<>(), List.of()));
     }
 
     @Override
@@ -46,7 +53,14 @@ class TestClusterTest {
         case "event type" -> publish("key", 5);
         case "throw" -> throw new IllegalStateException("a bug");
         case "comparator" ->
-            setState(new State(values, new TreeSet<>(Comparator.reverseOrder()), state().timers()));
+            setState(
+                new State(
+                    values,
+                    new TreeSet<>(Comparator.reverseOrder()),
+                    state().timers(),
+                    state().sets()));
+        case "salted" -> state().sets().add(Set.of("a", "b"));
+        case "shared" -> state().sets().addAll(Collections.nCopies(2, new LinkedHashSet<>()));
         case "timer" -> state().timers().schedule("tea", at.timeMillis() + 3_600_000);
         default -> values.put(command, command);
       }
@@ -72,6 +86,8 @@ class TestClusterTest {
     "late refusal, late refusal was refused after a change, half",
     "event, replicas differ after event, the events differ",
     "event type, event type would stop, eventType()",
+    "salted, after salted, State.sets[*] has an order",
+    "shared, after shared, State.sets[*] is the same object",
     "throw, throw would stop, a bug",
     "comparator, comparator, sorted"
   })

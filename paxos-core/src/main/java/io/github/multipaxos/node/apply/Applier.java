@@ -128,6 +128,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart, inbox);
     this.replayCheck = new ReplayCheck(log.facts().orElse(null));
     schedule.awaitCheckOf(replayCheck.slot());
+    state.awaitHash(replayCheck.expected());
     this.survey = new FailureSurvey<>(state, snapshots, observers, readable, this::readChosen);
     this.inbox = inbox;
     this.state = state;
@@ -327,6 +328,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (isHashDue && !isClosed) {
       isHashDue = false;
       hash(true);
+      observers.afterHash();
     }
     if (gate.hasWork() && !isClosed && tryToOpenGate()) {
       return true;

@@ -60,6 +60,10 @@ public final class ReplayCheck {
     return true;
   }
 
+  StateHash expected() {
+    return expected;
+  }
+
   /** Returns the slot whose hash is to be checked. */
   long slot() {
     return expected.slot();

@@ -56,7 +56,16 @@ public final class SlotObservers {
     }
   }
 
+  /** Called when a state at rest was hashed. Its digest may have asked for a wake-up. */
+  void afterHash() throws StateMachineFailure {
+    readDeadlines(state.moment(), /* isNewSlot= */ false);
+  }
+
   private void readDeadlines(Moment at) throws StateMachineFailure {
+    readDeadlines(at, /* isNewSlot= */ true);
+  }
+
+  private void readDeadlines(Moment at, boolean isNewSlot) throws StateMachineFailure {
     for (int i = 0; i < wakeUps.size(); i++) {
       long due;
       try {
@@ -69,9 +78,11 @@ public final class SlotObservers {
                 + e,
             e);
       }
-      deadlines.set(
-          i,
-          due == Timers.NONE ? Deadline.NONE : new Deadline(due, at.timeMillis(), ticks.nanos()));
+      if (isNewSlot || due != deadlines.get(i).dueMillis()) {
+        deadlines.set(
+            i,
+            due == Timers.NONE ? Deadline.NONE : new Deadline(due, at.timeMillis(), ticks.nanos()));
+      }
     }
   }
 

@@ -67,6 +67,7 @@ public final class ReplicatedState<C, R> {
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
+  private StateHash awaited = StateHash.NONE;
   private long secondBefore;
   private boolean isNewSecond;
   private @Nullable OpenSlot unfinished;
@@ -468,6 +469,17 @@ public final class ReplicatedState<C, R> {
     return hashed(false);
   }
 
+  /** Sets the hash that the replay of the log is checked against. */
+  public void awaitHash(StateHash agreed) {
+    awaited = agreed;
+  }
+
+  private long digest() {
+    return slot <= awaited.slot()
+        ? AwaitedDigest.during(awaited, machine::digest)
+        : machine.digest();
+  }
+
   /** Returns whether replicas often lack each other's digests. Called by any thread. */
   public boolean isDigestSampled() {
     return hashes.isSampled();
@@ -483,9 +495,7 @@ public final class ReplicatedState<C, R> {
     }
     try {
       long digest =
-          results.isSparse()
-              ? StoredResults.current().uncounted(machine::digest)
-              : machine.digest();
+          results.isSparse() ? StoredResults.current().uncounted(this::digest) : machine.digest();
       return Optional.of(hashes.of(slot, hash.value(), skips().hash(), digest));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
