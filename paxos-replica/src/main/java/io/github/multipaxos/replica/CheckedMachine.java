@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
 
   /** So many steps of each kind wait for the clock to move. */
   private static final int SLOW_STEPS = 50;
+
+  private static final int MAX_FRAMES = 12;
 
   private static final String CAUSES =
       ". Look for a clock, a random number, the order of a hash collection, or a field outside the"
@@ -162,7 +166,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
           .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
       twin(); // now, so that a state that cannot be stored is blamed on this step
     } catch (RuntimeException e) {
-      report(step + " would stop the cluster, or lose its result: " + e);
+      report(step + " would stop the cluster, or lose its result: " + e + placeOf(e));
     }
     return problem.get() == null ? reply : refusal();
   }
@@ -205,6 +209,17 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       stepsLeft = types.state().size(fresh.state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
     }
     return twin;
+  }
+
+  /** Returns the frames of an exception up to the first one of this class or its superclass. */
+  private static String placeOf(RuntimeException thrown) {
+    Throwable first = thrown.getStackTrace().length == 0 ? thrown.getCause() : thrown;
+    return Stream.ofNullable(first)
+        .flatMap(it -> Stream.of(it.getStackTrace()))
+        .takeWhile(it -> !it.getClassName().equals(ServedMachine.class.getName()))
+        .limit(MAX_FRAMES)
+        .map(it -> "\n\tat " + it)
+        .collect(Collectors.joining());
   }
 
   private static void awaitNextMillisecond() {

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +32,39 @@ record MachineTypes<S, C, R>(
   static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
     Converter<?>[] converters = machine.converters().toArray(Converter<?>[]::new);
-    Codec<R> replies = CborCodec.ofType(types.get(2), converters);
+    String name = machine.getClass().getName();
+    Class<?> event = machine.eventType();
+    CborState<S> state = naming("state", name, () -> CborState.of(types.get(0), converters));
+    Codec<C> commands = naming("commands", name, () -> CborCodec.ofType(types.get(1), converters));
+    Codec<R> replies = naming("results", name, () -> CborCodec.ofType(types.get(2), converters));
+    Codec<Object> events = naming("events", name, () -> CborCodec.ofType(event, converters));
     return new MachineTypes<>(
-        CborState.of(types.get(0), converters),
+        state,
         CborState.of(types.get(2), converters),
-        Service.of(
-            machine.name(),
-            CborCodec.<C>ofType(types.get(1), converters),
-            ReplyCodec.around(replies),
-            checked(machine.eventType(), CborCodec.ofType(machine.eventType(), converters))));
+        Service.of(machine.name(), commands, ReplyCodec.around(replies), checked(event, events)));
+  }
+
+  /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */
+  private static <T> T naming(String part, String machine, Supplier<T> examine) {
+    try {
+      return examine.get();
+    } catch (IllegalArgumentException e) {
+      String why = String.valueOf(e.getMessage());
+      throw new IllegalArgumentException(
+          "the "
+              + part
+              + " of "
+              + machine
+              + " cannot be stored: "
+              + why
+              + (why.contains("Converter")
+                  ? ". A RecordMachine returns them from converters()"
+                  : "")
+              + (why.contains("ofType")
+                  ? ". A RecordMachine names them in its extends clause"
+                  : ""),
+          e);
+    }
   }
 
   Codec<Object> events() {

@@ -2,8 +2,10 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.session.SessionCommand;
@@ -15,6 +17,7 @@ import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +51,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final PaxosNode<SessionRequest<C>, SessionResponse<Object>> node;
   private final @Nullable PaxosHost host;
   private @Nullable PaxosClient<C, R, Object> client;
+  private volatile @Nullable ClientServer server;
   private boolean isClosed;
 
   @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
@@ -87,7 +91,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
   }
 
   /**
-   * Starts a replica from settings: at least {@code id}, {@code members} and {@code data}.
+   * Starts a replica from settings: at least {@code id}, {@code members} and {@code data}. With
+   * {@code serve.listen}, it also serves remote clients, as the other keys under {@code serve} say.
    *
    * @param settings such as {@code Settings.of(System.getenv(), "PAXOS_")}
    * @throws IOException if the directory or the port cannot be used
@@ -95,7 +100,32 @@ public final class Replica<S, C, R> implements AutoCloseable {
    */
   public static <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, Settings settings)
       throws IOException {
-    return onHost(machine, it -> it.settings(settings));
+    for (String key : List.of("id", settings.has("join-as") ? "join-as" : "members", "data")) {
+      if (!settings.has(key)) {
+        throw new IllegalArgumentException(
+            "a replica needs the setting "
+                + settings.nameOf(key)
+                + "; the given ones are "
+                + settings.givenKeys().stream().map(settings::nameOf).toList());
+      }
+    }
+    boolean serves = settings.has("serve.listen");
+    if (serves) {
+      ClientServer.check(settings);
+    } else {
+      settings.refuse(
+          key -> key.startsWith("serve."),
+          "has no effect without " + settings.nameOf("serve.listen"));
+    }
+    Replica<S, C, R> replica = onHost(machine, it -> it.settings(settings));
+    try {
+      replica.server =
+          serves ? ClientServer.builder(replica.endpoint).settings(settings).start() : null;
+      return replica;
+    } catch (IOException | RuntimeException | Error e) {
+      replica.close();
+      throw e;
+    }
   }
 
   /**
@@ -168,6 +198,16 @@ public final class Replica<S, C, R> implements AutoCloseable {
     return node.propose(SessionRequest.tick());
   }
 
+  /** Returns the time until the deadline of the state machine; empty if it has none. */
+  CompletableFuture<Optional<Long>> millisToDeadline() {
+    return node.read(
+        Consistency.LINEARIZABLE,
+        at ->
+            Optional.of(served.machine().nextDeadlineMillis())
+                .filter(it -> it != Timers.NONE)
+                .map(it -> it - at.timeMillis()));
+  }
+
   private SessionRequest<C> request(C command) {
     Objects.requireNonNull(command, "propose(…) needs a command, which is null");
     return SessionRequest.of(0, new SessionCommand.Plain<>(command));
@@ -237,7 +277,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     return (PaxosClient<C, R, E>) client();
   }
 
-  /** Returns what serves remote clients, as in {@code ClientServer.builder(replica.endpoint())}. */
+  /** Returns what a {@link ClientServer} of your own serves, such as one with an authorizer. */
   public Endpoint<C, R, Object> endpoint() {
     return endpoint;
   }
@@ -256,8 +296,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
   public PaxosHost host() {
     if (host == null) {
       throw new IllegalStateException(
-          "this replica has not started a host; use the one that runs it, or start it from an id,"
-              + " members and a directory, or from settings");
+          "this replica has not started a host: it is a group of another, or one of a TestCluster."
+              + " Only a start from an id, members and a directory, or from settings, makes one");
     }
     return host;
   }
@@ -290,6 +330,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
     try {
       if (open != null) {
         open.close();
+      }
+      ClientServer port = server;
+      if (port != null) {
+        port.close();
       }
     } finally {
       if (host == null) {

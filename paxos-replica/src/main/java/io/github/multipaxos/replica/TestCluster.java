@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * a {@code RefusedException} whose code is {@link #CHECK_FAILED}, and {@link #close} throws too.
  * The checks take time in proportion to the state.
  *
- * <p>One thread at a time controls the cluster. Its replicas may be used by any thread.
+ * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
+ * cluster. Its replicas may be used by any thread.
  *
  * @param <S> the type of the state
  * @param <C> the command type
@@ -40,6 +41,8 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
 
   /** The code of the failures that the checks cause. */
   public static final String CHECK_FAILED = "CHECK_FAILED";
+
+  private static final int MAX_TICKS = 200;
 
   private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
   private final Nodes<S, C, R> nodes;
@@ -145,8 +148,16 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    */
   public void advanceTime(Duration duration) {
     nodes.stepClocks(duration);
-    var unused = first().read(state -> true).join(); // the leader learns the clocks from this round
-    first().tick().join();
+    // The leader learns the clocks from this read. Without a deadline, a real cluster sleeps on.
+    boolean isDue = first().millisToDeadline().join().isPresent();
+    for (int ticks = 0; isDue; ticks++) {
+      if (ticks == MAX_TICKS) {
+        throw new AssertionError(
+            "nextDeadlineMillis() stays due; override onTime(), and poll the timers there in a loop");
+      }
+      first().tick().join();
+      isDue = first().millisToDeadline().join().filter(it -> it <= 0).isPresent();
+    }
   }
 
   /**

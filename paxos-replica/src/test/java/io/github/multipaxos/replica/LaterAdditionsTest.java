@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.watch.Update;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
@@ -118,6 +122,32 @@ class LaterAdditionsTest {
       assertThat(locks.lock("printer").acquire(Duration.ofMinutes(1)).get().orElseThrow().token())
           .isPositive();
       assertThatThrownBy(other::host).hasMessageContaining("has not started a host");
+    }
+  }
+
+  @Test
+  void settingsOpenAPortForClientsBehindItsPassword() throws Exception {
+    String address = "127.0.0.1:" + Loopback.freePort();
+    Map<String, String> variables = new HashMap<>();
+    Callable<Replica<First.Total, Long, Long>> start =
+        () -> Replica.start(new First(), Settings.of(variables, "PAXOS_"));
+    variables.put("PAXOS_ID", "1");
+    variables.put("PAXOS_MEMBERS", Loopback.members(1).toString());
+    variables.put("PAXOS_SERVE_PASSWORD", "a long password");
+    assertThatThrownBy(start::call).hasMessageContainingAll("needs the setting data", "PAXOS_ID");
+    variables.put("PAXOS_DATA", directory.toString());
+    assertThatThrownBy(start::call).hasMessageContaining("without PAXOS_SERVE_LISTEN");
+    variables.put("PAXOS_SERVE_LISTEN", address);
+    Settings known = Settings.of(Map.of("servers", address, "password", "a long password"));
+
+    try (var replica = start.call();
+        var stranger = RemoteClient.builder(new First().service()).seeds(address).start();
+        var client = RemoteClient.builder(new First().service()).settings(known).start()) {
+      replica.whenReady().get();
+
+      assertThatThrownBy(() -> stranger.exec(1L, Duration.ofMinutes(1)).get())
+          .hasCauseInstanceOf(RefusedException.class);
+      assertThat(client.exec(2L, Duration.ofMinutes(1)).get()).isEqualTo(2);
     }
   }
 

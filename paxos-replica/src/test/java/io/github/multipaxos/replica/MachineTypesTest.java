@@ -79,6 +79,12 @@ class MachineTypesTest {
   }
 
   @Test
+  void anUnsupportedTypeIsNamedWithItsRoleAndTheWayOut() {
+    assertThatThrownBy(new Log<StringBuilder>() {}::service)
+        .hasMessageContainingAll("the state of", "StringBuilder", "converters()");
+  }
+
+  @Test
   void eventsOfAnotherTypeAreRefused() {
     assertThatThrownBy(() -> new Prices().service(Long.class)).hasMessageContaining("eventType()");
   }

@@ -28,7 +28,7 @@ class TestClusterTest {
       List<Set<String>> sets) {}
 
   /** Makes the mistake that the command names. */
-  static final class Careless extends RecordMachine<State, String, Integer> {
+  static class Careless extends RecordMachine<State, String, Integer> {
     private int calls;
 
     Careless() {
@@ -88,7 +88,7 @@ class TestClusterTest {
     "event type, event type would stop, eventType()",
     "salted, after salted, State.sets[*] has an order",
     "shared, after shared, State.sets[*] is the same object",
-    "throw, throw would stop, a bug",
+    "throw, a bug, Careless.apply(TestClusterTest.java",
     "comparator, comparator, sorted"
   })
   void findsAMistakeWithItsCommandAndPath(String command, String what, String where) {
@@ -113,6 +113,37 @@ class TestClusterTest {
           .hasMessageContainingAll("a query has changed the state", "seen");
     } finally {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void aTimerWithoutADeadlineStaysAsleepAsInProduction() {
+    class Sleepy extends Careless {
+      @Override
+      public long nextDeadlineMillis() {
+        return Timers.NONE;
+      }
+    }
+    try (var cluster = TestCluster.start(Sleepy::new)) {
+      cluster.propose("timer").join();
+
+      cluster.advanceTime(Duration.ofHours(2));
+
+      assertThat(cluster.read(State::sorted).join()).isEmpty();
+    }
+  }
+
+  @Test
+  void aDeadlineThatNobodyPollsFails() {
+    class Deaf extends Careless {
+      @Override
+      public void onTime(Moment at) {}
+    }
+    try (var cluster = TestCluster.start(Deaf::new)) {
+      cluster.propose("timer").join();
+
+      assertThatThrownBy(() -> cluster.advanceTime(Duration.ofHours(2)))
+          .hasMessageContaining("override onTime()");
     }
   }
 
