@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 
@@ -32,6 +33,9 @@ public final class Serial implements Executor {
   private final Queue<Runnable> first = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
+
+  /** Whether the tasks wait behind callbacks. Whoever resets it runs them. */
+  private final AtomicBoolean isBehindCallbacks = new AtomicBoolean();
 
   /** Creates an executor that runs its tasks on {@code threads}. */
   public Serial(Executor threads) {
@@ -70,8 +74,16 @@ public final class Serial implements Executor {
   }
 
   private void runAfter(Callbacks callbacks) {
+    isBehindCallbacks.set(true);
+    if (!first.isEmpty()) { // it came while another thread was at work
+      passCallbacks();
+      return;
+    }
     callbacks.execute(
         () -> {
+          if (!isBehindCallbacks.getAndSet(false)) {
+            return;
+          }
           boolean isOutermost = Wakeups.FOR_REQUESTS.hold();
           try {
             if (!run(RUN_TASKS)) {
@@ -83,14 +95,30 @@ public final class Serial implements Executor {
         });
   }
 
-  /** Runs a task ahead of those that wait, except for earlier ones of this method. */
+  /**
+   * Runs a task ahead of those that wait, except for earlier ones of this method. It never waits
+   * for callbacks, so that they delay no renewal and no warning.
+   */
   public void executeFirst(Runnable task) {
     first.add(task);
     onAdded();
+    passCallbacks();
+  }
+
+  private void passCallbacks() {
+    if (isBehindCallbacks.getAndSet(false)) {
+      begin();
+    }
   }
 
   private void onAdded() {
-    if (waiting.getAndIncrement() == 0 && !run(inlineTasks)) {
+    if (waiting.getAndIncrement() == 0) {
+      begin();
+    }
+  }
+
+  private void begin() {
+    if (!run(inlineTasks)) {
       handOver(threads, () -> run(Long.MAX_VALUE));
     }
   }

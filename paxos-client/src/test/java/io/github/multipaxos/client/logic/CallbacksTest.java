@@ -104,6 +104,23 @@ class CallbacksTest {
   }
 
   @Test
+  void holdsUpNoRenewalOfTheSession() {
+    FakeLink link = new FakeLink(clock);
+    PaxosClient<String, String, String> client =
+        LinkedClient.start(link, ClientOptions.defaults(), clock, () -> 1);
+    CompletableFuture<String> result = client.exec("first");
+    link.only(SessionCommand.Open.class)
+        .reply(new SessionReply.Opened<>(WithFakeLink.ID, 3000, 32));
+    link.only(SessionCommand.Exec.class).reply(new SessionReply.Applied<>("done"));
+
+    clock.advance(1001); // in which no callback gets its turn
+
+    assertThat(link.pending(SessionCommand.KeepAlive.class)).hasSize(1);
+    threads.remove().run();
+    assertThat(result).isCompletedWithValue("done");
+  }
+
+  @Test
   void sendsTheCommandsOfOneRoundOfCallbacksTogetherAndALoneOneAtOnce() {
     FakeLink link = new FakeLink(clock);
     PaxosClient<String, String, String> client =
