@@ -35,6 +35,9 @@ final class Load {
   /** What is encoded for clients, and not yet taken by their sockets. */
   final Budget unsentBytes;
 
+  /** The results of wide windows that wait to be encoded. */
+  final Budget unencodedResults;
+
   final LongAdder arrived;
   final LongAdder refused;
   final LongAdder overloaded;
@@ -95,6 +98,7 @@ final class Load {
             (long) Math.max(limits.watches(), Protocol.MAX_PREFIX_CHARS) * MEAN_PREFIX_CHARS);
     arrivingBytes = new Budget(2 * limits.bytes() + Protocol.ENVELOPE_BYTES);
     unsentBytes = new Budget(MAX_UNSENT_BYTES);
+    unencodedResults = new Budget(WindowOffer.MAX_COMMANDS);
     essentialWatches = new LongAdder();
     arrived = new LongAdder();
     refused = new LongAdder();
@@ -113,6 +117,7 @@ final class Load {
     prefixChars = server.prefixChars;
     arrivingBytes = server.arrivingBytes;
     unsentBytes = server.unsentBytes;
+    unencodedResults = server.unencodedResults;
     essentialWatches = server.essentialWatches;
     arrived = server.arrived;
     refused = server.refused;

@@ -31,10 +31,13 @@ final class Output {
   private final FramedConnection<?> connection;
   private final Channel channel;
   private final Load.Budget budget;
+  private final Load.Budget unencodedResults;
   private final Consumer<Throwable> dismiss;
 
   /** Replies that wait until the client has read earlier ones, so that renewals can pass them. */
   private final Queue<Wire.ToClient> held = new ArrayDeque<>(1);
+
+  private final Queue<Runnable> unencoded = new ArrayDeque<>(0);
 
   private final AtomicLong chargedBytes = new AtomicLong();
   private long unchargedBytes;
@@ -46,6 +49,7 @@ final class Output {
     this.connection = connection;
     this.channel = channel;
     this.budget = load.unsentBytes;
+    this.unencodedResults = load.unencodedResults;
     this.dismiss = dismiss;
   }
 
@@ -78,7 +82,7 @@ final class Output {
   }
 
   int heldReplies() {
-    return held.size();
+    return held.size() + unencoded.size();
   }
 
   /** Sends a frame before those that are held. Ends the connection if it has no room to wait. */
@@ -122,19 +126,42 @@ final class Output {
     }
   }
 
+  /**
+   * Has the result of a command encoded and sent, but if the budget is scarce, only when the client
+   * has read the earlier ones. A window that small results have widened may be answered with more
+   * than the budget. Those results are in the heap already, and a retry would not find them all.
+   */
+  void encodeInTurn(Runnable reply) {
+    boolean waits = !unencoded.isEmpty() || (isBehind() && !hasRoom());
+    if (waits && !connection.isEnded() && unencodedResults.take(1)) {
+      unencoded.add(reply);
+    } else {
+      reply.run();
+    }
+  }
+
+  private void encodeWaiting() {
+    while (!unencoded.isEmpty() && !isBehind()) {
+      unencodedResults.give(1);
+      unencoded.remove().run();
+    }
+  }
+
   void resume() {
     while (!held.isEmpty() && isWritable()) {
       Wire.ToClient frame = held.remove();
       release(bytesOf(frame));
       send(frame);
     }
+    encodeWaiting();
   }
 
   void onTick(long nowNanos) {
+    encodeWaiting();
     if (hasProgressed || channelBytes == 0) {
       hasProgressed = false;
       progressNanos = nowNanos;
-    } else if (nowNanos - progressNanos > STALLED_NANOS && !hasRoom()) {
+    } else if (nowNanos - progressNanos > STALLED_NANOS && (!hasRoom() || !unencoded.isEmpty())) {
       giveUp();
     }
   }
@@ -145,6 +172,8 @@ final class Output {
 
   /** What is in the channel is released when that closes. */
   void close() {
+    unencodedResults.give(unencoded.size());
+    unencoded.clear();
     while (!held.isEmpty()) {
       release(bytesOf(held.remove()));
     }

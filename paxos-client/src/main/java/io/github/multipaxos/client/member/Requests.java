@@ -115,7 +115,11 @@ final class Requests<C, R> {
             loop,
             response -> {
               room.release();
-              onResponse(id, response);
+              if (wideRoom > 0 && response.reply() instanceof SessionReply.Applied) {
+                output.encodeInTurn(() -> onResponse(id, response));
+              } else {
+                onResponse(id, response);
+              }
             },
             onFailure);
       }
