@@ -50,6 +50,7 @@ final class SessionCommands<C, R> {
   private @Nullable RuntimeException closed;
   private Registration giveUp = () -> {};
   private CommandWindow window;
+  private CommandKinds kinds = new CommandKinds(0);
   private long next = 1;
 
   /** No command up to this number will be sent again. Read by the threads of retries. */
@@ -82,9 +83,12 @@ final class SessionCommands<C, R> {
     @Override
     protected boolean takeRoom() {
       sentNanos = context.clock().nanos();
-      if (session == null || !window.admits(next, completedThrough, sentNanos)) {
+      if (session == null
+          || !window.admits(next, completedThrough, sentNanos)
+          || !kinds.admits(command)) {
         return false;
       }
+      kinds.onSent(command);
       sequence = next++;
       inFlight.add(this);
       return true;
@@ -160,6 +164,7 @@ final class SessionCommands<C, R> {
 
   void open(SessionId session, int granted) {
     this.window = new CommandWindow(granted, context.link()::window, context.clock().nanos());
+    this.kinds = new CommandKinds(granted);
     this.session = session;
     queue.drain();
   }
@@ -267,6 +272,7 @@ final class SessionCommands<C, R> {
 
   private void onCompleted(Call<?> call, @Nullable Throwable failure) {
     call.hasEnded = true;
+    kinds.onEnded(call.command, failure == null);
     while (!inFlight.isEmpty() && inFlight.element().hasEnded) {
       completedThrough = inFlight.remove().sequence;
     }
