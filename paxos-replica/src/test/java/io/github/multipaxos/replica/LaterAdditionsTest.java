@@ -136,7 +136,7 @@ class LaterAdditionsTest {
     variables.put("PAXOS_SERVE_PASSWORD", "a long password");
     assertThatThrownBy(start::call).hasMessageContainingAll("needs the setting data", "PAXOS_ID");
     variables.put("PAXOS_DATA", directory.toString());
-    assertThatThrownBy(start::call).hasMessageContaining("without PAXOS_SERVE_LISTEN");
+    assertThatThrownBy(start::call).hasMessageContaining("PAXOS_SERVE_PASSWORD has no effect");
     variables.put("PAXOS_SERVE_LISTEN", address);
     Settings known = Settings.of(Map.of("servers", address, "password", "a long password"));
 
