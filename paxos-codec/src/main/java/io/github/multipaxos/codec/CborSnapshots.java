@@ -134,12 +134,12 @@ public final class CborSnapshots<T> {
    * @since 0.1.0
    */
   public long digest(T value) {
-    return digestLater(value).getAsLong();
+    return digestLater(value, ValuePath.Order.CANONICAL).getAsLong();
   }
 
-  LongSupplier digestLater(T value) {
+  LongSupplier digestLater(T value, ValuePath.Order order) {
     ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest().sharing(true);
-    Object captured = stored.capture(value, path);
+    Object captured = stored.capture(value, path.inOrder(order));
     return () -> hash(captured, path);
   }
 

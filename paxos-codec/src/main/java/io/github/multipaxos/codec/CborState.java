@@ -96,13 +96,13 @@ public final class CborState<S> {
   }
 
   /**
-   * Returns the hash of {@link CborSnapshots#digest}. It depends neither on the order of plain maps
-   * and sets nor on components that are empty.
+   * Returns a hash like {@link CborSnapshots#digest}, which depends on the order of no map or set.
+   * So a release may declare a {@code Map} as sorted, and still has the same hash.
    *
    * @throws IllegalArgumentException if the state cannot be stored
    */
   public long digest(S state) {
-    return snapshots.digest(state);
+    return digestLater(state).getAsLong();
   }
 
   /**
@@ -121,7 +121,7 @@ public final class CborState<S> {
    * @throws IllegalArgumentException if the state cannot be stored; the supplier may throw it too
    */
   public LongSupplier digestLater(S state) {
-    return snapshots.digestLater(state);
+    return snapshots.digestLater(state, ValuePath.Order.ALWAYS_CANONICAL);
   }
 
   /**

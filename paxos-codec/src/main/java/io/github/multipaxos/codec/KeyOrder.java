@@ -71,7 +71,9 @@ enum KeyOrder {
   }
 
   boolean isSortedAtWrite(int size, ValuePath path) {
-    return this == ENCODED && size > 1 && path.order() == ValuePath.Order.CANONICAL;
+    return size > 1
+        && (path.order() == ValuePath.Order.ALWAYS_CANONICAL
+            || (this == ENCODED && path.order() == ValuePath.Order.CANONICAL));
   }
 
   private static boolean isDefined(Object collection) {

@@ -21,6 +21,8 @@ final class ValuePath {
   enum Order {
     /** That of the bytes of the keys. */
     CANONICAL,
+    /** The canonical one, also where the declared type has another. */
+    ALWAYS_CANONICAL,
     /** That in which it iterates. */
     PRESENT,
     /** The present one if its class defines it, and else the canonical one. */

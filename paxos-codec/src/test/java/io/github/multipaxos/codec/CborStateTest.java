@@ -40,6 +40,22 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings({"JdkObsolete", "ArrayRecordComponent", "NonApiType"})
 class CborStateTest {
 
+  @StoredName("Plain")
+  record Ordered(TreeMap<String, Long> sums, LinkedHashSet<String> tags) {}
+
+  record Plain(Map<String, Long> sums, Set<String> tags) {}
+
+  /** The warning of an unordered state advises this change. */
+  @Test
+  void hashesAlikeOnceAMapOrSetIsDeclaredWithAnOrder() {
+    Ordered sorted =
+        new Ordered(
+            new TreeMap<>(Map.of("aa", 1L, "b", 2L)), new LinkedHashSet<>(List.of("z", "a")));
+
+    assertThat(CborState.of(Ordered.class).digest(sorted))
+        .isEqualTo(CborState.of(Plain.class).digest(new Plain(sorted.sums, sorted.tags)));
+  }
+
   record Account(long balance, Set<String> tags) {}
 
   record Bank(Map<String, Account> accounts, List<String> log) {}
