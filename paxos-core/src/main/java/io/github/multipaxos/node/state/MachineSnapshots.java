@@ -64,7 +64,7 @@ public final class MachineSnapshots {
         SnapshotContext.ofCapture(/* hasNulls= */ true, /* needsUses= */ false);
     try {
       write(context.around(machine::snapshot), context, OutputStream.nullOutputStream());
-      return context.parts().isEmpty() ? Set.of() : namesOf(context, machine.digest());
+      return context.parts().isEmpty() ? Set.of() : namesWith(context, machine.digest());
     } catch (IOException | RuntimeException | Error e) {
       if (FailStop.isFatal(e)) {
         throw (Error) e;
@@ -76,10 +76,16 @@ public final class MachineSnapshots {
     }
   }
 
-  private Set<String> namesOf(SnapshotContext context, long digest) {
+  /** Returns the names of a state, given the digest that it has just returned. */
+  private Set<String> namesWith(SnapshotContext context, long digest) {
+    boolean hasDigest = digest != StateMachine.NO_DIGEST || isSampled();
     return StateNames.of(
-        context.parts(),
-        digest == StateMachine.NO_DIGEST ? Optional.empty() : Optional.of(digestVersion));
+        context.parts(), hasDigest ? Optional.of(digestVersion) : Optional.empty());
+  }
+
+  /** Returns whether the last digest is of an earlier state, which no restore can confirm. */
+  private boolean isSampled() {
+    return settings.machine().digestOnlyVersion() != digestVersion;
   }
 
   private static void write(Snapshot snapshot, SnapshotContext context, OutputStream out)
@@ -150,7 +156,8 @@ public final class MachineSnapshots {
     }
     long digest = machine.digest();
     return new Checkpoint.Written(
-        context.parts().isEmpty() ? own.state() : namesOf(context, digest), digest);
+        context.parts().isEmpty() ? own.state() : namesWith(context, digest),
+        isSampled() ? StateMachine.NO_DIGEST : digest);
   }
 
   private void requireReadable(
@@ -198,6 +205,7 @@ public final class MachineSnapshots {
   private static boolean mayDrop(
       ReleaseNames reader, MemberNames members, Checkpoint.Written written) {
     return members.hasStayedWithin(reader)
+        && written.digest() != StateMachine.NO_DIGEST
         && StateNames.haveOneDigest(written.names(), reader.state());
   }
 
@@ -218,7 +226,7 @@ public final class MachineSnapshots {
       throw e;
     }
     watched.checkRestored(machine);
-    Set<String> read = namesOf(context, StateMachine.NO_DIGEST);
+    Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
     converts =
         !own.state().containsAll(read)

@@ -114,6 +114,7 @@ class ChangedTypesTest {
     private final Shape<S> shape;
     private final CborSnapshots<S> snapshots;
     private long count;
+    private int sample;
 
     Counter(Shape<S> shape) {
       this.shape = shape;
@@ -127,7 +128,13 @@ class ChangedTypesTest {
 
     @Override
     public long digest() {
+      sample = isSampled ? (int) count : 0;
       return hasDigest ? count : NO_DIGEST;
+    }
+
+    @Override
+    public int digestOnlyVersion() {
+      return digestVersion() + sample;
     }
 
     @Override
@@ -149,6 +156,7 @@ class ChangedTypesTest {
   private final Map<Integer, Counter<?>> counters = new HashMap<>();
   private final PaxosConfig.Builder config = PaxosConfig.builder().tick(Duration.ofMillis(50));
   private boolean hasDigest;
+  private boolean isSampled;
   private boolean isBroken;
   private int failures;
 
@@ -316,6 +324,19 @@ class ChangedTypesTest {
     assertThat(commands).isBetween(40, 80);
     assertThat(snapshotWarnings(3)).isEmpty();
     assertThatThrownBy(() -> start(3, Command.class, STATE)).hasMessageContaining("'stamp'");
+  }
+
+  /** A restored state has no sample, so it could not confirm that it may leave anything out. */
+  @Test
+  void putsOffASnapshotWithANewComponentIfTheDigestIsASample() {
+    hasDigest = true;
+    isSampled = true;
+    found(Command.class, STATE);
+    deploy(Command.class, STAMPED, 3);
+    propose(1, new Cancel());
+
+    assertThatThrownBy(() -> cluster.node(3).snapshot().join())
+        .hasMessageContaining("member 1 cannot read the component Stamped.stamp");
   }
 
   @Test
