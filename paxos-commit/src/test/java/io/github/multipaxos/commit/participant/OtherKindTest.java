@@ -27,8 +27,10 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,14 +87,7 @@ class OtherKindTest {
   private static final Kind PLAIN =
       new Kind("a plain StateMachine", () -> PaxosNode.builder(new Sum<>(), LONGS), -7L);
   private static final Kind TEXT = plain(Codec.strings(), "seven");
-  private static final Kind SESSIONS =
-      new Kind(
-          "a SessionMachine",
-          () ->
-              PaxosNode.builder(
-                  new SessionMachine<>(new Sum<Long>(), LONGS, LIMITS),
-                  SessionCommand.codec(LONGS)),
-          new SessionCommand.Plain<>(7L));
+  private static final Kind SESSIONS = sessions(LONGS, 7L);
   private static final Kind OWNING = owning(Sum::new, LONGS, LONGS, 7L);
   private static final Kind PARTICIPANT =
       new Kind(
@@ -106,6 +101,15 @@ class OtherKindTest {
 
   private static <C> Kind plain(Codec<C> codec, C command) {
     return new Kind(PLAIN.name, () -> PaxosNode.builder(new Sum<>(), codec), command);
+  }
+
+  private static <C> Kind sessions(Codec<C> codec, C command) {
+    return new Kind(
+        "a SessionMachine",
+        () ->
+            PaxosNode.builder(
+                new SessionMachine<>(new Sum<C>(), LONGS, LIMITS), SessionCommand.codec(codec)),
+        new SessionCommand.Plain<>(command));
   }
 
   private static <C, R> Kind owning(
@@ -230,6 +234,23 @@ class OtherKindTest {
     start(1, plain(nextFormat, command));
 
     assertThat(cluster.node(1).propose(command).join()).isEqualTo(2L);
+  }
+
+  /** Format 1, type 2, two numbers, and a third that the next release drops. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsAMachineThatDropsTheLastFieldOfItsOwnFormat(boolean hasSessions) {
+    byte[] command = HexFormat.of().parseHex("0102" + "00000007" + "00000009" + "0000000000000005");
+    Codec<byte[]> shorter = Codec.of(it -> Arrays.copyOf(it, 10), Codec.bytes()::decode);
+    Function<Codec<byte[]>, Kind> release =
+        codec -> hasSessions ? sessions(codec, command) : plain(codec, command);
+    write(release.apply(Codec.bytes()), "log");
+    cluster.kill(1);
+
+    Kind next = release.apply(shorter);
+    start(1, next);
+
+    assertThat(cluster.node(1).propose(next.command).join().toString()).contains("2");
   }
 
   @Test

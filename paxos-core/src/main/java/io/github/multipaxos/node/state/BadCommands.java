@@ -149,6 +149,13 @@ public final class BadCommands<C> {
     return skips;
   }
 
+  /** The commands that a store on disk has are not decoded again, so they may have any format. */
+  void onStoreHolds(long throughSlot) {
+    if (throughSlot > 0) {
+      kind.close();
+    }
+  }
+
   void onRestored(long slot, Skips restored) {
     skips = restored;
     kind.close();

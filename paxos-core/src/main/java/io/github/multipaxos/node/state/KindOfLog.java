@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import static io.github.multipaxos.node.state.MachineKind.OWNING;
 import static io.github.multipaxos.node.state.MachineKind.PARTICIPANT;
 import static io.github.multipaxos.node.state.MachineKind.PLAIN;
 import static io.github.multipaxos.node.state.MachineKind.SESSIONS;
@@ -119,9 +120,13 @@ final class KindOfLog<C> {
     if (again.equals(bytes)) { // one command could be a text, but not a session and its use
       return !isFirst && data == SESSIONS && bytes.get(1) > 1 && text.equals(decoded);
     } else if (again.mismatch(bytes) == again.limit()) {
-      return again.limit() != 2 // a release may drop the only field after a format and a type
-          && (!writerOf(again).equals(writerOf(bytes))
-              || (decoded instanceof Long && again.limit() == Long.BYTES));
+      // A release may drop the last fields of its own format, which may begin like a wrapper's.
+      boolean mayBeOwn = started == PLAIN ? data != OWNING : data == started;
+      boolean isNumber =
+          data != PLAIN
+              && (started != PLAIN || decoded instanceof Long)
+              && started.inner(again).filter(it -> it.limit() == Long.BYTES).isPresent();
+      return isNumber || (!mayBeOwn && !writerOf(again).equals(writerOf(bytes)));
     }
     return again.equals(ByteBuffer.wrap(Codec.strings().encode(text)));
   }

@@ -131,6 +131,7 @@ public final class ReplicatedState<C, R> {
     bad.onMembers(first);
     if (store != null) {
       store.keepOnlyFrom(bad.setting().lastSlotDespite(store.heldThrough()));
+      bad.onStoreHolds(store.heldThrough());
     }
   }
 
