@@ -210,8 +210,17 @@ final class RecordType implements StoredType {
         typeName(),
         label -> {
           for (RecordField field : fields) {
-            String kind = field.isOptional() ? "optional" : "required";
+            String own = field.accessor().getName();
+            int at = positionByName.getOrDefault(own, REMOVED);
+            boolean hasAlias =
+                !own.equals(field.name()) && at != REMOVED && fields[at].index() == field.index();
+            String kind = field.isOptional() || hasAlias ? "optional" : "required";
             names.add(kind, label, field.type().describe(names), field.name());
+            if (hasAlias) {
+              names.add("optional", label, field.type().describe(names), own);
+              String fact = TypeGraph.ALIAS + (field.isOptional() ? "optional" : "required");
+              names.add(fact, label, own, field.name());
+            }
             if (field.whenMissing() != null) {
               names.addNullable(label, field.element(), field.name());
             } else if (field.isOptional()) {

@@ -22,12 +22,14 @@ import java.util.function.Consumer;
  * map TYPE KEY VALUE
  * nullable TYPE - NAME    omitted TYPE ITS-TYPE NAME
  * removed TYPE - NAME
+ * alias-of-required TYPE ALIAS NAME    alias-of-optional TYPE ALIAS NAME
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
  * of a collection, may be a stored null. Most nullable components are optional and {@code omitted}:
  * their null is not stored. {@code removed} names a variant or constant that was given up on
- * purpose.
+ * purpose. An alias is the name in Kotlin of a component with a {@link StoredName}, which earlier
+ * releases of the library have stored. For their sake, both names are also listed as optional.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these

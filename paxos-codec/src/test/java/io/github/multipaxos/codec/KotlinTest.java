@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.node.state.TypeGraph;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,22 @@ class KotlinTest {
     assertThat(inKotlin(new Unseen("a")).toString()).startsWith("Job(task=a,");
     assertThat(codec("Command").withNulls().encode(inKotlin(new First("a"))))
         .isEqualTo(bytes(new Undeclared("a", null, null)));
+  }
+
+  @Test
+  void announcesTheNameThatEarlierReleasesHaveStored() throws Exception {
+    Set<String> names = codec("Command").names();
+    ByteBuffer command = ByteBuffer.wrap(bytes(new First("a")));
+
+    assertThat(names)
+        .contains(
+            "optional Job java:String task",
+            "optional Job java:String job",
+            "alias-of-required Job task job");
+    assertThat(CborCodec.of(First.class).names()).noneMatch(it -> it.startsWith("alias"));
+    assertThat(codec("Command").checkAgainst(names).apply(command)).isEmpty();
+    assertThat(codec("Command").checkAgainst(TypeGraph.onlyAliases(names)).apply(command))
+        .contains("the component Job.job");
   }
 
   @Test

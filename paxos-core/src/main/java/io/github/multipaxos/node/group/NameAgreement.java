@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -144,7 +145,7 @@ final class NameAgreement {
             && members.members().containsKey(self.node())
             && (fence > 0 || !names.releaseOf(self.node()).equals(release.in(members)));
     if (!isDue && (hasCaughtUp || own.isEmpty())) {
-      release(names.all(), members.versions().hasStateChecks());
+      release(names.all(), members.versions());
       return;
     }
     isSettled = false;
@@ -180,7 +181,7 @@ final class NameAgreement {
     return catchUp != null && catchUp.isDone() && !catchUp.isCompletedExceptionally();
   }
 
-  private void release(SortedMap<NodeId, Set<String>> others, boolean hasNulls) {
+  private void release(SortedMap<NodeId, Set<String>> others, Versions used) {
     others.values().removeIf(names -> own.isEmpty() || names.equals(own));
     if (!others.keySet().equals(differing)) {
       differing = new TreeSet<>(others.keySet());
@@ -190,7 +191,10 @@ final class NameAgreement {
         LOG.info("accepts only commands that the codecs of members={} can read", differing);
       }
     }
-    Set<String> earlier = hasNulls ? own : TypeGraph.withoutNulls(own);
+    Set<String> earlier = used.hasStateChecks() ? own : TypeGraph.withoutNulls(own);
+    if (!used.hasNames()) { // no member can say which of the two names it reads
+      earlier = TypeGraph.onlyAliases(earlier);
+    }
     if (!earlier.equals(own)) {
       others.put(NodeId.NOBODY, earlier);
     }

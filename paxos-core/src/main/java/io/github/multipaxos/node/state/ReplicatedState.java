@@ -124,6 +124,7 @@ public final class ReplicatedState<C, R> {
     this.results = hashes.results();
     this.snapshots =
         snapshots != null ? snapshots : new MachineSnapshots(settings, machine, store != null);
+    hashes.onState(this.snapshots.names().state());
     hashes.use(first.versions());
     this.first = first;
     this.configuration = first;

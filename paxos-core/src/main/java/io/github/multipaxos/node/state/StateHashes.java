@@ -17,6 +17,7 @@ final class StateHashes {
   private final int firstDigestVersion;
   private final StateMachine<?, ?> machine;
   private final AppliedResults results;
+  private int aliases;
   private volatile boolean isSampled;
 
   /** Creates the hashes of a state machine, whose commands have these names. */
@@ -40,12 +41,17 @@ final class StateHashes {
     return results;
   }
 
+  /** Tells the names of the state, before the first {@link #use}. */
+  void onState(Set<String> names) {
+    aliases = TypeGraph.aliasesIn(names);
+  }
+
   /** Hashes the next results as a cluster with these versions does. */
   void use(Versions used) {
     if (used.hasStateChecks()) {
       results.use(ResultHash.SPARSE_VERSION, resultVersion);
     } else {
-      results.use(ResultHash.VERSION, wholeVersion);
+      results.use(ResultHash.VERSION, wholeVersion + aliases);
     }
   }
 
@@ -79,7 +85,7 @@ final class StateHashes {
     if (hasDigest) {
       hash =
           HashPart.DIGEST.addTo(
-              hash, RollingHash.mix(digestVersion), RollingHash.mix(salt ^ digest));
+              hash, RollingHash.mix(digestVersion + aliases), RollingHash.mix(salt ^ digest));
     }
     if (results.isComplete() || results.isRecent()) {
       long basis = RollingHash.mix(results.version() << 1 | (results.isComplete() ? 1 : 0));

@@ -27,7 +27,7 @@ final class StateNames {
         names.add(number + " " + name);
       }
     }
-    digestVersion.ifPresent(it -> names.add(DIGEST + it));
+    digestVersion.ifPresent(it -> names.add(DIGEST + (it + TypeGraph.aliasesIn(names))));
     return Collections.unmodifiableSet(names);
   }
 

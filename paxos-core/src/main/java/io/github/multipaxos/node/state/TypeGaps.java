@@ -91,8 +91,9 @@ final class TypeGaps {
     } else if (from.kind.equals("list") || from.kind.equals("map")) {
       from.parts.forEach((name, label) -> comparePart(from, to, name, label, place));
     } else if (compared.add(List.of(written, read))) {
-      from.parts.forEach((name, label) -> compareNamed(from, to, name, label));
-      to.required.forEach(name -> compareRequired(from, to, name));
+      Composite reading = to.readerOf(from);
+      from.parts.forEach((name, label) -> compareNamed(from, reading, name, label));
+      reading.required.forEach(name -> compareRequired(from, reading, name));
     }
   }
 

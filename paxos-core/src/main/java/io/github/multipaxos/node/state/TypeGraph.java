@@ -22,6 +22,9 @@ public final class TypeGraph {
   /** Precedes the class in the label of a scalar. */
   public static final String SCALAR = "java:";
 
+  /** Begins the facts about a second name that a component is read under. */
+  public static final String ALIAS = "alias-of-";
+
   private final Map<String, Composite> types = new HashMap<>();
   private String root = ANY;
 
@@ -36,9 +39,30 @@ public final class TypeGraph {
     public final Set<String> required = new TreeSet<>();
     public final Set<String> nullable = new TreeSet<>();
     final Set<String> removed = new TreeSet<>();
+    private final Map<String, String> nameByAlias = new TreeMap<>();
 
     private Composite(String label) {
       name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;
+    }
+
+    /** Returns this type with the aliases in place of the names, where a writer uses them. */
+    Composite readerOf(Composite writer) {
+      if (nameByAlias.isEmpty()) {
+        return this;
+      }
+      Map<String, String> used = new HashMap<>();
+      nameByAlias.forEach(
+          (alias, stored) -> {
+            if (writer.parts.containsKey(alias) && !writer.parts.containsKey(stored)) {
+              used.put(stored, alias);
+            }
+          });
+      Composite reader = new Composite(name);
+      reader.kind = kind;
+      parts.forEach((part, label) -> reader.parts.put(used.getOrDefault(part, part), label));
+      required.forEach(part -> reader.required.add(used.getOrDefault(part, part)));
+      nullable.forEach(part -> reader.nullable.add(used.getOrDefault(part, part)));
+      return reader;
     }
   }
 
@@ -54,6 +78,11 @@ public final class TypeGraph {
           declare(words[1]).parts.put(words[3], words[2]);
           declare(words[1]).required.add(words[3]);
         }
+        case ALIAS + "optional/4" -> declare(words[1]).nameByAlias.put(words[2], words[3]);
+        case ALIAS + "required/4" -> {
+          declare(words[1]).nameByAlias.put(words[2], words[3]);
+          declare(words[1]).required.add(words[3]);
+        }
         case "nullable/4" -> declare(words[1]).nullable.add(words[3]);
         case "removed/4" -> declare(words[1]).removed.add(words[3]);
         case "list/3", "map/4" -> {
@@ -67,6 +96,15 @@ public final class TypeGraph {
         default -> {} // a fact of a later release, or the name of another codec
       }
     }
+    types.values().forEach(it -> it.parts.keySet().removeAll(it.nameByAlias.keySet()));
+  }
+
+  /**
+   * Returns a hash of the aliases among some names; 0 if there are none. It belongs to the version
+   * of a digest, because an earlier release of the library has hashed the alias.
+   */
+  static int aliasesIn(Set<String> names) {
+    return names.stream().filter(it -> it.contains(ALIAS)).mapToInt(String::hashCode).sum();
   }
 
   /** Returns the names that the same types have in a release of the library without nulls. */
@@ -75,6 +113,22 @@ public final class TypeGraph {
         .filter(it -> !it.startsWith("nullable "))
         .map(it -> it.startsWith("omitted ") ? it.replaceFirst("omitted", "required") : it)
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the names that the same types have in a release of the library with only aliases. */
+  public static Set<String> onlyAliases(Set<String> names) {
+    Set<String> earlier = new TreeSet<>(names);
+    for (String name : names) {
+      String[] alias = name.split(" ", 4);
+      if (name.startsWith(ALIAS) && alias.length == 4) {
+        earlier.removeIf(it -> isAbout(it.split(" ", 4), alias[1], alias[3]));
+      }
+    }
+    return earlier;
+  }
+
+  private static boolean isAbout(String[] fact, String type, String part) {
+    return fact.length == 4 && fact[1].equals(type) && fact[3].equals(part);
   }
 
   private Composite declare(String label) {
