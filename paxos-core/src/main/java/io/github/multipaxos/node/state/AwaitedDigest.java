@@ -30,6 +30,8 @@ public final class AwaitedDigest {
         && HashPart.DIGEST.isComparable(
             agreed,
             HashPart.DIGEST.addTo(
-                StateHashes.ofCommands(agreed.slot(), 0, 0), RollingHash.mix(digestVersion), 0));
+                StateHashes.ofCommands(agreed.slot(), 0, 0),
+                StateHashes.basisOfSample(digestVersion),
+                0));
   }
 }

@@ -65,6 +65,14 @@ final class StateHashes {
     return HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, RollingHash.mix(decrees ^ skips));
   }
 
+  /**
+   * Keeps the lowest 29 bits of the version as they are. A replay tries many versions, and mixing
+   * them would sometimes give another sample the basis of the awaited one.
+   */
+  static long basisOfSample(int version) {
+    return (long) version << 33;
+  }
+
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
   StateHash of(long slot, long decrees, long skips, long digest) {
     int digestVersion = machine.digestOnlyVersion();
@@ -83,9 +91,9 @@ final class StateHashes {
     long salt = RollingHash.mix(slot);
     StateHash hash = ofCommands(slot, decrees, skips);
     if (hasDigest) {
-      hash =
-          HashPart.DIGEST.addTo(
-              hash, RollingHash.mix(digestVersion + aliases), RollingHash.mix(salt ^ digest));
+      long basis =
+          isSampled ? basisOfSample(digestVersion) : RollingHash.mix(digestVersion + aliases);
+      hash = HashPart.DIGEST.addTo(hash, basis, RollingHash.mix(salt ^ digest));
     }
     if (results.isComplete() || results.isRecent()) {
       long basis = RollingHash.mix(results.version() << 1 | (results.isComplete() ? 1 : 0));
