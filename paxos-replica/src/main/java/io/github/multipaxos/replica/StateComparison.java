@@ -41,6 +41,9 @@ final class StateComparison<S> {
   /** A replay passes many periods in a second, and must not spend its time on copies. */
   private static final int REST_PER_COPY = 10;
 
+  /** A replica that applies older slots is taken to replay its log, or to catch up. */
+  private static final long BEHIND_MILLIS = 10_000;
+
   /** Spreads slots over all versions, so that none looks like the next version of a release. */
   private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
 
@@ -59,6 +62,7 @@ final class StateComparison<S> {
   private long restedNanos = System.nanoTime();
   private boolean isLarge;
   private boolean isChanged;
+  private long finishedSecond;
   private long comparedSecond;
   private volatile List<NodeWarning> warnings = List.of();
 
@@ -103,18 +107,20 @@ final class StateComparison<S> {
   /** Returns the digest for the node, given that of the state machine. */
   long digest(long own, S state) {
     isLarge = own == LARGE;
-    boolean isIdle = newest.isDone();
+    // What a replica that keeps up reports follows from the log alone, even if it must wait for it.
+    boolean isBehind = System.currentTimeMillis() - last.timeMillis() > BEHIND_MILLIS;
+    boolean isIdle =
+        last.timeMillis() / 1000 >= finishedSecond
+            && (!isBehind || (newest.isDone() && System.nanoTime() - restedNanos >= 0));
     if (isIdle) {
       finished = newest.join();
-    } else if (comparedSecond == last.timeMillis() / 1000) {
-      comparedSecond += 2;
     }
     try {
       if (last.slot() != 0 && !isAwaited(finished.slot)) {
         if (isAwaited(last.slot())) {
           finished = new Sample(last.slot(), type.digest(state));
           newest = CompletableFuture.completedFuture(finished);
-        } else if (isIdle && isDue()) {
+        } else if (isIdle && (last.timeMillis() / 1000) >> periodShift != period) {
           examine(state);
         }
       }
@@ -127,11 +133,6 @@ final class StateComparison<S> {
 
   private boolean isAwaited(long slot) {
     return isLarge && AwaitedDigest.has(versionAt(slot));
-  }
-
-  private boolean isDue() {
-    return (last.timeMillis() / 1000) >> periodShift != period
-        && System.nanoTime() - restedNanos >= 0;
   }
 
   private void examine(S state) {
@@ -147,8 +148,9 @@ final class StateComparison<S> {
       newest =
           CompletableFuture.supplyAsync(hash::getAsLong, Daemons.POOL)
               .handle((digest, failure) -> new Sample(slot, failure == null ? digest : NO_DIGEST));
+      finishedSecond = second + 1 + seconds / 16;
       if (isChanged) {
-        comparedSecond = second + 2 + seconds / 16;
+        comparedSecond = finishedSecond;
         isChanged = false;
       }
       long ended = System.nanoTime();
@@ -193,7 +195,7 @@ final class StateComparison<S> {
   }
 
   private int versionAt(long slot) {
-    return ownVersion.getAsInt() + Long.hashCode((slot + 1) * GOLDEN_RATIO);
+    return ownVersion.getAsInt() + (int) ((slot + 1) * GOLDEN_RATIO); // odd, so near slots differ
   }
 
   /** Called by any thread. */
