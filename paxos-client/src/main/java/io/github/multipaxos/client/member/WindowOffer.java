@@ -21,7 +21,8 @@ import java.util.function.Function;
  */
 final class WindowOffer {
 
-  static final int MAX_COMMANDS = 2048;
+  /** The default limits keep so many results of the largest size that they store. */
+  static final int MAX_COMMANDS = 500;
 
   /** A lower limit is taken as the wish for few commands in flight. */
   private static final int MIN_GRANTED = 16;
