@@ -62,8 +62,8 @@ final class Accounts extends RecordMachine<Accounts.State, Accounts.Deposit, Int
   public int digestOnlyVersion() {
     if (WALKED.getAndSet(false) && beganNanos != null) {
       pauseNanos.add(System.nanoTime() - beganNanos);
+      beganNanos = null;
     }
-    beganNanos = null;
     return super.digestOnlyVersion();
   }
 
