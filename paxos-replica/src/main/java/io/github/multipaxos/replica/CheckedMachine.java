@@ -176,7 +176,9 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     if (one == Done.DONE) {
       return Optional.empty();
     }
-    var unused = service().replies().encode(one);
+    if (one != null) {
+      var unused = service().replies().encode(one);
+    }
     if (one instanceof RefusedException && other instanceof RefusedException) {
       return Optional.empty();
     } else if (one == null

@@ -99,10 +99,8 @@ record MachineTypes<S, C, R>(
         }
       }
     }
-    List<Type> types =
-        Arrays.stream(RecordMachine.class.getTypeParameters())
-            .map(it -> resolve(it, known))
-            .toList();
+    Type[] wanted = RecordMachine.class.getTypeParameters();
+    List<Type> types = Arrays.stream(wanted).map(it -> resolve(it, known)).toList();
     if (types.stream().anyMatch(MachineTypes::isOpen)) {
       throw new IllegalArgumentException(
           machine.getName()

@@ -7,6 +7,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -44,11 +45,12 @@ class LaterAdditionsTest {
 
   record Rung(long sum) {}
 
-  static final class Second extends RecordMachine<Second.Total, Long, Long> {
-    record Total(long sum, Timers<Long> bells) {}
+  static final class Second extends RecordMachine<Second.Timed, Long, Long> {
+    @StoredName("Total")
+    record Timed(long sum, Timers<Long> bells) {}
 
     Second() {
-      super(new Total(0, new Timers<>()));
+      super(new Timed(0, new Timers<>()));
     }
 
     @Override
@@ -56,7 +58,7 @@ class LaterAdditionsTest {
       if (at.commandVersion() > 1) {
         state().bells().schedule(amount, at.timeMillis() + 10);
       }
-      setState(new Total(state().sum() + amount, state().bells()));
+      setState(new Timed(state().sum() + amount, state().bells()));
       return state().sum();
     }
 
