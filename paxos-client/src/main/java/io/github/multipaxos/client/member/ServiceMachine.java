@@ -8,8 +8,8 @@ import io.github.multipaxos.watch.Feed;
  * A state machine that clients can query and watch.
  *
  * <p>A client can send any request that passes the service's validator, as a command or as a query.
- * For one that makes no sense as a command, {@code apply} must return an error result. If the result
- * is a {@link io.github.multipaxos.client.RefusedException}, the client throws it.
+ * For one that makes no sense as a command, {@code apply} must return an error result. If the
+ * result is a {@link io.github.multipaxos.client.RefusedException}, the client throws it.
  *
  * @param <C> the type of commands and queries
  * @param <R> the result type
