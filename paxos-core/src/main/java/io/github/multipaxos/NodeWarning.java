@@ -70,7 +70,7 @@ public final class NodeWarning {
    *
    * @since 0.1.0
    */
-  public static final String UNSAFE_STATE = "UNORDERED_STATE";
+  public static final String UNSAFE_STATE = "UNSAFE_STATE";
 
   private final String code;
   private final String message;
