@@ -26,6 +26,8 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.coordination.CoordinationServer;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.text.Settings;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -231,7 +234,7 @@ class BadCommandIT {
                 "segment-bytes",
                 "1MiB"));
     try (PaxosNode<String, String> node =
-        PaxosNode.builder(new Careless(), Codec.strings())
+        PaxosNode.builder(new Careless(), textInTheWrapperOf(server))
             .settings(settings)
             .log(FileLog.from(settings))
             .transport(
@@ -266,6 +269,19 @@ class BadCommandIT {
     await()
         .atMost(PATIENCE)
         .until(() -> (revived.output() + revived.errors()).contains("skips a command"));
+  }
+
+  /** Without the server's wrapper, the log would be that of another kind of state machine. */
+  private static Codec<String> textInTheWrapperOf(Class<?> server) {
+    Function<String, byte[]> encode =
+        text -> {
+          SessionCommand<String> plain = new SessionCommand.Plain<>(text);
+          return server == KvServer.class
+              ? SessionCommand.codec(Codec.strings()).encode(plain)
+              : SessionRequest.codec(Codec.strings()).encode(SessionRequest.of(0, plain));
+        };
+    int header = encode.apply("").length;
+    return Codec.of(encode, in -> Codec.strings().decode(in.position(in.position() + header)));
   }
 
   private static CompletableFuture<Void> keepWriting(
