@@ -43,10 +43,6 @@
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
-      <artifactId>paxos-replica</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-host</artifactId>
     </dependency>
     <dependency>
