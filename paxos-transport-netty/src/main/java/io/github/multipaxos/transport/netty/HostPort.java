@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +48,7 @@ final class HostPort implements SharedPort {
   private @Nullable Channel server;
 
   /** Called by {@link SharedPort#open}. */
-  HostPort(ClusterId cluster, Member self, NettyOptions options) throws IOException {
+  HostPort(ClusterId cluster, Member self, NettyOptions options, boolean isFleet) throws IOException {
     if (self.id().value() >= HOST_IDS) {
       throw new IllegalArgumentException(
           "the id of a host must be below "
@@ -98,6 +101,17 @@ final class HostPort implements SharedPort {
     }
     return new NettyTransport(own, new Seat(this, name, own));
   }
+
+  @Override
+  public CompletableFuture<byte[]> ask(Member host, byte[] question) {
+    return CompletableFuture.failedFuture(new IOException("this release makes no inquiries"));
+  }
+
+  @Override
+  public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {}
+
+  @Override
+  public void locateWith(IntFunction<Optional<String>> addressOfHost) {}
 
   @Override
   public Optional<Duration> certificateValidity() {

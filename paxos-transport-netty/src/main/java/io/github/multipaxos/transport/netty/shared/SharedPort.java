@@ -9,6 +9,9 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 
 /**
  * One listening socket, one certificate and a fixed number of threads for the transports of all
@@ -22,6 +25,9 @@ public interface SharedPort extends AutoCloseable {
   /** The id of a replica is its generation times this number, plus the id of its host. */
   int HOST_IDS = 10_000;
 
+  /** The most bytes of a question, and of an answer. */
+  int MAX_INQUIRY_BYTES = 4 << 20;
+
   /**
    * Loads the certificate and starts listening.
    *
@@ -30,13 +36,24 @@ public interface SharedPort extends AutoCloseable {
    * @throws IOException if the certificate or the address cannot be used
    */
   static SharedPort open(ClusterId cluster, Member self, NettyOptions options) throws IOException {
+    return open(cluster, self, options, false);
+  }
+
+  /**
+   * Like {@link #open(ClusterId, Member, NettyOptions)}, also for a host of a fleet.
+   *
+   * @param isFleet whether all addresses come from one template. A certificate may then name hosts
+   *     by a wildcard, because it must serve hosts that do not exist yet
+   */
+  static SharedPort open(ClusterId cluster, Member self, NettyOptions options, boolean isFleet)
+      throws IOException {
     try {
       // A public constructor there would be part of the API for applications.
       Constructor<?> constructor =
           Class.forName("io.github.multipaxos.transport.netty.HostPort")
-              .getDeclaredConstructor(ClusterId.class, Member.class, NettyOptions.class);
+              .getDeclaredConstructor(ClusterId.class, Member.class, NettyOptions.class, boolean.class);
       constructor.setAccessible(true); // allowed within the module
-      return (SharedPort) constructor.newInstance(cluster, self, options);
+      return (SharedPort) constructor.newInstance(cluster, self, options, isFleet);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
@@ -60,6 +77,31 @@ public interface SharedPort extends AutoCloseable {
    * @param options the listen address, TLS and spinning are those of the port, whatever these say
    */
   Transport group(String name, NettyOptions options);
+
+  /**
+   * Asks another host a question. Never blocks or throws.
+   *
+   * @param host its id is that of the host, not of a replica
+   * @return completes on any thread. Fails within about three seconds with an {@link IOException}
+   *     whose message is a short reason for an operator, and stays the same while its cause does
+   */
+  CompletableFuture<byte[]> ask(Member host, byte[] question);
+
+  /**
+   * Starts answering questions. Until then, they get no answer.
+   *
+   * @param answerer gets the authenticated id of the asking host, and must not block. A failed
+   *     future closes the connection
+   */
+  void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer);
+
+  /**
+   * Says where hosts are, for all their replicas in all groups.
+   *
+   * @param addressOfHost returns {@code HOST:PORT} for the id of a host: from the member list, or
+   *     from the template of a fleet. Is called by the loops, and must not block
+   */
+  void locateWith(IntFunction<Optional<String>> addressOfHost);
 
   /** Returns the time until the certificate of the host expires; empty without TLS. */
   Optional<Duration> certificateValidity();
