@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the view of one configuration watch, and checks invariant G6. */
+/** Keeps the view of one configuration watch, and checks invariant Q6. */
 final class CheckedListener implements ConfigListener<String> {
 
   private final SimulatedWorld world;
@@ -29,7 +29,7 @@ final class CheckedListener implements ConfigListener<String> {
     Versioned<String> now = value.orElse(null);
     Versioned<String> before = now == null ? view.remove(key) : view.put(key, now);
     if (now == null) {
-      world.require(before != null, "G6", () -> "a watch is told twice that " + key + " is gone");
+      world.require(before != null, "Q6", () -> "a watch is told twice that " + key + " is gone");
       leastVersions.merge(key, 1L, Long::sum);
       return;
     }
@@ -37,7 +37,7 @@ final class CheckedListener implements ConfigListener<String> {
     world.require(
         key.startsWith(prefix)
             && (least == null || now.version() >= least || world.isFormer(now.version())),
-        "G6",
+        "Q6",
         () -> "the watch of '" + prefix + "' gets " + key + " " + now + " after version " + least);
     if (key.startsWith(CounterCheck.PREFIX)
         && CounterCheck.countOf(now) > CounterCheck.countOf(before) + 1) {
@@ -54,7 +54,7 @@ final class CheckedListener implements ConfigListener<String> {
 
   /** Called between the tasks of the client. */
   void check() {
-    world.require(skipped == null, "G6", () -> "a watch skips " + skipped + " without a gap");
+    world.require(skipped == null, "Q6", () -> "a watch skips " + skipped + " without a gap");
   }
 
   Optional<String> difference() {

@@ -98,7 +98,7 @@ final class ClientProcess implements ClientClock {
     }
     // The client logs what its callbacks throw, and carries on.
     AsyncLogger.diverted(
-        line -> world.require(!line.startsWith("ERROR"), "G7", () -> this + " logs " + line),
+        line -> world.require(!line.startsWith("ERROR"), "Q7", () -> this + " logs " + line),
         () -> {
           task.run();
           return this;

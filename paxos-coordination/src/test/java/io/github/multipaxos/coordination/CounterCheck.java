@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks invariant G5 on three counters that clients read and then write: one behind {@code
+ * Checks invariant Q5 on three counters that clients read and then write: one behind {@code
  * ifHeld}, one behind {@code compareAndSet}, and one outside the cluster that checks tokens.
  */
 final class CounterCheck {
@@ -64,16 +64,16 @@ final class CounterCheck {
     if (!now.equals(before)) {
       world.require(
           countOf(now) == countOf(before) + 1,
-          "G5",
+          "Q5",
           () -> key + " goes from " + before + " to " + now);
       world.require(
           !refused.contains(now.value()),
-          "G5",
+          "Q5",
           () -> now + " was refused, and is written to " + key);
       Long guard = guards.remove(now.value());
       world.require(
           guard == null || world.queues.isHeld(guard),
-          "G5",
+          "Q5",
           () -> now + " is written with token " + guard + ", which is not held");
       applied.add(now.value());
       world.mark("written " + key);
@@ -84,7 +84,7 @@ final class CounterCheck {
   void onOutcome(String value, boolean isApplied) {
     world.require(
         applied.contains(value) == isApplied,
-        "G5",
+        "Q5",
         () ->
             "the write of "
                 + value
@@ -104,7 +104,7 @@ final class CounterCheck {
     if (admits(token)) {
       world.require(
           count == outsideCount + 1,
-          "G5",
+          "Q5",
           () -> "token " + token + " takes the resource from " + outsideCount + " to " + count);
       outsideCount = count;
       world.mark("written resource");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks invariant G3 in true time: a grant that calls itself valid is held in the replicated
+ * Checks invariant Q3 in true time: a grant that calls itself valid is held in the replicated
  * state, so no more are valid than there are permits. It is enough to check after each command,
  * which can end a hold, and after each task of a client, which can make a grant valid.
  */
@@ -26,7 +26,7 @@ final class GrantCheck {
 
   void add(String name, int permits, Grant grant, ClientProcess process) {
     world.require(
-        tokens.add(grant.token()), "G2", () -> "token " + grant.token() + " is given twice");
+        tokens.add(grant.token()), "Q2", () -> "token " + grant.token() + " is given twice");
     world.mark("granted " + name);
     given.add(new Given(name, permits, grant, process));
   }
@@ -55,7 +55,7 @@ final class GrantCheck {
     long token = broken.grant().token();
     world.require(
         world.clocks == SimulatedClocks.FAULTY,
-        "G3",
+        "Q3",
         () ->
             what
                 + ": '"

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks the replicated queues after each command: invariants G1 and G2. */
+/** Checks the replicated queues after each command: invariants Q1 and Q2. */
 final class QueueCheck {
 
   private record Id(String name, String session, long acquisition) {
@@ -40,10 +40,10 @@ final class QueueCheck {
     held.clear();
     for (LockState lock : locks) {
       world.require(
-          lock.getHoldersCount() <= lock.getPermits(), "G1", () -> "too many holders: " + lock);
+          lock.getHoldersCount() <= lock.getPermits(), "Q1", () -> "too many holders: " + lock);
       world.require(
           lock.getWaiting() == 0 || lock.getHoldersCount() == lock.getPermits(),
-          "G2",
+          "Q2",
           () -> "a permit is free while others wait: " + lock);
       List<Claim> claims = new ArrayList<>(lock.getHoldersList());
       claims.addAll(lock.getWaitersList());
@@ -58,7 +58,7 @@ final class QueueCheck {
       Long last = lastAcquisitions.put(List.of(id.name(), id.session()), id.acquisition());
       world.require(
           last == null || last < id.acquisition(),
-          "G2",
+          "Q2",
           () -> id + " arrives after acquisition " + last + ", which was called later");
     }
     long token = claim.getToken();
@@ -66,7 +66,7 @@ final class QueueCheck {
       Long before = tokens.put(id, token);
       world.require(
           before == null ? token > highestBefore : token == before,
-          "G2",
+          "Q2",
           () ->
               id
                   + " has token "
@@ -77,7 +77,7 @@ final class QueueCheck {
                   + highestBefore);
       highestToken = Math.max(highestToken, token);
       if (claim.getClosedUntilMillis() == 0) {
-        world.require(held.add(token), "G2", () -> "two permits have token " + token);
+        world.require(held.add(token), "Q2", () -> "two permits have token " + token);
       }
     }
   }
@@ -88,7 +88,7 @@ final class QueueCheck {
     long last = 0;
     for (Claim claim : claims) {
       long token = claim.getToken() == 0 ? Long.MAX_VALUE : claim.getToken();
-      world.require(token >= last, "G2", () -> "a claim has overtaken another: " + lock);
+      world.require(token >= last, "Q2", () -> "a claim has overtaken another: " + lock);
       last = token;
     }
   }

@@ -172,7 +172,7 @@ final class SimulatedApplication {
     // Through an executor, a permit may fall into jeopardy on its way here.
     world.require(
         !callsBackAtOnce || permit.isValid(),
-        "G4",
+        "Q4",
         () -> process + " is given an invalid " + permit);
     world.grants.add(permit.name(), permit.name().equals(POOL) ? POOL_PERMITS : 1, permit, process);
     Runnable release =
@@ -293,9 +293,9 @@ final class SimulatedApplication {
   }
 
   private void lead(Grant grant) {
-    world.require(grant.isValid(), "G4", () -> process + " leads with an invalid grant");
+    world.require(grant.isValid(), "Q4", () -> process + " leads with an invalid grant");
     if (term != null) {
-      world.require(!term.isValid(), "G3", () -> process + " has two terms at once");
+      world.require(!term.isValid(), "Q3", () -> process + " has two terms at once");
       world.grants.remove(term);
     }
     term = grant;
@@ -313,12 +313,12 @@ final class SimulatedApplication {
           leaderToken = it.token();
           world.require(
               it.token() > before || world.isFormer(it.token()),
-              "G6",
+              "Q6",
               () -> process + " is told of " + it + " after token " + before);
         });
   }
 
-  /** Checks invariant G7: a future fails only in the ways that are documented. */
+  /** Checks invariant Q7: a future fails only in the ways that are documented. */
   private <T> void when(
       CompletableFuture<T> future, Consumer<T> onSuccess, Consumer<Throwable> onFailure) {
     Futures.when(
@@ -330,7 +330,7 @@ final class SimulatedApplication {
               failure instanceof PaxosException
                   || failure instanceof NotHeldException
                   || future.isCancelled(),
-              "G7",
+              "Q7",
               () -> "an operation of " + process + " fails with " + failure);
           onFailure.accept(failure);
         });
@@ -340,7 +340,7 @@ final class SimulatedApplication {
     try {
       callback.run();
     } catch (RuntimeException e) {
-      world.require(false, "G7", () -> process + " throws " + e);
+      world.require(false, "Q7", () -> process + " throws " + e);
     }
   }
 

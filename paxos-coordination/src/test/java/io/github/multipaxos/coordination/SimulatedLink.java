@@ -156,9 +156,9 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     onReconnect.run();
   }
 
-  /** Checks invariant G8: a client gives up no cluster that is still there. */
+  /** Checks invariant Q8: a client gives up no cluster that is still there. */
   private void changeCluster() {
-    world.require(world.isReplaced(), "G8", () -> process + " takes its cluster for another");
+    world.require(world.isReplaced(), "Q8", () -> process + " takes its cluster for another");
     world.mark("other cluster noticed");
     failOver();
     memory.forget();
