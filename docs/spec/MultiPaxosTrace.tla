@@ -5,7 +5,7 @@
 (* decree recorded, or is compared with the state. Steps that runs do not  *)
 (* record are taken as soon as they can be where that decides nothing, and *)
 (* otherwise when an event needs them. The events are described in         *)
-(* README.md; ballots are numbered in their order, decrees have names.     *)
+(* Trace.java; ballots are numbered in their order, decrees have names.    *)
 (*                                                                         *)
 (* TLC prints the number of every event reached. The run is a behaviour if *)
 (* that of the last one is among them; otherwise the highest number is     *)

@@ -28,16 +28,16 @@ class CommitModelTest {
 
   @ParameterizedTest
   @CsvSource({
-    "fence, Agreement",
-    "order, Agreement",
-    "overdue, Agreement",
-    "held, Agreement",
-    "scan, Agreement",
-    "early, Agreement",
-    "session, Agreement",
-    "history, Agreement",
-    "absent, RolledBackIsTrue",
-    "mark, NoFalseAlarm",
+    "fence, Agreement", // a decision is written only while the coordinator's lock is held
+    "order, Agreement", // a resolver finds the lock ended before it finds no decision
+    "overdue, Agreement", // under a held lock, an abort is recorded before the rollback
+    "held, Agreement", // a resolver deletes a decision only after the lock has ended
+    "scan, Agreement", // only a scan begun after the decision shows that a branch is done
+    "early, Agreement", // a commit is deleted only when every database has confirmed it
+    "session, Agreement", // only the session that took the lock writes a commit
+    "history, Agreement", // the last read before a rollback finds no restored cluster
+    "absent, RolledBackIsTrue", // after sending a commit, a missing decision is no abort
+    "mark, NoFalseAlarm", // a resolver marks a branch before it commits it
   })
   void aRuleSwitchedOffBreaksItsInvariant(String bug, String invariant) throws IOException {
     String config = only(invariant).replace("Bugs = {}", "Bugs = {\"" + bug + "\"}");

@@ -30,11 +30,32 @@ import java.util.TreeMap;
 
 /**
  * Records the events of a run, one per line, so that {@link TraceModule} can have TLC check the run
- * against the specification. The format is described in {@code docs/spec/README.md}.
+ * against the specification. See {@code docs/spec/README.md}.
  *
  * <p>The code that drives the nodes calls four methods in the order in which things happen, in one
  * thread. A replica's effects are used only for events that are not visible from outside. Durable
  * records and sent messages are reported separately.
+ *
+ * <p>The first line is the event {@code cluster}, with the field {@code nodes}. The others have the
+ * field {@code node}, and these:
+ *
+ * <pre>
+ * promised   ballot              wrote a promise, for its own campaign or another's
+ * voted      slot ballot decree  wrote a vote for another node's proposal
+ * learnt     slot decree         wrote a decree learnt from a peer
+ * durable    record, its fields  the oldest unsynced record became durable
+ * promises   slot through ballot prefix faulty votes
+ *                                made a page of a promise; a vote is "slot ballot decree"
+ * leads      slot ballot decrees proposes these from that slot on, the last as its barrier
+ * proposed   slot ballot decree  proposes one more, and votes for it
+ * handed     slot decree         passes a decree to the state machine
+ * knows      slot                behaves as if it knew the slot to be chosen
+ * answers    slot ballot         answered an accept without a vote
+ * said       slot ballot         sent a vow; slot 0 for a prepare or a promise
+ * gave       slot decree         sent a decree to a peer
+ * restarted  slot lost kept      its log is chosen up to the slot; it has lost its votes in
+ *                                the slots "lost", but has the learnt decrees of "kept"
+ * </pre>
  */
 public final class Trace {
 
