@@ -154,6 +154,10 @@ public final class OperationsServer implements AutoCloseable {
     tables.add(title, columns, rows);
   }
 
+  StatusTables tables() {
+    return tables;
+  }
+
   Optional<PrometheusMetrics> ownMetrics() {
     return metrics.own();
   }

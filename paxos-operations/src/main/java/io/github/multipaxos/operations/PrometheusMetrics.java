@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.commit.InDoubt;
+import io.github.multipaxos.coordination.proto.Totals;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
@@ -58,6 +59,10 @@ final class PrometheusMetrics implements AutoCloseable {
             .map(it -> tags.and("cluster", it))
             .orElse(tags);
     return new InDoubtMetrics(reader, registry, with);
+  }
+
+  LockMetrics addLocks(Supplier<Optional<Totals>> reader) {
+    return new LockMetrics(reader, registry, tags);
   }
 
   String scrape() {

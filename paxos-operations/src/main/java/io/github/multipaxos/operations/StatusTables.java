@@ -2,11 +2,13 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.operations.text.TerminalText;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +31,7 @@ final class StatusTables implements AutoCloseable {
   private static final long WAIT_NANOS = 500_000_000;
 
   private final List<Table> tables = new CopyOnWriteArrayList<>();
+  private final Set<String> offered = new HashSet<>();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           task -> {
@@ -76,11 +79,25 @@ final class StatusTables implements AutoCloseable {
     if (columns.isEmpty()) {
       throw new IllegalArgumentException("the table '" + title + "' needs at least one column");
     }
-    if (tables.stream().anyMatch(it -> it.title.equals(title))) {
+    if (offered.remove(title)) {
+      tables.removeIf(it -> it.title.equals(title));
+    } else if (has(title)) {
       throw new IllegalArgumentException(
           "the status has a table '" + title + "' already; choose another title");
     }
     tables.add(new Table(title, List.copyOf(columns), Objects.requireNonNull(rows, "rows")));
+  }
+
+  /** Adds a table of the library, which gives way to one of the application with that title. */
+  synchronized void offer(String title, List<String> columns, Supplier<List<List<String>>> rows) {
+    if (!has(title)) {
+      add(title, columns, rows);
+      offered.add(title);
+    }
+  }
+
+  private boolean has(String title) {
+    return tables.stream().anyMatch(it -> it.title.equals(title));
   }
 
   /** Returns the tables as they are now. Waits for all of them at the same time. */

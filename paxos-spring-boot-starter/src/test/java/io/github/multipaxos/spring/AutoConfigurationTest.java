@@ -15,6 +15,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spring.shedlock.PaxosLockProvider;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -300,6 +301,31 @@ class AutoConfigurationTest {
           """)
   void namesABadProperty(String property, String message) {
     member(property).run(it -> assertThat(it).getFailure().hasStackTraceContaining(message));
+  }
+
+  @Test
+  void showsHeldLocksOnThePageAndInTheMetrics() {
+    member("paxos.status.listen=127.0.0.1:" + Loopback.freePort())
+        .run(
+            context -> {
+              SimpleMeterRegistry meters = new SimpleMeterRegistry();
+              context.getBean(MeterBinder.class).bindTo(meters);
+              URI status = context.getBean(OperationsServer.class).page().resolve("status.txt");
+
+              Coordination locks = context.getBean(Coordination.class);
+              assertThat(locks.lock("billing").acquire(PATIENCE).join()).isPresent();
+
+              await()
+                  .atMost(PATIENCE)
+                  .untilAsserted(
+                      () -> {
+                        try (var page = status.toURL().openStream()) {
+                          assertThat(page).asString(UTF_8).containsPattern("billing +holds");
+                        }
+                        assertThat(meters.get("paxos.locks.held").tag("node", "1").gauge().value())
+                            .isOne();
+                      });
+            });
   }
 
   @Test

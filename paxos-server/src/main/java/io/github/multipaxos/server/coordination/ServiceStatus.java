@@ -1,7 +1,5 @@
 package io.github.multipaxos.server.coordination;
 
-import io.github.multipaxos.Consistency;
-import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -9,8 +7,8 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.coordination.proto.Totals;
 import io.github.multipaxos.operations.InDoubtStatus;
+import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -46,7 +44,6 @@ final class ServiceStatus implements AutoCloseable {
   private final String[] tags;
 
   // Read once for each scrape; no value if the replica did not answer.
-  private volatile @Nullable Totals totals;
   private volatile double sessions = Double.NaN;
 
   ServiceStatus(Endpoint<Request, Reply, Event> endpoint, ClientServer server) {
@@ -67,39 +64,19 @@ final class ServiceStatus implements AutoCloseable {
     addMetrics();
     OperationsServer page =
         OperationsServer.start(endpoint.node(), options.withMetrics(this::scrape));
-    Request list =
-        Request.newBuilder().setListLocks(Request.ListLocks.getDefaultInstance()).build();
-    page.addTable(LockTable.TITLE, LockTable.COLUMNS, () -> LockTable.rows(read(list).join()));
-    InDoubtStatus.of(Coordination.over(replica)).addTo(page).bindTo(registry, tags);
+    Coordination coordination = Coordination.over(replica);
+    LockStatus.of(coordination).addTo(page).bindTo(registry, tags);
+    InDoubtStatus.of(coordination).addTo(page).bindTo(registry, tags);
     return page;
-  }
-
-  private CompletableFuture<Reply> read(Request query) {
-    return replica.query(Consistency.LOCAL, query, TIMEOUT).thenApply(Answer::value);
   }
 
   private void addMetrics() {
     gauge("paxos.sessions", "open sessions", () -> sessions);
-    total("paxos.locks.held", "permits that are held, also in a lock delay", Totals::getHolders);
-    total("paxos.locks.waiters", "requests that wait for a permit", Totals::getWaiters);
-    total("paxos.locks.bytes", "the memory of holders and waiters", Totals::getLockBytes);
-    total("paxos.config.entries", "entries of the configuration", Totals::getEntries);
-    total("paxos.config.bytes", "the memory of the entries", Totals::getEntryBytes);
     gauge("paxos.clients.connections", "clients connected to this node", server::connections);
     gauge("paxos.clients.watches", "watches open on this node", server::watches);
     count("paxos.clients.requests", "requests, with renewals", ClientServer::requests);
     count("paxos.clients.refusals", "what was invalid or denied", ClientServer::refusals);
     count("paxos.clients.overloads", "what was turned away at a limit", ClientServer::overloads);
-  }
-
-  private void total(String name, String description, ToDoubleFunction<Totals> value) {
-    gauge(
-        name,
-        description,
-        () -> {
-          Totals known = totals;
-          return known == null ? Double.NaN : value.applyAsDouble(known);
-        });
   }
 
   private void gauge(String name, String description, Supplier<Number> value) {
@@ -115,11 +92,7 @@ final class ServiceStatus implements AutoCloseable {
 
   /** A node that has failed or hangs must still report its other metrics. */
   private String scrape() {
-    Request query =
-        Request.newBuilder().setGetTotals(Request.GetTotals.getDefaultInstance()).build();
-    CompletableFuture<Integer> open = endpoint.sessions();
-    totals = orNull(read(query).thenApply(Reply::getTotals));
-    Integer count = orNull(open);
+    Integer count = orNull(endpoint.sessions());
     sessions = count == null ? Double.NaN : count;
     return registry.scrape();
   }

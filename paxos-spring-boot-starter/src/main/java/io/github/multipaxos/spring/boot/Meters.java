@@ -1,6 +1,9 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.operations.HostMetrics;
+import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,10 +24,14 @@ final class Meters implements MeterBinder, AutoCloseable {
   @Override
   public void bindTo(MeterRegistry registry) {
     if (connection.host().isPresent()) {
-      removals.add(HostMetrics.bind(connection.host().get(), registry)::close);
+      PaxosHost host = connection.host().get();
+      removals.add(HostMetrics.bind(host, registry)::close);
+      addLocks(registry, host.cluster(), host.id());
       return;
     } else if (connection.node().isPresent()) {
       removals.add(NodeMetrics.bind(connection.node().get(), registry)::close);
+      Identity self = connection.node().get().status().identity();
+      addLocks(registry, self.cluster().name(), self.node().value());
       return;
     }
     Gauge safe =
@@ -32,6 +39,13 @@ final class Meters implements MeterBinder, AutoCloseable {
             .description("1 if the session of the remote client cannot have expired")
             .register(registry);
     removals.add(() -> registry.remove(safe));
+  }
+
+  private void addLocks(MeterRegistry registry, String cluster, int node) {
+    connection
+        .coordination()
+        .map(it -> LockStatus.of(it).bindTo(registry, "cluster", cluster, "node", "" + node))
+        .ifPresent(locks -> removals.add(locks::close));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.operations.HostOperations;
+import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.OperationsSettings;
@@ -103,12 +104,15 @@ final class PortBeans {
   @ConditionalOnMissingBean
   OperationsServer paxosOperationsServer(
       Connection connection, PaxosProperties properties, Bundles bundles) throws IOException {
-    if (connection.host().isPresent()) {
-      return HostOperations.start(
-          connection.host().get(), operations(properties.settings(), bundles));
-    }
-    return OperationsServer.start(
-        connection.nodeFor("paxos.status.listen"), operations(properties.settings(), bundles));
+    OperationsServer page =
+        connection.host().isPresent()
+            ? HostOperations.start(
+                connection.host().get(), operations(properties.settings(), bundles))
+            : OperationsServer.start(
+                connection.nodeFor("paxos.status.listen"),
+                operations(properties.settings(), bundles));
+    connection.coordination().ifPresent(it -> LockStatus.of(it).addTo(page));
+    return page;
   }
 
   private static OperationsOptions operations(Settings settings, Bundles bundles)

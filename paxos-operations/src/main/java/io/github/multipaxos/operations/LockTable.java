@@ -1,4 +1,4 @@
-package io.github.multipaxos.server.coordination;
+package io.github.multipaxos.operations;
 
 import io.github.multipaxos.coordination.proto.Claim;
 import io.github.multipaxos.coordination.proto.LockState;
