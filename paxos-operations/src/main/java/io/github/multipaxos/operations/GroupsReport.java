@@ -33,7 +33,9 @@ final class GroupsReport {
     for (String name : unstarted) {
       lines.add(line(name, "not started", new NodeHealth(false, false, List.of(UNSTARTED))));
     }
-    lines.sort(Comparator.comparingInt(it -> STATES.indexOf(String.valueOf(it.get("state")))));
+    lines.sort(
+        Comparator.<Map<String, Object>>comparingInt(it -> STATES.indexOf(cell(it, "state")))
+            .thenComparing(it -> cell(it, "group"), GroupOrder.NATURAL));
     return lines;
   }
 

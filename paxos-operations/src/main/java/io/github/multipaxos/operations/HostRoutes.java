@@ -74,7 +74,8 @@ final class HostRoutes implements Routes {
 
   /** Includes the groups that are not started, so that "all" never leaves out data in silence. */
   private SortedSet<String> names() {
-    SortedSet<String> names = new TreeSet<>(host.unstarted());
+    SortedSet<String> names = new TreeSet<>(GroupOrder.NATURAL);
+    names.addAll(host.unstarted());
     names.addAll(groups.all().keySet());
     return names;
   }

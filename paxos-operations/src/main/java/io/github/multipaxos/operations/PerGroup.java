@@ -79,7 +79,7 @@ final class PerGroup<T> implements AutoCloseable {
 
   /** Returns a copy of the values, by the names of their groups. Never blocks. */
   SortedMap<String, T> all() {
-    SortedMap<String, T> all = new TreeMap<>();
+    SortedMap<String, T> all = new TreeMap<>(GroupOrder.NATURAL);
     entries.forEach((name, entry) -> all.put(name, entry.value()));
     return all;
   }

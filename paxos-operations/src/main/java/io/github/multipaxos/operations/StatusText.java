@@ -19,7 +19,7 @@ import java.util.Optional;
 final class StatusText {
 
   private static final int EVENTS = 10;
-  private static final String ROW = "%-6s%-9s%-13s%8s  %s\n";
+  private static final String ROW = "%-5s %-9s%-13s%8s  %s\n";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -40,6 +40,17 @@ class HostRoutesTest {
   }
 
   @Test
+  void sortsGroupsByTheirNumbers() throws Exception {
+    host.start("orders-10", "orders-2");
+    host.unstarted.addAll(List.of("orders-11", "orders-9", "orders", "orders-a"));
+
+    assertThat(get("/groups.txt"))
+        .isEqualTo("200 orders\norders-2\norders-9\norders-10\norders-11\norders-a\n");
+    assertThat(get("/groups"))
+        .containsSubsequence("orders-9 ", "orders-11 ", "orders-2 ", "orders-10 ");
+  }
+
+  @Test
   void staysLiveAndReadyAndNamesAGroupThatHasStopped() throws Exception {
     host.start("main", "orders");
 
