@@ -40,6 +40,7 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.model.SnapshotId;
@@ -58,6 +59,7 @@ import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
@@ -97,6 +99,7 @@ final class WireFormats {
     all.add(
         new Format("wire-schema", ProtocolVersion.NEWEST).computed("fields", WireFormats::schema));
     all.add(prefaces());
+    all.add(inquiries());
     return all;
   }
 
@@ -113,7 +116,7 @@ final class WireFormats {
                   .newInstance(version, Format.number(type, kind), revision, "Orders-7");
       format.example(
           kind,
-          () -> (byte[]) accessible(type.getDeclaredMethod("toArray")).invoke(preface.call()),
+          () -> bytesOf(preface.call()),
           bytes ->
               assertThat(
                       accessible(type.getDeclaredMethod("read", ByteBuf.class))
@@ -121,6 +124,52 @@ final class WireFormats {
                   .isEqualTo(preface.call()));
     }
     return format;
+  }
+
+  private static Format inquiries() {
+    Class<?> preface = Format.beside(NettyTransport.class, "Preface");
+    Class<?> inquiry = Format.beside(NettyTransport.class, "Inquiry");
+    Format format = new Format("inquiry", Format.number(preface, "INQUIRY_VERSION"));
+    for (String kind : List.of("INQUIRY", "ACCEPTED", "UNKNOWN_GROUP")) {
+      for (boolean isEncrypted : List.of(true, false)) {
+        format.computed(
+            kind + (isEncrypted ? "-tls" : "-plain"),
+            () ->
+                bytesOf(
+                    accessible(preface.getDeclaredMethod("inquiry", int.class, boolean.class))
+                        .invoke(null, Format.number(preface, kind), isEncrypted)));
+      }
+    }
+    Member to = new Member(NodeId.of(200), "kv-199.kv.shop.svc", 7001);
+    Callable<Object> first =
+        () ->
+            accessible(inquiry.getDeclaredConstructors()[0]).newInstance(CLUSTER, 3, to, true, 300);
+    addFrame(format, "Inquiry", inquiry, first);
+    Class<?> verdict = Format.beside(NettyTransport.class, "Inquiry$Verdict");
+    for (Object each : verdict.getEnumConstants()) {
+      addFrame(format, "Verdict-" + each, verdict, () -> each);
+    }
+    return format;
+  }
+
+  private static void addFrame(Format format, String name, Class<?> type, Callable<Object> value) {
+    Class<?> inquiry = Format.beside(NettyTransport.class, "Inquiry");
+    format.example(
+        name,
+        () ->
+            ByteBufUtil.getBytes(
+                (ByteBuf)
+                    accessible(inquiry.getDeclaredMethod("frame", byte[].class))
+                        .invoke(null, (Object) bytesOf(value.call()))),
+        bytes -> {
+          Object body = new FrameReader(MAX_FRAME_BYTES).read(ByteBuffer.wrap(bytes));
+          assertThat(accessible(type.getDeclaredMethod("read", byte[].class)).invoke(null, body))
+              .isEqualTo(value.call());
+        });
+  }
+
+  private static byte[] bytesOf(Object value) throws ReflectiveOperationException {
+    return (byte[]) accessible(value.getClass().getDeclaredMethod("toArray")).invoke(value);
   }
 
   private static <T extends AccessibleObject> T accessible(T member) {

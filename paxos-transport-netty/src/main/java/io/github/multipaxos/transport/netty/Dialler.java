@@ -16,8 +16,10 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -49,6 +51,7 @@ final class Dialler implements ConnectionEvents {
   private final String unreachable; // rate-limiting key for "cannot reach" log lines
   private final Turns.@Nullable Caller turn; // only in a group other than main
   private final @Nullable HostLinks hosts;
+  private final @Nullable HostNames names;
 
   private Member member;
   private @Nullable String declinedKind; // of the latest log line about a declined call
@@ -60,6 +63,8 @@ final class Dialler implements ConnectionEvents {
   private @Nullable Future<?> retry;
   private @Nullable Future<?> backoffReset;
   private int attempts;
+  private int choice; // the index of the dialled address
+  private boolean isChoiceSpent; // it has failed for this group, which tries the next one
   private long attemptNanos; // when the latest one began
   private Member dialled;
   private @Nullable InetAddress reached; // by the latest connection, while its member is valid
@@ -86,6 +91,7 @@ final class Dialler implements ConnectionEvents {
     this.unreachable =
         unreachableKind(seat == null ? member.id().value() : Seat.hostOf(member.id()));
     this.hosts = seat == null ? null : seat.port().links();
+    this.names = seat == null ? null : seat.port().names();
     String group = seat == null ? null : seat.group();
     this.turn =
         seat == null || group == null
@@ -140,8 +146,17 @@ final class Dialler implements ConnectionEvents {
     if (turn == null) {
       attempt();
     } else {
-      turn.request(List.of(addressOf(member), advertised == null ? "" : addressOf(advertised)));
+      turn.request(addresses().stream().map(Dialler::addressOf).toList());
     }
+  }
+
+  /**
+   * Returns the addresses that attempts use in turn. Any of them may be outdated: the settings know
+   * where a host has moved, and the log knows where a new member was added.
+   */
+  private List<Member> addresses() {
+    Member located = names == null ? null : names.locate(member.id()).orElse(null);
+    return Stream.of(located, advertised, member).filter(Objects::nonNull).distinct().toList();
   }
 
   private void attempt() {
@@ -155,12 +170,15 @@ final class Dialler implements ConnectionEvents {
     }
     attemptNanos = System.nanoTime();
     InetAddress known = isRedial ? reached : null;
-    Member elsewhere = advertised;
+    List<Member> addresses = addresses();
     if (known == null) {
       attempts++;
-      dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
+      int next = isChoiceSpent ? choice + 1 : turn == null ? choice : turn.promising();
+      choice = next % addresses.size();
+      isChoiceSpent = true;
+      dialled = addresses.get(choice);
     }
-    int attempt = elsewhere == null ? attempts : attempts / 2;
+    int attempt = attempts / addresses.size();
     opening = connections.connect(dialled, attempt, known, this, this::attemptFailed);
   }
 
@@ -211,6 +229,10 @@ final class Dialler implements ConnectionEvents {
       endTurn(declined.obstacle(), false);
       declined(declined, turn.parkedGroups());
     } else {
+      if (turn != null && !isRedial) {
+        turn.recommend(choice + 1); // this failure is the host's, so all groups move on
+        isChoiceSpent = false;
+      }
       endTurn(Turns.NO_ANSWER, false);
       unreachable(CloseReason.textOf(cause));
     }
@@ -346,8 +368,11 @@ final class Dialler implements ConnectionEvents {
     opening = null;
     isRedial = false;
     isRedialDue = false;
-    boolean isCurrent = dialled.equals(member) || dialled.equals(advertised);
-    reached = isCurrent ? established.remoteAddress() : null;
+    isChoiceSpent = false;
+    reached = addresses().contains(dialled) ? established.remoteAddress() : null;
+    if (turn != null) {
+      turn.recommend(choice);
+    }
     if (turn != null && connections.isQuick(System.nanoTime() - attemptNanos)) {
       turn.speedUp();
     }

@@ -4,7 +4,6 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
-import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,11 +16,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.IntFunction;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Owns what the transports of a host share, and knows the {@link Seat} of each running group. */
@@ -40,7 +41,10 @@ final class HostPort implements SharedPort {
   private final RateLimitedLog log = Network.newLog();
   private final Turns turns = new Turns();
   private final HostLinks links = new HostLinks(log);
+  private final HostNames names;
   private final Reception reception;
+  private final InquiryDesk desk;
+  private final Set<CompletableFuture<byte[]>> awaited = ConcurrentHashMap.newKeySet();
   private final Map<String, Seat> seats = new HashMap<>(); // by the name in lower case
   private int revision = ThreadLocalRandom.current().nextInt(); // differs after a restart
   private boolean closed;
@@ -48,7 +52,8 @@ final class HostPort implements SharedPort {
   private @Nullable Channel server;
 
   /** Called by {@link SharedPort#open}. */
-  HostPort(ClusterId cluster, Member self, NettyOptions options, boolean isFleet) throws IOException {
+  HostPort(ClusterId cluster, Member self, NettyOptions options, boolean isFleet)
+      throws IOException {
     if (self.id().value() >= HOST_IDS) {
       throw new IllegalArgumentException(
           "the id of a host must be below "
@@ -61,6 +66,8 @@ final class HostPort implements SharedPort {
     this.options = options;
     this.threads = "paxos-" + cluster + "-" + self.id() + "-net-";
     this.resolver = new Resolver(threads + "resolve", InetAddress::getAllByName);
+    this.names = new HostNames(cluster, self, isFleet, options);
+    this.desk = new InquiryDesk(this);
     this.reception = new Reception(this, options.handshakeTimeout(), log);
     try {
       int count = Math.min(MAX_LOOPS, Runtime.getRuntime().availableProcessors());
@@ -78,12 +85,14 @@ final class HostPort implements SharedPort {
   private void listen(Member self) throws IOException {
     InetSocketAddress address = ServerSockets.addressOf(self, options);
     if (options.tls().isPresent()) {
-      Tls settings = options.tls().get();
-      ClaimedNode own = new ClaimedNode(cluster, self.id(), Optional.of(self.host()));
-      tls = new TlsSockets(threads + "tls", settings, it -> settings.names().test(it, own));
+      Optional<String> own = Optional.of(self.host());
+      tls =
+          new TlsSockets(
+              threads + "tls", options.tls().get(), it -> names.isNamedBy(it, self.id(), own));
       tls.endIdleThreads();
     }
-    server = ServerSockets.bind(loops.get(0), address, BACKLOG, self.id(), log, reception::accept);
+    server =
+        ServerSockets.bind(listeningLoop(), address, BACKLOG, self.id(), log, reception::accept);
   }
 
   @Override
@@ -103,15 +112,38 @@ final class HostPort implements SharedPort {
   }
 
   @Override
+  @SuppressWarnings("CollectionUndefinedEquality") // identity is meant
   public CompletableFuture<byte[]> ask(Member host, byte[] question) {
-    return CompletableFuture.failedFuture(new IOException("this release makes no inquiries"));
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    awaited.add(answer); // first, so that a concurrent close finds it
+    var unused = answer.whenComplete((bytes, failure) -> awaited.remove(answer));
+    if (question.length > MAX_INQUIRY_BYTES) {
+      answer.completeExceptionally(
+          new IOException("the question has more than " + MAX_INQUIRY_BYTES + " bytes"));
+    } else if (isClosed()
+        || !listeningLoop().execute(new Asking(this, host, question, answer)::begin)) {
+      abandon(answer);
+    }
+    return answer;
+  }
+
+  private synchronized boolean isClosed() {
+    return closed;
+  }
+
+  private static void abandon(CompletableFuture<byte[]> answer) {
+    answer.completeExceptionally(new IOException("this host is closed"));
   }
 
   @Override
-  public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {}
+  public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {
+    desk.answerWith(answerer);
+  }
 
   @Override
-  public void locateWith(IntFunction<Optional<String>> addressOfHost) {}
+  public void locateWith(IntFunction<Optional<String>> addressOfHost) {
+    names.locateWith(addressOfHost);
+  }
 
   @Override
   public Optional<Duration> certificateValidity() {
@@ -150,6 +182,19 @@ final class HostPort implements SharedPort {
 
   Reception reception() {
     return reception;
+  }
+
+  HostNames names() {
+    return names;
+  }
+
+  InquiryDesk desk() {
+    return desk;
+  }
+
+  /** Returns the loop of the listening socket, which also runs all inquiries. */
+  EventLoops listeningLoop() {
+    return loops.get(0);
   }
 
   /** Returns a new loop for main. */
@@ -210,6 +255,16 @@ final class HostPort implements SharedPort {
     return List.copyOf(seats.values());
   }
 
+  /** Returns the names under which the running groups have members on a host. */
+  List<String> recordedNamesOf(int host) {
+    return seats().stream()
+        .flatMap(seat -> seat.members().stream())
+        .filter(member -> Seat.hostOf(member.id()) == host)
+        .map(Member::host)
+        .distinct()
+        .toList();
+  }
+
   /** Reports an {@link Error} in work that belongs to no group, which stops them all. */
   void failed(Throwable error) {
     seats().forEach(seat -> seat.failed(error));
@@ -223,6 +278,7 @@ final class HostPort implements SharedPort {
       }
       closed = true;
     }
+    awaited.forEach(HostPort::abandon);
     if (server != null) {
       var unused = server.close(); // done when its loop has ended
     }

@@ -88,6 +88,7 @@ final class Network {
       this.resolver = new Resolver(threads + "resolve", names);
       this.log = newLog();
     } else {
+      seat.setMembers(members);
       this.loops = seat.takeLoop(receiver::failed);
       this.resolver = seat.port().resolver();
       this.log = seat.port().log().sharedWith(seat.group());
@@ -204,6 +205,9 @@ final class Network {
 
   /** Updates the member list; see {@link Transport#setMembers}. */
   void setMembers(Members members) {
+    if (seat != null) {
+      seat.setMembers(members);
+    }
     loops.execute(
         () -> {
           if (!closed) {

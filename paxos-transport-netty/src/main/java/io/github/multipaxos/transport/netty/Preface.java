@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What two hosts say before TLS and the handshake of a group other than main: the caller names the
- * group, and the other host answers. {@code docs/internals/wire.md} has the layout.
+ * group, and the other host answers. An {@link Inquiry} begins with one too. {@code
+ * docs/internals/wire.md} has the layout.
  *
  * @param version the version of the preface. All versions have this layout
- * @param kind {@link #CALL}, or the answer
+ * @param kind {@link #CALL}, {@link #INQUIRY}, or the answer
  * @param revision in an answer, a number that changes whenever the host starts a group
  * @param group the name of the group; with {@link #OTHER_CASE}, as the answering host spells it
  */
@@ -25,11 +26,18 @@ record Preface(int version, int kind, int revision, String group) {
 
   static final int VERSION = 1;
 
+  /**
+   * The version of an inquiry. An older host declines another version with an answer and without a
+   * warning; it would take an unknown kind of its own version for garbage.
+   */
+  static final int INQUIRY_VERSION = 2;
+
   static final int CALL = 0;
   static final int ACCEPTED = 1;
   static final int UNKNOWN_GROUP = 2;
   static final int OTHER_CASE = 3;
   static final int UNKNOWN_VERSION = 4;
+  static final int INQUIRY = 5;
 
   private static final int MAX_NAME_BYTES = 64;
   private static final int HEAD_BYTES = 11;
@@ -37,6 +45,11 @@ record Preface(int version, int kind, int revision, String group) {
 
   static Preface call(String group) {
     return new Preface(VERSION, CALL, 0, group);
+  }
+
+  /** Returns the call or an answer of an inquiry, whose name says whether the sender uses TLS. */
+  static Preface inquiry(int kind, boolean isEncrypted) {
+    return new Preface(INQUIRY_VERSION, kind, 0, isEncrypted ? "tls" : "plain");
   }
 
   static boolean isName(String group) {
@@ -88,7 +101,7 @@ record Preface(int version, int kind, int revision, String group) {
     return bytes.putInt(checksumOf(bytes.array(), bytes.position())).array();
   }
 
-  private static int checksumOf(byte[] bytes, int count) {
+  static int checksumOf(byte[] bytes, int count) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, count);
     return (int) crc.getValue();

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the connections that a host accepts, answers their {@link Preface}, and moves each socket
- * to the loop of its group. A connection without a preface belongs to main.
+ * to the loop of its group. A connection without a preface belongs to main, and an inquiry to the
+ * {@link InquiryDesk}.
  *
  * <p>The loop of the listening socket calls all methods but {@link #identified}.
  */
@@ -71,6 +72,12 @@ final class Reception {
   }
 
   private void close(Channel socket, CloseReason.Kind kind, String reason) {
+    report(socket, kind, reason);
+    socket.close();
+  }
+
+  /** Logs why a socket that has reached no group is closed. */
+  void report(Channel socket, CloseReason.Kind kind, String reason) {
     log.warn(
         kind + " from unknown",
         "closes a connection peer=unknown remote="
@@ -78,7 +85,6 @@ final class Reception {
             + " reason=\""
             + reason
             + "\"; if this repeats, check the network and which program uses this address");
-    socket.close();
   }
 
   /** The only handler of a socket until it has reached its group. */
@@ -125,9 +131,17 @@ final class Reception {
         return;
       }
       Preface call = Preface.read(unread);
-      if (call != null) {
-        settle();
+      if (call == null) {
+        return;
+      }
+      settle();
+      if (call.version() != Preface.INQUIRY_VERSION || call.kind() != Preface.INQUIRY) {
         answer(context, call);
+      } else if (unread.isReadable()) {
+        throw new MalformedFrameException("an inquiry that does not wait for the answer");
+      } else {
+        context.pipeline().remove(this);
+        port.desk().accept(context.channel(), call);
       }
     }
 

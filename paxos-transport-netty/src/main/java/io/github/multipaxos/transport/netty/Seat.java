@@ -1,6 +1,8 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
@@ -37,6 +39,7 @@ final class Seat {
   private @Nullable EventLoops loops; // both are set before the port knows this seat
   private @Nullable Network network;
   private volatile boolean closed;
+  private volatile List<Member> members = List.of();
 
   // The rest belongs to the replica's loop.
   private final Map<Connection, Channel> sockets = new HashMap<>();
@@ -70,6 +73,15 @@ final class Seat {
 
   boolean isClosed() {
     return closed;
+  }
+
+  /** Returns the latest members of the group. Called by any thread. */
+  List<Member> members() {
+    return members;
+  }
+
+  void setMembers(Members latest) {
+    members = List.copyOf(latest.all());
   }
 
   // ---- starting and closing
@@ -202,8 +214,8 @@ final class Seat {
    */
   boolean isNamedBy(X509Certificate certificate, NodeId replica, Optional<String> address) {
     Tls tls = port.options().tls().orElseThrow();
-    ClaimedNode host = claimOf(replica, address);
-    if (hostOf(replica) != 0 && tls.names().test(certificate, host)) {
+    int host = hostOf(replica);
+    if (host != 0 && port.names().isNamedBy(certificate, NodeId.of(host), address)) {
       return true;
     }
     return group == null
@@ -213,11 +225,8 @@ final class Seat {
 
   /** Returns the URI that the certificate of a replica should have. */
   String uriOf(NodeId replica) {
-    return claimOf(replica, Optional.empty()).uri();
-  }
-
-  private ClaimedNode claimOf(NodeId replica, Optional<String> address) {
     int host = hostOf(replica);
-    return new ClaimedNode(port.cluster(), host == 0 ? replica : NodeId.of(host), address);
+    NodeId named = host == 0 ? replica : NodeId.of(host);
+    return new ClaimedNode(port.cluster(), named, Optional.empty()).uri();
   }
 }

@@ -46,6 +46,7 @@ final class Turns {
     int callers;
     int running;
     int refused;
+    int promising; // an index of the addresses
 
     Peer(List<String> addresses) {
       this.addresses = addresses;
@@ -166,6 +167,25 @@ final class Turns {
     @Nullable Throwable sharedFailure() {
       synchronized (Turns.this) {
         return sharedFailure;
+      }
+    }
+
+    /**
+     * Returns the index of the address with which to begin. Groups learn from each other, or each
+     * would spend a turn on the timeout of an address that has been given up.
+     */
+    int promising() {
+      synchronized (Turns.this) {
+        return peer == null ? 0 : peer.promising;
+      }
+    }
+
+    /** Sets what {@link #promising} returns to all groups. */
+    void recommend(int index) {
+      synchronized (Turns.this) {
+        if (peer != null) {
+          peer.promising = index;
+        }
       }
     }
 

@@ -3,14 +3,17 @@ package io.github.multipaxos.transport.netty;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Three addresses, and the hosts and lone nodes that a test starts on them. */
@@ -47,6 +50,18 @@ final class TestHosts implements AutoCloseable {
     ClusterId cluster = new ClusterId(TestNode.CLUSTER);
     ports.add(SharedPort.open(cluster, members.get(NodeId.of(host)).orElseThrow(), options));
     return ports.get(ports.size() - 1);
+  }
+
+  /** Opens a host that has a name in its settings, and listens on its loopback address. */
+  SharedPort open(String cluster, Member self, NettyOptions options, boolean isFleet)
+      throws IOException {
+    NettyOptions local = options.with(Settings.of(Map.of("listen", "127.0.0.1:" + self.port())));
+    ports.add(SharedPort.open(new ClusterId(cluster), self, local, isFleet));
+    return ports.get(ports.size() - 1);
+  }
+
+  Member host(int id) {
+    return members.get(NodeId.of(id)).orElseThrow();
   }
 
   /** Returns replicas with the addresses of their hosts. */

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param cluster the cluster of both nodes
  * @param node the id that the peer claims, or the id that this node dialled
- * @param host the host of that node in the member list; empty if it is not a member
+ * @param host the host of that node in the member list; empty if it is not a member. In a fleet, a
+ *     certificate that is refused is tried again with {@code *} for the first label
  */
 public record ClaimedNode(ClusterId cluster, NodeId node, Optional<String> host) {
 

@@ -3,6 +3,8 @@ package io.github.multipaxos.transport.netty.tls;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +45,18 @@ public final class TestAuthority {
   /** Issues a certificate that names a node by its URI. */
   public X509Bundle issue(String cluster, int node) {
     return issue(it -> it.addSanUriName(java.net.URI.create("paxos://" + cluster + "/" + node)));
+  }
+
+  /**
+   * Issues a certificate for a DNS name. It encodes the name, as the builder knows no wildcards.
+   */
+  public X509Bundle issueForName(String name) {
+    byte[] head = {0x30, (byte) (name.length() + 2), (byte) 0x82, (byte) name.length()};
+    ByteBuffer names =
+        ByteBuffer.allocate(4 + name.length())
+            .put(head)
+            .put(name.getBytes(StandardCharsets.US_ASCII));
+    return issue(it -> it.addExtensionOctetString("2.5.29.17", false, names.array()));
   }
 
   /** Returns the certificate of this authority in PEM format. */
