@@ -24,7 +24,7 @@ final class LogSummary {
   private static final int NAMED_GROUPS = 5;
   private static final int MAX_KINDS = 1024;
   private static final Pattern DETAILS =
-      Pattern.compile("(\\b(?:member|peer|host|by|to|from)=\\d+)|reason=\".*\"|\\d+");
+      Pattern.compile("(\\b(?:(?:member|peer|host|by|to|from)=|node )\\d+)|reason=\".*\"|\\d+");
 
   private final Map<String, Similar> kinds = new LinkedHashMap<>();
 

@@ -44,6 +44,17 @@ class LogSummaryTest {
   }
 
   @Test
+  void eachLeaderGetsALine() {
+    log("a", "node 2 leads", 0);
+    log("b", "node 3 leads", 0);
+    log("c", "node 2 leads", 0);
+
+    summary.writeAll();
+
+    assertThat(lines).containsExactly("node 2 leads group=a,c groups=2", "node 3 leads group=b");
+  }
+
+  @Test
   void aGroupLosesNoneOfItsOwnLines() {
     log("a", "leads ballot=1.1", 0);
     log("a", "leads ballot=2.1", 0);

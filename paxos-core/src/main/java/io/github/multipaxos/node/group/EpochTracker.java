@@ -148,10 +148,17 @@ public final class EpochTracker {
 
   private void enter(ClusterConfiguration next) {
     if (!next.versions().equals(configuration.versions())) {
-      LOG.info(
+      LOG.debug(
           "the cluster uses level={} command_version={}",
           next.versions().level(),
           next.versions().commands());
+    }
+    if (!next.membership().voters().equals(configuration.membership().voters())
+        || !next.membership().learners().equals(configuration.membership().learners())) {
+      LOG.info(
+          "the members are voters={} learners={}",
+          next.membership().voters(),
+          next.membership().learners());
     }
     configuration = next;
     isChanging = next.isChanging();

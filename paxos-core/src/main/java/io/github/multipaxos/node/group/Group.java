@@ -9,6 +9,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.files.FileSnapshots;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -30,6 +31,7 @@ import io.github.multipaxos.node.client.ReadyWaiters;
 import io.github.multipaxos.node.identity.StateSources;
 import io.github.multipaxos.node.observe.FlightEvents;
 import io.github.multipaxos.node.observe.FlightRecording;
+import io.github.multipaxos.node.observe.ReadinessLog;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.PeerLinks;
 import io.github.multipaxos.node.state.HistoryCheck;
@@ -85,6 +87,7 @@ public final class Group<C, R> {
   private final Stepper stepper;
   private final SkipChecks skips;
   private final GroupStatus status;
+  private final ReadinessLog readinessLog;
   private final ReadyWaiters ready = new ReadyWaiters(this::isReady);
   private long ledEpoch = -1; // used by the protocol thread only
 
@@ -120,11 +123,15 @@ public final class Group<C, R> {
             links.admission()::awaited,
             this::isFounding);
     transfers = new TransferRequests(host, config.operationTimeout(), inbox);
+    readinessLog =
+        new ReadinessLog(
+            AsyncLogger.of("io.github.multipaxos.node"), settings.self(), this::isReady);
     statusView =
         new StatusView(
             settings.startingIds(),
             settings.self(),
             host.events()
+                .andThen(readinessLog::observe)
                 .andThen(transfers::observe)
                 .andThen(operations.admissions()::observe)
                 .andThen(this::tellFounding)
@@ -427,6 +434,7 @@ public final class Group<C, R> {
 
   /** Answers the callers that wait for the group to be ready, if it is. */
   public void answerIfReady() {
+    readinessLog.check();
     ready.check();
   }
 

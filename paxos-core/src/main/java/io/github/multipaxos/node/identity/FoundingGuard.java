@@ -83,7 +83,7 @@ public final class FoundingGuard {
       ticksToListen = ticks.of(redialTime);
       isAdmissionDue = recovered.isAdmitted();
       recovered.awaitAdmission();
-      LOG.info(
+      LOG.debug(
           "listens for members of an existing cluster before it votes millis={}",
           redialTime.toMillis());
     }

@@ -121,7 +121,7 @@ public final class VotingAdmission {
     }
     if (!awaited.isEmpty()) {
       publish();
-      LOG.info("new data directory confirmed by={} still missing={}", peer, view);
+      LOG.debug("new data directory confirmed by={} still missing={}", peer, view);
       return;
     }
     memory.admit(

@@ -13,7 +13,8 @@ import org.slf4j.event.Level;
 /**
  * Logs the {@linkplain Notice notices} and events of a node. Only conditions that need an
  * operator's attention are logged at WARN. Elections and lost connections are part of every
- * restart, so they are logged at INFO.
+ * restart, so they are logged at INFO, and their ballots at DEBUG. {@link ReadinessLog} names the
+ * leader.
  */
 public final class EventLogger {
 
@@ -22,7 +23,20 @@ public final class EventLogger {
   private EventLogger() {}
 
   public static void write(Notice notice) {
-    LOG.atLevel(levelOf(notice)).log("{}", notice);
+    Level level = levelOf(notice);
+    if (level == Level.INFO) {
+      LOG.debug("{}", notice);
+      LOG.atInfo().log(() -> plainText(notice));
+    } else {
+      LOG.atLevel(level).log("{}", notice);
+    }
+  }
+
+  static String plainText(Notice notice) {
+    if (notice instanceof Notice.StepsDown down) {
+      return "steps down reason=\"" + down.reason() + "\"";
+    }
+    return notice.toString().replaceFirst(" ballot=\\S+", "");
   }
 
   public static void warn(String sentence) {
@@ -36,8 +50,10 @@ public final class EventLogger {
     if (notice instanceof Notice.KeepsLeading keeps) {
       return keeps.target().equals(NodeId.NOBODY) ? Level.INFO : Level.WARN;
     }
-    if (notice instanceof Notice.StepsDown down && down.reason().equals("epoch ended")) {
-      return Level.DEBUG; // no leader is lost, and the next line names the new epoch
+    if (notice instanceof Notice.StepsDown down) {
+      // With any other reason, a candidate gives up, or the next line names the leader.
+      boolean isOwnFault = down.reason().equals("paused") || down.reason().endsWith("a quorum");
+      return isOwnFault ? Level.INFO : Level.DEBUG;
     }
     if (notice instanceof Notice.LosesSnapshot
         || notice instanceof Notice.RefusesTransfer
@@ -51,15 +67,10 @@ public final class EventLogger {
         || notice instanceof Notice.Ignores) {
       return Level.WARN;
     }
-    if (notice instanceof Notice.Leads
-        || notice instanceof Notice.Follows
-        || notice instanceof Notice.StepsDown
-        || notice instanceof Notice.LosesLeader
-        || notice instanceof Notice.TransfersLeadership
+    if (notice instanceof Notice.TransfersLeadership
         || notice instanceof Notice.FetchesSnapshot
         || notice instanceof Notice.Installs
-        || notice instanceof Notice.Resumes
-        || notice instanceof Notice.EntersEpoch) {
+        || notice instanceof Notice.Resumes) {
       return Level.INFO;
     }
     return Level.DEBUG;

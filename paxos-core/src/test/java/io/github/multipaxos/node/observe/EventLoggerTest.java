@@ -22,14 +22,31 @@ class EventLoggerTest {
 
   @Test
   void logsNormalEventsOfARestartAsInfo() {
-    assertThat(EventLogger.levelOf(new Notice.LosesLeader(BALLOT))).isEqualTo(Level.INFO);
-    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "follows")))
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "no contact with a quorum")))
         .isEqualTo(Level.INFO);
     assertThat(EventLogger.levelOf(new Notice.KeepsLeading(BALLOT, NodeId.NOBODY)))
         .isEqualTo(Level.INFO);
     assertThat(EventLogger.levelOf(new Notice.Campaigns(BALLOT))).isEqualTo(Level.DEBUG);
     assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "epoch ended")))
         .isEqualTo(Level.DEBUG);
+  }
+
+  @Test
+  void logsBallotsOnlyForDebugging() {
+    assertThat(
+            List.of(
+                new Notice.Leads(BALLOT, 0, 0, 1),
+                new Notice.Follows(BALLOT),
+                new Notice.LosesLeader(BALLOT),
+                new Notice.StepsDown(BALLOT, 0, "promised " + BALLOT),
+                new Notice.EntersEpoch(ClusterConfiguration.first(List.of(NODE)), 1)))
+        .allMatch(it -> EventLogger.levelOf(it) == Level.DEBUG);
+    assertThat(
+            List.of(
+                new Notice.StepsDown(BALLOT, 0, "paused"),
+                new Notice.TransfersLeadership(BALLOT, NodeId.of(2))))
+        .map(EventLogger::plainText)
+        .containsExactly("steps down reason=\"paused\"", "transfers leadership to=2");
   }
 
   /** {@code PauseAlarm} and {@code UserCodeWatch} know the cause. */

@@ -103,7 +103,10 @@ class OperatorLogTest {
             MemoryCluster.start(
                 3, () -> new Slow(at -> {}), Codec.longs(), (any, node) -> clock.attach(node))) {
       cluster.node(1).propose(1L).join();
-      awaitLine("leads ballot=", "");
+      awaitLine("this node (", ") leads");
+      awaitLine("node ", " leads");
+      awaitLine("this node (2) is ready", "");
+      assertThat(lines).noneMatch(it -> it.matches(".*(ballot|barrier|level|epoch)=.*"));
       cluster.kill(2);
       awaitLine("disconnected member=2", "");
       lines.clear();
@@ -111,8 +114,7 @@ class OperatorLogTest {
       awaitLine("connected member=2", "");
     }
 
-    assertThat(warnings)
-        .noneMatch(it -> it.contains("connected member=") || it.startsWith("leads "));
+    assertThat(warnings).noneMatch(it -> it.contains("connected member=") || it.endsWith(" leads"));
   }
 
   /** Waits until the log has reported how long a command takes. */
