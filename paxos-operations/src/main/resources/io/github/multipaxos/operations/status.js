@@ -5,6 +5,8 @@
 const PERIOD = 1000;
 const SAMPLES = 300;
 const WIDTH = 600;
+const HOSTS = 10000; // a replica's id is generation * HOSTS + host
+const GROUP = /\/groups\/([^/]+)\/$/.exec(location.pathname)?.[1]; // on the page of a group
 const number = new Intl.NumberFormat('en');
 let answered = null; // when the node last answered
 let shownTables = ''; // as JSON
@@ -29,6 +31,25 @@ function element(name, content, className) {
   return made;
 }
 
+/** Returns the parts of a text, so that no line ends within a name, an address or a setting. */
+function prose(value) {
+  return value.split(/(\S*[-=]\S*)/).flatMap((it, i) => {
+    const setting = /^([\w.-]+=\S*?)([.,;)]*)$/.exec(it);
+    return i % 2 === 0 ? it : setting ? [element('code', setting[1]), setting[2]] : element('span', it, 'whole');
+  });
+}
+
+/** Sets the first sentence of a long reason apart: it says what has happened, the rest what to do. */
+function explanation(reason) {
+  const end = reason.length > 300 ? reason.indexOf('. ') + 2 : 0;
+  return end < 2 ? prose(reason) : [...prose(reason.slice(0, end)), element('span', prose(reason.slice(end)), 'rest')];
+}
+
+function sentence(reason) {
+  const first = /^\w+(?:[\s:,]|$)/.test(reason) ? reason.charAt(0).toUpperCase() : reason.charAt(0);
+  return first + reason.slice(1).replace(/\.$/, '');
+}
+
 function bytes(count) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let unit = 0;
@@ -51,7 +72,7 @@ function showHealth(state, verdict, reasons, advice) {
   byId('health').dataset.state = state;
   text('verdict', verdict);
   if (reasons.join('\n') !== [...byId('reasons').children].map((it) => it.textContent).join('\n')) {
-    byId('reasons').replaceChildren(...reasons.map((it) => element('li', it)));
+    byId('reasons').replaceChildren(...reasons.map((it) => element('li', explanation(it))));
   }
   text('advice', advice);
   document.title = `${verdict} – ${byId('node').textContent}`;
@@ -59,9 +80,11 @@ function showHealth(state, verdict, reasons, advice) {
 
 function health(status) {
   const codes = new Map(status.warnings.map((it) => [it.message, ` (${it.code})`]));
-  const reasons = status.reasons.map((it) => it.charAt(0).toUpperCase() + it.slice(1) + (codes.get(it) ?? '') + '.');
+  const reasons = status.reasons.map((it) => `${sentence(it)}${codes.get(it) ?? ''}.`);
   if (!status.live) {
-    showHealth('bad', 'This node does not work', reasons, '');
+    showHealth('bad', GROUP ? 'This group does not work here' : 'This node does not work', reasons, '');
+  } else if (!status.ready && !status.members.some((it) => it.self)) {
+    showHealth('bad', 'Not ready', reasons, ''); // it cannot know whether the cluster answers
   } else if (!status.ready) {
     const advice = status.leader
       ? 'The node becomes ready by itself when the cause is gone.'
@@ -90,28 +113,39 @@ function connectionOf(member) {
     ? ['unreachable', element('span', member.problem.reason, 'address')] : 'refused';
 }
 
-function members(status) {
+/** Names a member. On a host, people know the machine, and messages name the id of its replica. */
+function nameOf(member, isHosted) {
+  const host = isHosted ? member.node % HOSTS : member.node;
+  const replica = host === member.node ? '' : element('span', `as node ${member.node}`, 'address');
+  const place = member.self ? `this ${isHosted ? 'host' : 'node'}` : member.address;
+  return [`${host}`, replica, element('span', place, 'address')];
+}
+
+function members(status, isHosted) {
   const spare = status.voters.spare;
   const may = spare < 0 ? 'too few are reachable'
     : spare === 0 ? 'none may fail now' : `${number.format(spare)} more may fail`;
   const older = status.upgradeWaitsFor;
   const upgrade = older.length ? `. The upgrade of the cluster waits for ${older.join(', ')}` : '';
-  text('quorum', `${plural(status.voters.count, 'voter')}, ${may}${upgrade}`);
-  byId('members').replaceChildren(...status.members.map((member) => {
+  const isStopped = status.role === 'stopped'; // it then knows nothing of the others
+  text('quorum', plural(status.voters.count, 'voter') + (isStopped ? '' : `, ${may}${upgrade}`));
+  text('member-column', isHosted ? 'Host' : 'Node');
+  const sorted = [...status.members].sort((a, b) => (isHosted ? a.node % HOSTS - b.node % HOSTS : 0));
+  byId('members').replaceChildren(...sorted.map((member) => {
     const isLeader = member.node === status.leader;
-    const node = element('td', [
-      `${member.node}`, element('span', member.self ? 'this node' : member.address, 'address')]);
+    const node = element('td', nameOf(member, isHosted));
     const kind = member.witness && member.kind === 'voter' ? 'witness' : member.kind;
     const role = element('td', isLeader ? 'leader' : kind, isLeader ? 'leader' : '');
-    const connection = element('td', connectionOf(member), member.connected ? '' : 'down');
+    const connection = !isStopped ? element('td', connectionOf(member), member.connected ? '' : 'down')
+      : member.self ? element('td', 'stopped', 'down') : element('td', '–');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),
       'number');
     return element('tr', [node, role, connection, behind]);
   }));
 }
 
-function hostHealth(host) {
-  const reasons = host.reasons.map((it) => it.charAt(0).toUpperCase() + it.slice(1) + '.');
+function hostHealth(host, hasGroups) {
+  const reasons = host.reasons.map((it) => `${sentence(hasGroups ? it : it.replace(/^group main: /, ''))}.`);
   const verdict = !host.live ? 'This host does not work' : !host.ready ? 'Not ready'
     : reasons.length ? 'Ready, but needs attention' : 'Ready';
   showHealth(!host.ready ? 'bad' : reasons.length ? 'warn' : 'good', verdict, reasons, '');
@@ -122,20 +156,23 @@ function groups(status) {
   const all = status.groups;
   const ready = all.filter((it) => it.ready).length;
   const led = all.filter((it) => it.role === 'leader').length;
-  byId('host').hidden = false;
   text('groups-summary', `${plural(all.length, 'group')}, ${ready} ready, ${led} led by this host`);
-  text('members-title', 'Members of the main group');
-  const now = JSON.stringify(all.map((it) => [it.name, it.state, it.leader, it.reason]));
+  const reasonOf = (group) => (status.host.reasons.some((it) => it.endsWith(group.reason)) ? '' : group.reason ?? '');
+  const now = JSON.stringify(all.map((it) => [it.name, it.state, it.leader, reasonOf(it)]));
   if (now === shownGroups) {
     return;
   }
   shownGroups = now;
   byId('groups').replaceChildren(...all.map((group) => {
-    const link = element('a', group.name);
-    link.href = `groups/${encodeURIComponent(group.name)}/`;
+    const hasPage = group.state !== 'not started';
+    const link = element(hasPage ? 'a' : 'span', group.name, group.name.length > 20 ? 'long' : 'short');
+    if (hasPage) {
+      link.href = `groups/${encodeURIComponent(group.name)}/`;
+    }
     const state = element('td', [
-      element('span', group.state, group.ready ? '' : 'down'), element('span', group.reason ?? '', 'address')]);
-    const leader = element('td', `${group.leader ?? '–'}`, group.role === 'leader' ? 'leader' : '');
+      element('span', group.state, group.ready ? 'short' : 'short down'),
+      element('span', prose(reasonOf(group)), 'address')]);
+    const leader = element('td', group.leader ? `host ${group.leader % HOSTS}` : '–', group.role === 'leader' ? 'leader' : '');
     return element('tr', [element('td', link), state, leader]);
   }));
 }
@@ -146,14 +183,14 @@ function rate(status) {
   if (!rates.length) {
     return;
   }
-  const peak = Math.max(...rates);
+  const peak = Math.max(1, ...rates);
   const points = rates.map((it, i) => {
     const x = WIDTH - (rates.length - 1 - i) * WIDTH / (SAMPLES - 1);
-    return `${x.toFixed(1)},${(78 - 74 * it / Math.max(peak, 1)).toFixed(1)}`;
+    return `${x.toFixed(1)},${(78 - 74 * it / peak).toFixed(1)}`;
   });
   const first = points[0].split(',')[0];
   text('rate', number.format(rates[rates.length - 1]));
-  text('peak', `Last five minutes, peak ${number.format(peak)}`);
+  text('peak', `${number.format(peak)}/s`);
   byId('line').setAttribute('d', `M${points.join('L')}`);
   byId('area').setAttribute('d', `M${first},80L${points.join('L')}L${WIDTH},80Z`);
 }
@@ -180,13 +217,12 @@ function events(status) {
   const shown = status.events.map((event) => {
     const time = element('time', clock(event.time));
     time.dateTime = event.time;
-    return element('li', [time,
-      element('span', event.count > 1 ? `${event.text} (${event.count} times)` : event.text)]);
+    const what = event.text.startsWith('stopped: ') ? 'stopped' : event.text; // the top says why
+    return element('li', [time, element('span', prose(event.count > 1 ? `${what} (${event.count} times)` : what))]);
   });
   byId('events').replaceChildren(...(shown.length ? shown : [element('li', 'None since the start')]));
 }
 
-/** Shows the tables of the application. Unchanged ones stay, and with them what is selected. */
 /** Only a word that is too long for a column may be broken, so that tokens and times stay whole. */
 function cell(value, column) {
   const words = value.split(/(\s+)/).map((it, i) => (i % 2 ? it : element('span', it, it.length > 30 ? 'long' : 'word')));
@@ -195,6 +231,7 @@ function cell(value, column) {
   return made;
 }
 
+/** Shows the tables of the application. Unchanged ones stay, and with them what is selected. */
 function tables(status) {
   const now = JSON.stringify(status.tables ?? []);
   if (now === shownTables) {
@@ -225,28 +262,36 @@ async function update() {
     }
     const status = await answer.json();
     answered = new Date();
-    text('node', status.host ? `Host ${status.host.node}` : `Node ${status.node}`);
+    text('node', status.host ? `Host ${status.host.node}`
+      : GROUP ? `Group ${decodeURIComponent(GROUP)} on host ${status.node % HOSTS}` : `Node ${status.node}`);
     text('cluster', `cluster ${(status.host ?? status).cluster}`);
+    const hasGroups = Boolean(status.groups?.some((it) => it.name !== 'main'));
+    const ofMain = hasGroups ? ' of the main group' : '';
+    text('members-title', `Members${ofMain}`);
+    text('rate-title', `Load${ofMain}`);
+    text('log-title', `Log and disk${ofMain}`);
+    text('events-title', `Recent events${ofMain}`);
+    byId('host').hidden = !hasGroups;
     if (status.host) {
-      hostHealth(status.host);
+      hostHealth(status.host, hasGroups);
       groups(status);
     } else {
       health(status);
     }
     tables(status);
-    // A host may have no main group.
-    document.querySelectorAll('.of-node').forEach((it) => { it.hidden = !status.members; });
-    if (status.members) {
-      members(status);
+    // A host may have no main group, and a node that has yet to join knows no members.
+    const hasMembers = Boolean(status.members?.length);
+    document.querySelectorAll('.of-node').forEach((it) => { it.hidden = !hasMembers; });
+    if (hasMembers) {
+      members(status, Boolean(status.host ?? GROUP));
       rate(status);
       facts(status);
       events(status);
     }
     text('updated', `Updated ${answered.toLocaleTimeString('en-GB')}`);
   } catch (e) {
-    const since = answered ? ` since ${answered.toLocaleTimeString('en-GB')}` : '';
-    showHealth('bad', 'This node does not respond',
-      [`No answer${since}. What is shown below is from that time.`],
+    const since = answered ? ` since ${answered.toLocaleTimeString('en-GB')}. What is shown below is from that time` : '';
+    showHealth('bad', 'This node does not respond', [`No answer${since}.`],
       'Check that the process is running, and read the last lines of its log.');
   }
 }
@@ -258,4 +303,5 @@ async function run() {
   setTimeout(run, PERIOD);
 }
 
+byId('back').hidden = !GROUP;
 run();

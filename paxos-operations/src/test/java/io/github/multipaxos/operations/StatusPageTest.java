@@ -96,15 +96,32 @@ class StatusPageTest {
         OperationsServer server = host.serve(OperationsOptions.onPort(0));
         Browser browser = Browser.start(profile)) {
       host.fail("orders");
+      host.start("stock", 20_003, "20003=memory:3");
+      host.group("stock").whenReady().join();
       browser.open(server.page(), 375, 812, true);
 
       awaitText(browser, "verdict", "Ready, but needs attention");
-      assertThat(textOf(browser, "groups")).startsWith("orders").contains("<b>negative</b>");
+      assertThat(textOf(browser, "groups")).startsWith("orders");
+      assertSaysWhyOnce(browser);
+      assertThat(
+              browser.evaluate("`${document.querySelector('#groups a').getClientRects().length}`"))
+          .isEqualTo("1");
+      assertThat(textOf(browser, "groups")).contains("host 3");
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
       String link = browser.evaluate("document.querySelector('#groups a').href");
       browser.open(URI.create(link), 375, 812, true);
       awaitText(browser, "cluster", "cluster shop.orders");
+      assertThat(textOf(browser, "node")).isEqualTo("Group orders on host 1");
+      assertSaysWhyOnce(browser);
+      assertThat(browser.evaluate("document.querySelector('#back:not([hidden]) a').href"))
+          .isEqualTo(server.page().toString());
     }
+  }
+
+  private static void assertSaysWhyOnce(Browser browser) {
+    assertThat(browser.evaluate("document.body.innerText")).containsOnlyOnce("<b>negative</b>");
+    assertThat(browser.evaluate("document.querySelector('#reasons code').innerText"))
+        .matches("\\S*skip-commands=\\S+");
   }
 
   private static void assertOnlyTheNameIsBroken(Browser browser) {
