@@ -7,6 +7,8 @@ import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.jvm.NameCache;
 import io.github.multipaxos.operations.jvm.Signals;
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -70,6 +72,9 @@ public final class PaxosCommand implements Callable<Integer> {
   /** Runs the command and exits the process with its exit code. */
   public static void main(String[] arguments) {
     System.setProperty("slf4j.internal.verbosity", "ERROR"); // the jar contains no logger
+    // Netty would notice that, and warn through java.util.logging, for instance on a machine
+    // whose only network interface is the loopback.
+    InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
     NameCache.disable();
     if (arguments.length > 0 && arguments[0].matches(WITH_COMMAND)) {
       Signals.take(Termination::onSignal);
