@@ -726,6 +726,7 @@
                   <exclude>module-info.class</exclude>
                   <exclude>META-INF/versions/*/module-info.class</exclude>
                   <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/io.netty.versions.properties</exclude>
                   <exclude>META-INF/maven/**</exclude>
                   <exclude>META-INF/*.SF</exclude>

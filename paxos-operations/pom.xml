@@ -129,6 +129,27 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
+              <filters combine.children="append">
+                <!-- Each of our jars has the licence; that of paxos-operations stays. -->
+                <filter>
+                  <artifact>io.github.multipaxos:paxos-c*</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.github.multipaxos:paxos-log</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.github.multipaxos:paxos-transport-netty</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>

@@ -1,4 +1,5 @@
 /** Fenced locks, elections and watched configuration, embedded or remote. */
+@SuppressWarnings("requires-transitive-automatic") // protobuf-java has no module descriptor
 module io.github.multipaxos.coordination {
   requires transitive com.google.protobuf;
   requires transitive io.github.multipaxos.client;

@@ -1,4 +1,5 @@
 /** A status page, probes and metrics for a running node. */
+@SuppressWarnings("requires-transitive-automatic") // Micrometer has no module descriptor
 module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
   requires io.netty.buffer;
