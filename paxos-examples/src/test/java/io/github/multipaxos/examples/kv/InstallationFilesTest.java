@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.model.Member;
-import io.github.multipaxos.model.Members;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -21,7 +19,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +26,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -38,10 +36,10 @@ import picocli.CommandLine.ParseResult;
 class InstallationFilesTest {
 
   private static final Path DOCS = Path.of("../docs");
-  private static final Pattern POD = Pattern.compile("(?m)^ *(kv-\\d): (--.+)$");
-  private static final Pattern ARGUMENT = Pattern.compile("(?m)^ {12}- (--\\S+)$");
+  private static final Pattern VARIABLE =
+      Pattern.compile("name: ((?:PAXOS|KV)_\\w+).*\n +value: \"?([^\"\n]+)");
   private static final Pattern PORT = Pattern.compile("- name: (\\w+)\\s+containerPort: (\\d+)");
-  private static final Pattern PROBE = Pattern.compile("path: (/\\w+)\\s+port: (\\w+)");
+  private static final Pattern PROBE = Pattern.compile("path: (/\\w+), port: (\\w+)");
 
   private final String manifest = read("operations/kubernetes.yml");
 
@@ -67,44 +65,26 @@ class InstallationFilesTest {
     return KvServer.commandLine().parseArgs(arguments.toArray(String[]::new));
   }
 
-  private ParseResult parsePod(String options) {
-    List<String> arguments = new ArrayList<>(List.of(options.split(" ")));
-    ARGUMENT.matcher(manifest).results().forEach(it -> arguments.add(it.group(1)));
-    return parse(arguments);
-  }
-
   @Test
-  void startEachPodWithOptionsThatTheServerAccepts() {
-    Map<String, String> pods = find(POD, manifest);
-    Map<String, String> ports = find(PORT, manifest);
+  void startEachPodWithVariablesThatTheServerAccepts(@TempDir Path directory) throws IOException {
+    Map<String, String> variables = find(VARIABLE, manifest);
+    variables.keySet().removeIf(it -> it.contains("TLS"));
+    variables.put("PAXOS_TRUSTED_NETWORK", "true");
+    variables.put("PAXOS_FLEET_SELF", "kv-2");
+    variables.put("PAXOS_STATUS_PASSWORD", "for the operators");
+    variables.replace(
+        "PAXOS_FLEET_SIZE_FILE", Files.writeString(directory.resolve("size"), "3").toString());
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs();
 
-    assertThat(pods).hasSize(3);
-    assertThat(manifest).contains("\"@/etc/kv/$(POD_NAME)\"", "replicas: 3\n");
-    pods.forEach(
-        (pod, options) -> {
-          ParseResult parsed = parsePod(options);
-          int id = Integer.parseInt(parsed.matchedOptionValue("--id", ""));
-          Members members = Members.parse(parsed.matchedOptionValue("--members", ""));
-          Member self = members.get(NodeId.of(id)).orElseThrow();
+    ServerOptions options = line.<KvServer>getCommand().options(variables);
 
-          assertThat(self.host()).isEqualTo(pod + ".kv");
-          assertThat(ports)
-              .containsEntry("members", "" + self.port())
-              .containsEntry("status", parsed.matchedOptionValue("--status-port", ""))
-              .containsEntry("clients", defaultOf("--port"));
-        });
-  }
-
-  private static String defaultOf(String option) {
-    return KvServer.commandLine().getCommandSpec().findOption(option).defaultValue();
-  }
-
-  @Test
-  void startAPodWithAnEmptyVolumeUnderANewId() {
-    ParseResult parsed = parsePod(find(POD, read("operate/deploying.md")).get("kv-2"));
-
-    assertThat(parsed.hasMatchedOption("--join")).isTrue();
-    assertThat(parsed.matchedOptionValue("--id", "")).isEqualTo("4");
+    assertThat(options.self().address()).isEqualTo("kv-2.kv:7001");
+    assertThat(find(PORT, manifest))
+        .containsEntry("members", "" + options.self().port())
+        .containsEntry("clients", "" + Options.clients(options).port())
+        .containsEntry("status", variables.get("PAXOS_STATUS_LISTEN").replace("0.0.0.0:", ""));
+    assertThat(manifest).contains("size: \"3\"", "replicas: 3 ");
   }
 
   @Test
@@ -126,10 +106,9 @@ class InstallationFilesTest {
   }
 
   @Test
-  void neverFoundAClusterByThemselves() {
+  void neverFoundAClusterByThemselvesWithoutAFleet() {
     assertThat(read("operations/Containerfile")).contains("\nENV KV_BOOTSTRAP=false\n");
     assertThat(read("operations/kv-server.service")).contains("\nEnvironment=KV_BOOTSTRAP=false\n");
-    assertThat(manifest).containsPattern("name: KV_BOOTSTRAP.*\n +value: \"false\"\n");
   }
 
   @Test

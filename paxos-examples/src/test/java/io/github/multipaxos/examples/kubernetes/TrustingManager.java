@@ -1,4 +1,4 @@
-package io.github.multipaxos.examples.it;
+package io.github.multipaxos.examples.kubernetes;
 
 import java.net.Socket;
 import java.security.cert.X509Certificate;

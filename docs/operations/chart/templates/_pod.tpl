@@ -1,0 +1,196 @@
+{{/* The template of the pods. It must not depend on replicas, or scaling would restart them. */}}
+{{- define "multipaxos.pod" -}}
+{{- $name := .Release.Name -}}
+{{- $program := .Values.program -}}
+{{- $data := eq $program "kv-server" | ternary "/data/kv" "/data/paxos" -}}
+{{- $pause := add .Values.nameCacheSeconds 5 -}}
+metadata:
+  labels:
+    app: {{ quote $name }}
+spec:
+  {{- with .Values.pod }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  enableServiceLinks: false
+  terminationGracePeriodSeconds: {{ add $pause 55 }}
+  {{- if eq .Values.spread.machines "required" }}
+  affinity:
+    podAntiAffinity: # pods on one machine would be lost together
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels:
+              app: {{ quote $name }}
+  {{- end }}
+  topologySpreadConstraints:
+    - topologyKey: topology.kubernetes.io/zone
+      maxSkew: 1
+      {{- if eq .Values.spread.zones "required" }}
+      minDomains: 3
+      whenUnsatisfiable: DoNotSchedule
+      {{- else }}
+      whenUnsatisfiable: ScheduleAnyway
+      {{- end }}
+      labelSelector:
+        matchLabels:
+          app: {{ quote $name }}
+    {{- if ne .Values.spread.machines "required" }}
+    - topologyKey: kubernetes.io/hostname
+      maxSkew: 1
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels:
+          app: {{ quote $name }}
+    {{- end }}
+  initContainers:
+    - name: mark-volume # only an empty claim, so that a host with a wrong path does not start anew
+      image: {{ quote .Values.image }}
+      command:
+        - sh
+        - -ec
+        - |
+          claim=${DATA%/*}
+          for entry in "$claim"/* "$claim"/.[!.]* "$DATA"/* "$DATA"/.[!.]*; do
+            case $entry in
+              "$DATA" | "$claim/tmp" | "$claim/lost+found" | "$claim/.snapshot") ;;
+              *) if [ -e "$entry" ] || [ -L "$entry" ]; then exit 0; fi ;;
+            esac
+          done
+          mkdir -p "$DATA"
+          : > "$DATA/.volume"
+      env:
+        - name: DATA
+          value: {{ $data }}
+      {{- include "multipaxos.limits" . | nindent 6 }}
+      volumeMounts:
+        - name: data
+          mountPath: /data
+  containers:
+    - name: {{ $program }}
+      image: {{ quote .Values.image }}
+      {{- if .Values.idle }}
+      command: ["sh", "-c", "trap exit TERM; while sleep 1; do :; done"]
+      {{- else }}
+      {{- if eq $program "coordination-server" }}
+      command: ["java", "-XX:MaxRAMPercentage=60", "-jar", "/opt/coordination-server.jar"]
+      {{- end }}
+      {{- with .Values.args }}
+      args: {{ toJson . }}
+      {{- end }}
+      {{- if eq $program "application" }}
+      startupProbe: # a web server opens its port after the status page
+        tcpSocket:
+          port: clients
+      {{- else }}
+      startupProbe: # a long log takes minutes to read
+        httpGet: {path: /live, port: status, scheme: HTTPS}
+      {{- end }}
+        periodSeconds: 2
+        timeoutSeconds: 5
+        failureThreshold: 600
+      livenessProbe:
+        httpGet: {path: /live, port: status, scheme: HTTPS}
+        periodSeconds: 10
+        timeoutSeconds: 5
+        failureThreshold: 3
+      readinessProbe:
+        httpGet: {path: /ready, port: status, scheme: HTTPS}
+        periodSeconds: 2
+        timeoutSeconds: 5
+        failureThreshold: 2
+      lifecycle:
+        preStop: # clients go elsewhere meanwhile, and name caches learn where the last new pod is
+          exec:
+            command: ["sleep", "{{ $pause }}"]
+      {{- end }}
+      env:
+        - name: PAXOS_FLEET_ADDRESS
+          value: {{ include "multipaxos.address" . | quote }}
+        - name: PAXOS_FLEET_SELF
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: PAXOS_FLEET_SIZE_FILE
+          value: /etc/paxos/size
+        - name: PAXOS_CLUSTER
+          value: {{ include "multipaxos.cluster" . | quote }}
+        - name: PAXOS_DATA
+          value: {{ $data }}
+        {{- if eq $program "kv-server" }}
+        - name: KV_BOOTSTRAP # with false, as in the image, empty volumes never found a cluster
+          value: "{{ ne (toString .Values.bootstrap) "false" }}"
+        {{- else if kindIs "bool" .Values.bootstrap }}
+        - name: PAXOS_BOOTSTRAP
+          value: "{{ .Values.bootstrap }}"
+        {{- end }}
+        - name: PAXOS_TLS_CERT_FILE
+          value: /tls/tls.crt
+        - name: PAXOS_TLS_KEY_FILE
+          value: /tls/tls.key
+        - name: PAXOS_TLS_CA_CERT_FILE
+          value: /tls/ca.crt
+        - name: PAXOS_STATUS_LISTEN
+          value: 0.0.0.0:8081
+        - name: PAXOS_STATUS_TLS
+          value: "true"
+        - name: PAXOS_STATUS_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: {{ include "multipaxos.passwords" . | quote }}
+              key: status
+        {{- if ne $program "application" }}
+        - name: PAXOS_SERVE_LISTEN
+          value: 0.0.0.0:{{ include "multipaxos.port" . }}
+        - name: {{ eq $program "kv-server" | ternary "KV_PASSWORD" "PAXOS_PASSWORD" }}
+          valueFrom:
+            secretKeyRef:
+              name: {{ include "multipaxos.passwords" . | quote }}
+              key: clients
+        {{- else if not (hasKey .Values.env "JDK_JAVA_OPTIONS") }}
+        - name: JDK_JAVA_OPTIONS # turns off the name cache of the JVM, as the servers do themselves
+          value: -Djava.security.properties=/etc/paxos/java.security
+        {{- end }}
+        {{- range $key, $value := .Values.env }}
+        - name: {{ quote $key }}
+          {{- if kindIs "map" $value }}
+          valueFrom: {{ toJson $value }}
+          {{- else }}
+          value: {{ kindIs "string" $value | ternary $value (toJson $value) | toJson }}
+          {{- end }}
+        {{- end }}
+      ports:
+        - name: clients
+          containerPort: {{ include "multipaxos.port" . }}
+        - name: members
+          containerPort: 7001
+        - name: status
+          containerPort: 8081
+      {{- include "multipaxos.limits" . | nindent 6 }}
+      volumeMounts:
+        - name: data
+          mountPath: /data
+        - name: data # an emptyDir would make kubectl drain refuse the pod
+          mountPath: /tmp
+          subPath: tmp
+        - name: size # with a subPath, the file would never change
+          mountPath: /etc/paxos
+        - name: tls
+          mountPath: /tls
+  volumes:
+    - name: size
+      configMap:
+        name: {{ $name }}-size
+    - name: tls
+      secret:
+        secretName: {{ include "multipaxos.tls" . | quote }}
+{{- end }}
+
+{{- define "multipaxos.limits" -}}
+resources:
+  {{- toYaml .Values.resources | nindent 2 }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: ["ALL"]
+{{- end }}
