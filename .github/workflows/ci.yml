@@ -31,6 +31,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2 # .ci/kubernetes installs its programs with it
       - run: .ci/run
       - name: keep the reports of a failure
         if: failure()

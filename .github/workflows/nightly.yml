@@ -12,7 +12,7 @@ jobs:
   verify:
     name: all tests, and the searches at their full size
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 200
     steps:
       - uses: actions/checkout@v7
         with:
@@ -22,6 +22,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2 # .ci/kubernetes installs its programs with it
       - run: .ci/run --all
 
   simulate:
