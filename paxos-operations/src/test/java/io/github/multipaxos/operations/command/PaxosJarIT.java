@@ -93,9 +93,10 @@ class PaxosJarIT {
   @Test
   @Tag("full")
   @DisabledOnOs(OS.WINDOWS)
-  void aWaitingCandidateOutlivesASignalToReload() throws IOException {
+  void aWaitingCandidateOutlivesASignalToReloadAndHidesNettysWarnings() throws IOException {
     try (Child candidate =
         Jvm.small(64)
+            .add("-Dio.netty.machineId=none") // Netty warns of this on any machine
             .jar(Path.of("target/paxos.jar"))
             .add("elect", "a", "--value=a", "--timeout=100ms")
             .add("--servers=127.0.0.1:" + Loopback.freePort())
@@ -106,6 +107,7 @@ class PaxosJarIT {
       candidate.signal("USR2");
 
       assertThat(candidate.terminate()).isEqualTo(143);
+      assertThat(candidate.output()).doesNotContain("io.netty");
     }
   }
 
