@@ -1,10 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Protocol;
-import io.github.multipaxos.model.Members;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
@@ -121,7 +118,7 @@ public final class ClientServer implements AutoCloseable {
     private final @Nullable Endpoint<C, ?, ?> endpoint; // null while settings are only checked
     private final Map<String, Secret> passwords = new HashMap<>();
     private final List<Gate<?, ?, ?>> added = new ArrayList<>();
-    private Map<NodeId, Address> addresses = Map.of();
+    private ClientAddresses addresses = ClientAddresses.NONE;
     private Authorizer<? super C> authorizer = Authorizer.allowingAll();
     private @Nullable Supplier<SSLContext> tls;
     private @Nullable String host;
@@ -270,12 +267,11 @@ public final class ClientServer implements AutoCloseable {
     /**
      * Sets the addresses at which clients reach the members, as {@code 1=host:port,2=host:port,…}.
      * A member that is not listed is announced with its own host and the port of this server. For
-     * the groups of a host, give the ids of the hosts.
+     * the groups of a host, give the ids of the hosts. A fleet gives one template, such as {@code
+     * kv-{}.example.com:7101}, in which the braces stand for that id less one.
      */
     public Builder<C> clientAddresses(String addresses) {
-      Map<NodeId, Address> byId = new HashMap<>();
-      Members.parse(addresses).all().forEach(it -> byId.put(it.id(), Address.parse(it.address())));
-      this.addresses = byId;
+      this.addresses = ClientAddresses.parse(addresses);
       return this;
     }
 

@@ -1,9 +1,6 @@
 package io.github.multipaxos.client.member;
 
-import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Protocol;
-import io.github.multipaxos.model.NodeId;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** One endpoint behind a port: what its connections share. Thread-safe. */
@@ -17,7 +14,7 @@ final class Door {
   /** The number of authenticated connections. */
   final AtomicInteger clients = new AtomicInteger();
 
-  Door(Gate<?, ?, ?> gate, Load load, Map<NodeId, Address> addresses) {
+  Door(Gate<?, ?, ?> gate, Load load, ClientAddresses addresses) {
     this.group = groupOf(gate.endpoint());
     this.gate = gate;
     this.pulse = new Pulse(gate.endpoint().node(), addresses);

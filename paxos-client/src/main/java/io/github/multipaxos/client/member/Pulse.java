@@ -14,7 +14,6 @@ import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -31,17 +30,14 @@ final class Pulse {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long FRESH_NANOS = 750_000_000;
 
-  /** The id of a replica on a host is a multiple of this, plus the id of the host. */
-  private static final int HOSTS = 10_000;
-
   private final PaxosNode<?, ?> node;
-  private final Map<NodeId, Address> addresses;
+  private final ClientAddresses addresses;
   private volatile @Nullable Beat last;
 
   /** What a successful read has found. */
   record Beat(int node, Wire.Cluster cluster, long nanos) {}
 
-  Pulse(PaxosNode<?, ?> node, Map<NodeId, Address> addresses) {
+  Pulse(PaxosNode<?, ?> node, ClientAddresses addresses) {
     this.node = node;
     this.addresses = addresses;
   }
@@ -122,10 +118,7 @@ final class Pulse {
   }
 
   private @Nullable Address address(NodeId id, String memberAddress, int port) {
-    Address given = addresses.get(id);
-    if (given == null && node.group().isPresent()) {
-      given = addresses.get(NodeId.of(id.value() % HOSTS));
-    }
+    Address given = addresses.of(id, node.group().isPresent());
     if (given != null || memberAddress.isEmpty()) {
       return given;
     }

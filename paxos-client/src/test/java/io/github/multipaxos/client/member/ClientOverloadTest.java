@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -225,7 +224,7 @@ class ClientOverloadTest {
     var query = idle.query(-1L);
     var ordinary = exec(idle, ofSeconds(60));
     List<Pulse.Beat> beats = new ArrayList<>();
-    new Pulse(members.get(1).node(), Map.of())
+    new Pulse(members.get(1).node(), ClientAddresses.NONE)
         .probe(7101, Runnable::run, beats::add, (cluster, why) -> {});
     driver.advance(ofMillis(1500));
 

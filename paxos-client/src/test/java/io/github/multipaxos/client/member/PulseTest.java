@@ -12,7 +12,6 @@ import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PulseTest {
@@ -42,7 +41,7 @@ class PulseTest {
       await().atMost(MINUTE).until(() -> node.status().failure().isPresent());
 
       assertThat(node.status().failure().orElseThrow()).contains("card 4711");
-      assertThat(new Pulse(node, Map.of()).whyNot())
+      assertThat(new Pulse(node, ClientAddresses.NONE).whyNot())
           .hasMessageContaining("has stopped")
           .hasMessageNotContaining("card 4711");
     }
