@@ -1,6 +1,5 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -9,7 +8,6 @@ import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics that {@link HostMetrics} describes. */
@@ -38,8 +36,11 @@ final class GroupMetrics implements AutoCloseable {
     this.meters =
         List.of(
             count("paxos.groups", "the groups of the host, with stopped ones", it -> true),
-            count("paxos.groups.live", "groups that process events", it -> it.health().isLive()),
-            count("paxos.groups.ready", "groups that are ready", it -> it.health().isReady()),
+            count(
+                "paxos.groups.live",
+                "groups that process events",
+                it -> it.status().health().isLive()),
+            count("paxos.groups.ready", "groups that are ready", NodeMetrics::isReady),
             gauge(
                 NodeMetrics.CERTIFICATE,
                 NodeMetrics.CERTIFICATE_MEANING,
@@ -58,20 +59,17 @@ final class GroupMetrics implements AutoCloseable {
     return NodeMetrics.ofGroup(node, registry, ofGroup, host::hostOf);
   }
 
-  private Stream<NodeStatus> statuses() {
-    return groups.all().values().stream().map(NodeMetrics::status);
-  }
-
   private double certificateSeconds() {
-    return statuses()
-        .flatMap(it -> it.certificateValidity().stream())
+    return groups.all().values().stream()
+        .flatMap(it -> it.status().certificateValidity().stream())
         .mapToDouble(left -> (double) left.toSeconds())
         .max() // that of a stopped group may be out of date
         .orElse(Double.NaN);
   }
 
-  private Meter count(String name, String description, Predicate<NodeStatus> condition) {
-    return gauge(name, description, null, () -> statuses().filter(condition).count());
+  private Meter count(String name, String description, Predicate<NodeMetrics> condition) {
+    return gauge(
+        name, description, null, () -> groups.all().values().stream().filter(condition).count());
   }
 
   private Meter gauge(

@@ -71,11 +71,7 @@ public final class InDoubtStatus implements AutoCloseable {
   }
 
   private String[] memberTags() {
-    return coordination
-        .endpoint()
-        .map(it -> it.node().status().identity())
-        .map(it -> new String[] {"cluster", it.cluster().name(), "node", it.node().toString()})
-        .orElse(new String[0]);
+    return coordination.endpoint().map(it -> NodeMetrics.tagsOf(it.node())).orElse(new String[0]);
   }
 
   /** Removes the metrics, which only a registry that outlives the coordination needs. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Formats the members of a cluster, and changes of them, as text for terminals. */
 final class MembersText {
 
-  private static final String ROW = "%-6s%-9s%-13s%7s%10s  %s\n";
+  private static final String ROW = "%-5s %-9s%-13s%7s%10s  %s\n";
 
   private MembersText() {}
 

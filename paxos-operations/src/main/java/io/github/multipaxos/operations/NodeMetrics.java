@@ -5,6 +5,8 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.spi.Traffic;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The metrics of a node, in a Micrometer registry. All have the tags {@code cluster} and {@code
- * node}; docs/operate/operations.md lists them.
+ * node}; docs/operate/operations.md lists them. On a host, {@code node} is the id of the host.
  *
  * <p>Counts and gauges are read from {@link PaxosNode#status()} when the registry is read.
  * Durations go to the registry as they are measured. Thread-safe.
@@ -86,14 +88,9 @@ public final class NodeMetrics implements AutoCloseable {
    * @throws IllegalStateException if the registry has the metrics of that cluster and node id
    */
   public static NodeMetrics bind(PaxosNode<?, ?> node, MeterRegistry registry) {
-    Tags tags =
-        Tags.of(
-            "cluster",
-            node.status().identity().cluster().name(),
-            "node",
-            node.status().identity().node().toString());
+    Tags tags = Tags.of(tagsOf(node));
     requireUnbound(registry, tags);
-    NodeMetrics metrics = ofGroup(node, registry, tags, NodeId::value);
+    NodeMetrics metrics = ofGroup(node, registry, tags, peer -> tagOf(peer, node));
     metrics.gauge(
         CERTIFICATE,
         CERTIFICATE_MEANING,
@@ -103,6 +100,19 @@ public final class NodeMetrics implements AutoCloseable {
     metrics.durations = durations;
     node.addTimings(durations);
     return metrics;
+  }
+
+  /** Returns the tags that name a node, as keys and values in turn. */
+  static String[] tagsOf(PaxosNode<?, ?> node) {
+    Identity self = node.status().identity();
+    return new String[] {
+      "cluster", self.cluster().name(), "node", String.valueOf(tagOf(self.node(), node))
+    };
+  }
+
+  /** A replica of a host may get another id after its start, but never another host. */
+  private static int tagOf(NodeId member, PaxosNode<?, ?> node) {
+    return node.group().isPresent() ? PaxosHost.hostOf(member) : member.value();
   }
 
   /** Adds the metrics that each group of a host has for itself. */
@@ -131,12 +141,17 @@ public final class NodeMetrics implements AutoCloseable {
     return node.status();
   }
 
+  /** Agrees with the readiness probe, which knows more than the status does. */
+  boolean isReady() {
+    return node.details().health().isReady();
+  }
+
   private void addHealth() {
     gauge("paxos.live", "1 if the node processes events", it -> oneIf(it.health().isLive()));
     gauge(
         "paxos.ready",
         "1 if the node knows a leader and is not far behind",
-        it -> oneIf(it.health().isReady()));
+        it -> oneIf(isReady()));
     gauge("paxos.leading", "1 if the node leads", it -> oneIf(it.role() == Role.LEADER));
     gauge(
         "paxos.storage.short",

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.text.Values;
@@ -93,15 +94,24 @@ final class NodeRoutes implements Routes {
   }
 
   private CompletableFuture<String> transfer(List<String> words) {
-    NodeId target;
+    NodeId named;
     try {
-      target =
+      named =
           NodeId.of(
               (int) Values.number(words.size() == 1 ? words.get(0) : "", 1, Integer.MAX_VALUE));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("name the node that is to lead, for instance 2", e);
     }
+    NodeId target = node.group().isPresent() ? voterOn(named) : named;
     return node.transferLeadership(target).thenApply(done -> "node " + target + " leads");
+  }
+
+  /** Lets an operator name a host, whose replica has another id once it has been replaced. */
+  private NodeId voterOn(NodeId host) {
+    return node.status().members().membership().voters().stream()
+        .filter(it -> PaxosHost.hostOf(it) == host.value())
+        .findFirst()
+        .orElse(host);
   }
 
   @Override
