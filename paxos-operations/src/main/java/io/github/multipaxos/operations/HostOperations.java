@@ -1,6 +1,7 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 
 /**
@@ -31,5 +32,23 @@ public final class HostOperations {
   public static OperationsServer start(PaxosHost host, OperationsOptions options)
       throws IOException {
     return OperationsServer.forHost(new PaxosHostView(host), options);
+  }
+
+  /**
+   * Serves the status of a host as {@link OperationsSettings} say, until the result is run or the
+   * application starts an {@link OperationsServer} of its own on that address.
+   *
+   * @return what stops the server
+   * @throws IOException if the server cannot listen, or cannot read its certificates
+   * @throws IllegalArgumentException if a setting is invalid, or {@code status.listen} is missing
+   */
+  public static Runnable serve(PaxosHost host, Settings settings) throws IOException {
+    OperationsOptions options =
+        OperationsSettings.from(settings)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "the status page needs " + settings.nameOf("status.listen")));
+    return ImplicitServer.start(new PaxosHostView(host), options)::close;
   }
 }

@@ -54,6 +54,7 @@ final class HttpListener implements AutoCloseable {
       Duration limit,
       Executor threads)
       throws IOException {
+    ImplicitServer.vacate(address);
     // A connection without TLS is used again, and should outlast the pause between two scrapes.
     WaitingClients idle = new WaitingClients(MAX_IDLE, limit.multipliedBy(tls.isEmpty() ? 3 : 1));
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);

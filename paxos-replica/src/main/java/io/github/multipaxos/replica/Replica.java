@@ -52,6 +52,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final @Nullable PaxosHost host;
   private @Nullable PaxosClient<C, R, Object> client;
   private volatile @Nullable ClientServer server;
+  private volatile Runnable closeStatus = () -> {};
   private boolean isClosed;
 
   @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
@@ -91,8 +92,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
   }
 
   /**
-   * Starts a replica from settings: at least {@code id}, {@code members} and {@code data}. With
-   * {@code serve.listen}, it also serves remote clients, as the other keys under {@code serve} say.
+   * Starts a replica from settings: at least {@code data}, and either {@code id} and {@code
+   * members} or those of a fleet. With {@code serve.listen}, it also serves remote clients, as the
+   * other keys under {@code serve} say. With {@code status.listen} and the module paxos-operations,
+   * it serves the status page and the probes, and that port keeps the process alive.
    *
    * @param settings such as {@code Settings.of(System.getenv(), "PAXOS_")}
    * @throws IOException if the directory or the port cannot be used
@@ -100,7 +103,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
    */
   public static <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, Settings settings)
       throws IOException {
-    for (String key : List.of("id", settings.has("join-as") ? "join-as" : "members", "data")) {
+    String peers = settings.has("join-as") ? "join-as" : "members";
+    for (String key : settings.has("fleet") ? List.of("data") : List.of("id", peers, "data")) {
       if (!settings.has(key)) {
         throw new IllegalArgumentException(
             "a replica needs the setting "
@@ -121,6 +125,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     try {
       replica.server =
           serves ? ClientServer.builder(replica.endpoint).settings(settings).start() : null;
+      replica.closeStatus = StatusPort.open(replica.host(), settings);
       return replica;
     } catch (IOException | RuntimeException | Error e) {
       replica.close();
@@ -341,6 +346,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       } else {
         host.close();
       }
+      closeStatus.run();
     }
   }
 }
