@@ -38,10 +38,8 @@
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <dependency>
-      <!-- Programs use the jar as the whole library, and parts of paxos-operations need this. -->
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-host</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -25,7 +25,7 @@ final class ForeignVariables {
   /** What is meant for a node although it resembles no key: a group of keys, or a server's flag. */
   private static final Pattern MEANT =
       Pattern.compile(
-          "(TLS|STATUS|SERVE|SESSIONS|GROUPS)_.*|PORT|BIND|WITNESS|SNAPSHOT_EVERY|SEGMENT_SIZE|LEASE"
+          "(TLS|STATUS|SERVE|SESSIONS|GROUPS|FLEET)_.*|PORT|BIND|WITNESS|SNAPSHOT_EVERY|SEGMENT_SIZE|LEASE"
               + "|MAX_CLIENTS|ADVERTISE|CLIENT_TLS_.*");
 
   /** The likeness to a key from which a name counts as a misspelling of it. */

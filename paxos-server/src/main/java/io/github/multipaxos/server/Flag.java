@@ -20,11 +20,24 @@ public record Flag(
   /** The flags of every server. */
   static final List<Flag> COMMON =
       List.of(
-          of("--id ID", "id", "The id of this node. Required."),
+          of("--id ID", "id", "The id of this node. Required, except in a fleet."),
           of(
               "--members MEMBERS",
               "members",
-              "All members and their peer addresses: id=host:port,id=host:port,… Required, except with --join-as."),
+              "All members and their peer addresses: id=host:port,id=host:port,… Required, except with --join-as or in a fleet."),
+          of(
+              "--fleet-address TEMPLATE",
+              "fleet.address",
+              "Run as a fleet, which founds itself once, replaces a member that has lost its volume, and follows its size. The peer address of every member, with {} for its ordinal: kv-{}.kv.shop.svc:7001. Requires --fleet-self, a size, and the file .volume in a new data directory. Replaces --id, --members, --join and --existing."),
+          of(
+              "--fleet-self NAME",
+              "fleet.self",
+              "The ordinal of this member of a fleet, from 0, or a name that ends in it: kv-2 is the member with the id 3."),
+          of("--fleet-size COUNT", "fleet.size", "How many members the fleet has."),
+          of(
+              "--fleet-size-file FILE",
+              "fleet.size-file",
+              "A file with that number, in place of --fleet-size. A change needs no restart."),
           of(
               "--join-as HOST:PORT",
               "join-as",
@@ -48,7 +61,7 @@ public record Flag(
           of(
               "--data DIR",
               "data",
-              "The data directory of this node. Required. It is created if it does not exist, except with --existing."),
+              "The data directory of this node. Required. It is created if it does not exist, except with --existing or in a fleet."),
           of(
               "--listen ADDRESS",
               "listen",

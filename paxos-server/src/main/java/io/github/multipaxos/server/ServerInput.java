@@ -102,7 +102,7 @@ final class ServerInput {
     line.refuse(it -> it.matches("servers|client\\..*"), "is for clients, not for a server");
     Settings all = withVariables(line, variables);
     all.refuse(
-        it -> it.matches("groups\\..*|generation|spread-leaders|new-in"),
+        it -> it.matches("groups\\..*|generation|lost|spread-leaders|new-in"),
         "is for a host with several groups, and this server has one; leave it out");
     environment.forEach((name, value) -> requireRead(name, value, all));
     return all.or(defaults);
@@ -177,7 +177,7 @@ final class ServerInput {
         String name = variable(key).replace("PAXOS", start);
         // For a server with variables of its own, this one is the command's.
         String value =
-            name.matches(OF_COMMAND) && line.has("id") && !prefix.equals("PAXOS")
+            name.matches(OF_COMMAND) && hasId(line) && !prefix.equals("PAXOS")
                 ? null
                 : variables.remove(name);
         if (value != null && first == null) {
@@ -189,6 +189,10 @@ final class ServerInput {
       }
     }
     return settings;
+  }
+
+  private static boolean hasId(Settings line) {
+    return line.has("id") || line.has("fleet.self");
   }
 
   /** Returns whether a variable is rather one of the script that has written the command line. */
@@ -227,7 +231,7 @@ final class ServerInput {
       settings = settings.or(none.with(prefix + "_BOOTSTRAP", "bootstrap", bootstrap));
     }
     variables.keySet().removeIf(name -> !name.startsWith("PAXOS_") || name.matches(OF_CLIENTS));
-    if (line.has("id")) {
+    if (hasId(line)) {
       variables.entrySet().removeIf(it -> isPassedOver(it.getKey(), it.getValue()));
     }
     // The command reads these two as well, so they apply only where they protect something.

@@ -2,6 +2,7 @@ package io.github.multipaxos.server;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Member;
@@ -42,25 +43,27 @@ public final class ServerOptions {
    */
   ServerOptions(Settings given, PaxosConfig defaults) throws IOException {
     settings = withStatusAddress(given);
-    for (String key : List.of("id", "data")) {
-      if (!settings.has(key)) {
+    if (isFleet()) {
+      checkFleet();
+    } else {
+      require("id", "data");
+      if (settings.has("members") == settings.has("join-as")) {
         throw new IllegalArgumentException(
-            "--%s is missing; give it, or set PAXOS_%s"
-                .formatted(key, key.toUpperCase(Locale.ROOT)));
+            "give either --members, or --join-as with the address of this node if it is a new member");
       }
-    }
-    if (settings.has("members") == settings.has("join-as")) {
-      throw new IllegalArgumentException(
-          "give either --members, or --join-as with the address of this node if it is a new member");
     }
     config = defaults.with(settings);
     var unused = applyTo(PaxosNode.witness());
-    NodeId id = NodeId.of(settings.get("id", Values::integer).orElseThrow());
+    NodeId id =
+        settings
+            .get("id", Values::integer)
+            .map(NodeId::of)
+            .orElseGet(() -> FleetMembers.self(settings));
     members =
         settings
             .get("members", Members::parse)
             .or(() -> settings.get("join-as", it -> Members.of(List.of(Member.parse(id, it)))))
-            .orElseThrow();
+            .orElseGet(() -> FleetMembers.possible(settings));
     self =
         members
             .get(id)
@@ -79,6 +82,38 @@ public final class ServerOptions {
               + " must exceed 1MiB, max-command-bytes and four times batch-bytes; 9MiB is enough");
     }
     status = OperationsSettings.from(settings);
+  }
+
+  private void require(String... keys) {
+    for (String key : keys) {
+      if (!settings.has(key)) {
+        throw new IllegalArgumentException(
+            "--%s is missing; give it, or set PAXOS_%s"
+                .formatted(key.replace('.', '-'), key.replace('.', '_').toUpperCase(Locale.ROOT)));
+      }
+    }
+  }
+
+  private void checkFleet() {
+    String given =
+        settings.givenKeys().stream()
+            .filter(it -> it.startsWith("fleet."))
+            .findFirst()
+            .orElseThrow();
+    settings.refuse(
+        key ->
+            key.matches("id|members|join|join-as|existing")
+                || (key.equals("witness") && isWitness()),
+        "contradicts %s, because a fleet looks after its members itself; remove one of them"
+            .formatted(settings.nameOf(given)));
+    require("fleet.address", "fleet.self", "data");
+    if (settings.has("fleet.size") == settings.has("fleet.size-file")) {
+      throw new IllegalArgumentException("a fleet needs either --fleet-size or --fleet-size-file");
+    }
+  }
+
+  boolean isFleet() {
+    return settings.has("fleet");
   }
 
   private static Settings withStatusAddress(Settings settings) {
@@ -151,6 +186,22 @@ public final class ServerOptions {
     return isWitness() ? node.joins() : node;
   }
 
+  /**
+   * Returns the place of the node, which the caller closes after the node. In a fleet, this locks
+   * the data directory and listens for the other members.
+   */
+  public Placement place() throws IOException {
+    if (!isFleet()) {
+      return new Placement(
+          node -> applyTo(node).log(log).transport(newTransport()), Optional.empty());
+    }
+    PaxosHost.Builder builder = PaxosHost.builder().config(config).settings(withSegmentBytes());
+    String password = "tls.key-store-password"; // its file may be a pipe, which has been read
+    settings.secret(password).ifPresent(it -> builder.settings(Settings.of(Map.of(password, it))));
+    PaxosHost host = builder.start();
+    return new Placement(host.main(), Optional.of(host));
+  }
+
   /** Returns the settings. */
   public Settings settings() {
     return settings;
@@ -161,12 +212,12 @@ public final class ServerOptions {
     return config;
   }
 
-  /** Returns this node. */
+  /** Returns this node; in a fleet, its host. */
   public Member self() {
     return self;
   }
 
-  /** Returns the members that the node knows at its first start. */
+  /** Returns the members that the node knows at its first start; in a fleet, the possible hosts. */
   public Members members() {
     return members;
   }

@@ -155,6 +155,9 @@ public final class ServerProcess {
           .println("ready id=" + options.self().id() + " port=" + started.port() + page);
       commandLine.getOut().flush();
       return printError(started.failure().join(), FAILED);
+    } catch (IllegalArgumentException e) {
+      // A host checks the size of its fleet only when it starts.
+      return printError(message(e), options.isFleet() ? BAD_OPTIONS : CANNOT_START);
     }
   }
 

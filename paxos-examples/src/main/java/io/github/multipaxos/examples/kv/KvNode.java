@@ -230,6 +230,10 @@ public final class KvNode implements KvStore, AutoCloseable {
     return OperationsServer.start(node, options);
   }
 
+  PaxosNode<?, ?> paxos() {
+    return node;
+  }
+
   /** Returns the current status of the node. */
   public NodeStatus status() {
     return node.status();

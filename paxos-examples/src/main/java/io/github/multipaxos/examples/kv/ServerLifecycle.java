@@ -7,12 +7,14 @@ import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.examples.kv.resp.RespServer;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.Placement;
 import io.github.multipaxos.server.RunningServer;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerLifecycle implements RunningServer {
 
   private final CompletableFuture<String> failure = new CompletableFuture<>();
+  private final Placement place;
   private final KvNode node;
   private final RespServer server;
   private @Nullable OperationsServer statusPage;
@@ -29,8 +32,10 @@ final class ServerLifecycle implements RunningServer {
     KvNode start(NodeListener listener) throws IOException;
   }
 
-  private ServerLifecycle(NodeStart start, PaxosConfig config, ClientOptions clients)
+  private ServerLifecycle(
+      Placement place, NodeStart start, PaxosConfig config, ClientOptions clients)
       throws IOException {
+    this.place = place;
     node = start.start(this::onEvent);
     try {
       server = RespServer.start(clients, node, config);
@@ -46,23 +51,28 @@ final class ServerLifecycle implements RunningServer {
       KvNode.Settings settings, DurableLog log, Transport transport, ClientOptions clients)
       throws IOException {
     return new ServerLifecycle(
-        it -> KvNode.start(settings, log, transport, it), settings.config(), clients);
+        new Placement(node -> {}, Optional.empty()),
+        it -> KvNode.start(settings, log, transport, it),
+        settings.config(),
+        clients);
   }
 
   static ServerLifecycle start(ServerOptions options, ClientOptions clients) throws IOException {
-    return new ServerLifecycle(
-        listener ->
-            KvNode.start(
-                options.members(),
-                options.isWitness(),
-                it ->
-                    options
-                        .applyTo(it)
-                        .log(options.log())
-                        .transport(options.newTransport())
-                        .listener(listener)),
-        options.config(),
-        clients);
+    Placement place = options.place();
+    try {
+      return new ServerLifecycle(
+          place,
+          listener ->
+              KvNode.start(
+                  options.members(),
+                  options.isWitness(),
+                  place.options().andThen(it -> it.listener(listener))),
+          options.config(),
+          clients);
+    } catch (IOException | RuntimeException e) {
+      place.close();
+      throw e;
+    }
   }
 
   private void onEvent(NodeEvent event) {
@@ -73,7 +83,7 @@ final class ServerLifecycle implements RunningServer {
 
   @Override
   public synchronized URI serveStatus(OperationsOptions options) throws IOException {
-    OperationsServer started = node.serveStatus(options);
+    OperationsServer started = place.serveStatus(node.paxos(), options);
     statusPage = started;
     return started.page();
   }
@@ -100,6 +110,7 @@ final class ServerLifecycle implements RunningServer {
     closed = true;
     server.finish();
     node.close();
+    place.close();
     server.close();
     if (statusPage != null) {
       statusPage.close();

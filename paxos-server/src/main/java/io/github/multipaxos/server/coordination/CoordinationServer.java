@@ -1,7 +1,6 @@
 package io.github.multipaxos.server.coordination;
 
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.server.Flag;
 import io.github.multipaxos.server.ServerOptions;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,7 +46,7 @@ public final class CoordinationServer implements Callable<Integer> {
           Flag.of(
               "--advertise ADDRESSES",
               "serve.addresses",
-              "Where clients reach the members: id=host:port,id=host:port,... Default: the host of each member with --port; if members share a host, with a port that is as far from its port in --members as here."),
+              "Where clients reach the members: id=host:port,id=host:port,..., or in a fleet a template such as lock-{}.example.com:7101. Default: the host of each member with --port; if members share a host, with a port that is as far from its port in --members as here."),
           Flag.of(
               "--password-file FILE",
               "serve.password-file",
@@ -100,10 +98,8 @@ public final class CoordinationServer implements Callable<Integer> {
   /** Checks all options before anything touches the data directory. */
   static ServerProcess.Starter prepare(ServerOptions options) throws IOException {
     ClientPort clients = new ClientPort(options);
-    Consumer<PaxosNode.Builder<?, ?>> node =
-        it -> options.applyTo(it).log(options.log()).transport(options.newTransport());
     if (!options.isWitness()) {
-      return () -> RunningMember.start(node, clients);
+      return () -> RunningMember.start(options.place(), clients);
     }
     // No refusal, because all nodes of a cluster may share one file of options.
     options
@@ -112,6 +108,6 @@ public final class CoordinationServer implements Callable<Integer> {
             key -> key.matches("port|bind|serve\\..*"),
             "has no effect, because a witness serves no clients",
             LoggerFactory.getLogger(CoordinationServer.class)::warn);
-    return () -> RunningMember.witness(node);
+    return () -> RunningMember.witness(options.place());
   }
 }

@@ -11,16 +11,17 @@ import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.Placement;
 import io.github.multipaxos.server.RunningServer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops a member together with its port for clients and its status page. */
 final class RunningMember implements RunningServer {
 
+  private final Placement place;
   private final PaxosNode<?, ?> node;
   private final CompletableFuture<String> failure;
   private final @Nullable ClientServer clients; // null for a witness, as is the next
@@ -28,10 +29,12 @@ final class RunningMember implements RunningServer {
   private @Nullable OperationsServer statusPage;
 
   private RunningMember(
+      Placement place,
       PaxosNode<?, ?> node,
       CompletableFuture<String> failure,
       @Nullable ClientServer clients,
       @Nullable ServiceStatus status) {
+    this.place = place;
     this.node = node;
     this.failure = failure;
     this.clients = clients;
@@ -39,27 +42,30 @@ final class RunningMember implements RunningServer {
   }
 
   /** Starts the node, then the server for clients. */
-  static RunningMember start(Consumer<PaxosNode.Builder<?, ?>> node, ClientPort clients)
-      throws IOException {
+  static RunningMember start(Placement place, ClientPort clients) throws IOException {
     CompletableFuture<String> failure = new CompletableFuture<>();
-    Endpoint<Request, Reply, Event> endpoint =
-        CoordinationService.start(node.andThen(it -> it.listener(reportTo(failure))));
+    Endpoint<Request, Reply, Event> endpoint = null;
     try {
+      endpoint =
+          CoordinationService.start(place.options().andThen(it -> it.listener(reportTo(failure))));
       ClientServer server = clients.start(endpoint);
       return new RunningMember(
-          endpoint.node(), failure, server, new ServiceStatus(endpoint, server));
+          place, endpoint.node(), failure, server, new ServiceStatus(place, endpoint, server));
     } catch (IOException | RuntimeException e) {
-      endpoint.close();
+      if (endpoint != null) {
+        endpoint.close();
+      }
+      place.close();
       throw e;
     }
   }
 
   /** Starts a node that only votes, and so has nothing to offer to clients. */
-  static RunningMember witness(Consumer<PaxosNode.Builder<?, ?>> node) throws IOException {
+  static RunningMember witness(Placement place) throws IOException {
     CompletableFuture<String> failure = new CompletableFuture<>();
     PaxosNode.Builder<?, ?> builder = PaxosNode.witness().listener(reportTo(failure));
-    node.accept(builder);
-    return new RunningMember(builder.start(), failure, null, null);
+    place.options().accept(builder);
+    return new RunningMember(place, builder.start(), failure, null, null);
   }
 
   private static NodeListener reportTo(CompletableFuture<String> failure) {
@@ -77,7 +83,7 @@ final class RunningMember implements RunningServer {
 
   @Override
   public synchronized URI serveStatus(OperationsOptions options) throws IOException {
-    statusPage = status == null ? OperationsServer.start(node, options) : status.serve(options);
+    statusPage = status == null ? place.serveStatus(node, options) : status.serve(options);
     return statusPage.page();
   }
 
@@ -96,6 +102,7 @@ final class RunningMember implements RunningServer {
       status.close();
     }
     node.close();
+    place.close();
     if (statusPage != null) {
       statusPage.close();
       statusPage = null;

@@ -7,11 +7,14 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.operations.HostMetrics;
 import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.Placement;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -36,6 +39,7 @@ final class ServiceStatus implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  private final Placement place;
   private final Endpoint<Request, Reply, Event> endpoint;
   private final ClientServer server;
   private final PaxosClient<Request, Reply, Event> replica;
@@ -46,24 +50,28 @@ final class ServiceStatus implements AutoCloseable {
   // Read once for each scrape; no value if the replica did not answer.
   private volatile double sessions = Double.NaN;
 
-  ServiceStatus(Endpoint<Request, Reply, Event> endpoint, ClientServer server) {
+  ServiceStatus(Placement place, Endpoint<Request, Reply, Event> endpoint, ClientServer server) {
+    this.place = place;
     this.endpoint = endpoint;
     this.server = server;
     this.replica = endpoint.client();
     var identity = endpoint.node().status().identity();
-    this.tags =
-        new String[] {"cluster", identity.cluster().name(), "node", identity.node().toString()};
+    int node = place.host().map(PaxosHost::id).orElse(identity.node().value());
+    this.tags = new String[] {"cluster", identity.cluster().name(), "node", String.valueOf(node)};
   }
 
   /** Starts the status page, which the caller closes. */
   OperationsServer serve(OperationsOptions options) throws IOException {
-    NodeMetrics.bind(endpoint.node(), registry);
+    place
+        .host()
+        .ifPresentOrElse(
+            it -> HostMetrics.bind(it, registry),
+            () -> NodeMetrics.bind(endpoint.node(), registry));
     options
         .data()
         .ifPresent(it -> new DiskSpaceMetrics(it.toFile(), Tags.of(tags)).bindTo(registry));
     addMetrics();
-    OperationsServer page =
-        OperationsServer.start(endpoint.node(), options.withMetrics(this::scrape));
+    OperationsServer page = place.serveStatus(endpoint.node(), options.withMetrics(this::scrape));
     Coordination coordination = Coordination.over(replica);
     LockStatus.of(coordination).addTo(page).bindTo(registry, tags);
     InDoubtStatus.of(coordination).addTo(page).bindTo(registry, tags);

@@ -60,6 +60,25 @@ public final class Loopback {
   }
 
   /**
+   * Returns a value for the setting {@code fleet.address}, which gives the first hosts {@linkplain
+   * #freePort free ports}.
+   *
+   * @throws IllegalArgumentException unless the size is 1 to 10
+   * @throws UncheckedIOException if no port can be bound
+   */
+  public static String fleetAddress(int size) {
+    if (size < 1 || size > 10) {
+      throw new IllegalArgumentException("the size must be 1 to 10, was " + size);
+    }
+    while (true) {
+      int first = freePort();
+      if (first % 10 == 0 && IntStream.range(1, size).allMatch(it -> freePort() == first + it)) {
+        return HOST + ":" + first / 10 + "{}";
+      }
+    }
+  }
+
+  /**
    * Returns a TCP port that is not in use at the time of the call.
    *
    * @throws UncheckedIOException if no port can be bound
