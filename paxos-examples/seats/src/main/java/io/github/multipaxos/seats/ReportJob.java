@@ -3,7 +3,7 @@ package io.github.multipaxos.seats;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.client.PaxosClient;
-import org.springframework.beans.factory.annotation.Value;
+import io.github.multipaxos.host.PaxosHost;
 import org.springframework.stereotype.Component;
 
 /** Runs on one instance, and reports once a second with its fencing token. */
@@ -13,9 +13,9 @@ class ReportJob implements LeaderTask {
   private final PaxosClient<Command, Reply, Change> client;
   private final int instance;
 
-  ReportJob(PaxosClient<Command, Reply, Change> client, @Value("${paxos.id}") int instance) {
+  ReportJob(PaxosClient<Command, Reply, Change> client, PaxosHost host) {
     this.client = client;
-    this.instance = instance;
+    this.instance = host.id();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.github.multipaxos.seats;
 
-import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
@@ -64,7 +64,8 @@ class SeatsController {
 
   @GetMapping("/instance")
   Map<String, Object> instance() {
-    NodeStatus status = node.status();
-    return Map.of("isLeader", status.role() == Role.LEADER, "isReady", status.health().isReady());
+    NodeDetails details = node.details();
+    return Map.of(
+        "isLeader", details.status().role() == Role.LEADER, "isReady", details.health().isReady());
   }
 }

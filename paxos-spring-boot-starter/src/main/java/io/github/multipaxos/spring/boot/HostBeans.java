@@ -25,9 +25,10 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.util.function.ThrowingSupplier;
 
 /**
- * Declares the beans of a member with several groups: the host, and for each state machine {@code
- * BEAN.node}, or {@code BEAN.endpoint}, {@code BEAN.client} and perhaps {@code BEAN.replica}. A
- * group starts when its bean is created, so a state machine may inject the beans of another group.
+ * Declares the beans of a member with several groups or in a fleet: the host, and for each state
+ * machine {@code BEAN.node}, or {@code BEAN.endpoint}, {@code BEAN.client} and perhaps {@code
+ * BEAN.replica}. A group starts when its bean is created, so a state machine may inject the beans
+ * of another group.
  */
 final class HostBeans implements ImportBeanDefinitionRegistrar {
 
@@ -59,7 +60,13 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
         HOST,
         new RootBeanDefinition(PaxosHost.class),
         () -> new Declared(GROUPS, beans).get(Groups.class, HOST).startHost());
-    Declared.candidates(StateMachine.class, beans).forEach(this::addMachine);
+    if (settings.has("fleet")) {
+      add(
+          "paxosFleetRestart",
+          new RootBeanDefinition(FleetRestart.class),
+          () -> new FleetRestart(beans));
+    }
+    MemberKind.machines(settings, beans).forEach(this::addMachine);
     if (Layout.hasLocks(settings, beans)) {
       MemberKind.refuse(Coordination.class, "paxos.coordination", beans);
       String name = "paxosCoordination";

@@ -66,7 +66,7 @@ record Layout(List<Group> groups, Optional<Group> main) {
 
   static Layout of(Settings settings, ConfigurableListableBeanFactory beans) {
     List<Group> groups = new ArrayList<>();
-    Declared.candidates(StateMachine.class, beans).forEach(it -> groups.add(groupOf(it)));
+    MemberKind.machines(settings, beans).forEach(it -> groups.add(groupOf(it)));
     List<Group> own = List.copyOf(groups);
     if (hasLocks(settings, beans)) {
       groups.add(Group.named(LOCKS));

@@ -8,6 +8,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,11 +49,30 @@ enum MemberKind {
         || has(Replica.class, beans)) {
       return NONE;
     }
-    boolean isPlaced = properties.settings().has("id") || properties.isTestMember();
+    boolean isPlaced = isPlaced(properties.settings()) || properties.isTestMember();
     if (has(Coordination.class, beans) && (machines.isEmpty() || !isPlaced)) {
       return NONE;
     }
-    return machines.isEmpty() || onlyMachine(beans).isPresent() ? NODE : HOST;
+    boolean isAlone = machines.isEmpty() || onlyMachine(beans).isPresent();
+    return isAlone && !properties.settings().has("fleet") ? NODE : HOST;
+  }
+
+  /** Returns whether the properties say which member this is. */
+  static boolean isPlaced(Settings settings) {
+    return settings.has("id") || settings.has("fleet");
+  }
+
+  /**
+   * Returns the state machines that a {@link #HOST} runs. A member that is one only for its fleet
+   * runs what it would as a {@link #NODE}, so that a cluster can become a fleet.
+   */
+  static List<Declared> machines(Settings settings, ConfigurableListableBeanFactory beans) {
+    List<Declared> all = Declared.candidates(StateMachine.class, beans);
+    boolean hasGroups =
+        settings.has("main")
+            || settings.isOn("coordination")
+            || all.stream().anyMatch(it -> it.group().isPresent());
+    return hasGroups ? all : onlyMachine(beans).map(List::of).orElse(all);
   }
 
   /** Returns the state machine of a {@link #NODE}. Any others may be its parts. */

@@ -51,7 +51,7 @@ final class NodeSetup {
       throws IOException {
     settings()
         .refuse(
-            key -> key.matches("groups\\..*|generation|spread-leaders|new-in"),
+            key -> key.matches("groups\\..*|generation|lost|spread-leaders|new-in"),
             "is for a member with several groups; remove it, or set paxos.main=" + name);
     Layout layout = Layout.alone(name);
     Optional<Owners> owners = check(layout);
@@ -74,10 +74,10 @@ final class NodeSetup {
     if (test.isPresent()) {
       return Optional.empty();
     }
-    if (!settings().has("id")) {
+    if (!MemberKind.isPlaced(settings())) {
       throw new IllegalArgumentException(
           "paxos.id is missing; set paxos.id, paxos.members and paxos.data for a member, or"
-              + " paxos.servers for a remote client; a test needs only paxos.test-member=true");
+              + " paxos.fleet.* in place of the first two, or paxos.servers for a remote client; a test needs only paxos.test-member=true");
     }
     Optional<Path> data = has(DurableLog.class) ? Optional.empty() : settings().path("data");
     return data.isEmpty()
@@ -96,6 +96,11 @@ final class NodeSetup {
     }
     for (Class<?> part : List.of(DurableLog.class, Transport.class)) {
       if (has(part)) {
+        settings()
+            .refuse(
+                key -> key.startsWith("fleet."),
+                "cannot look after members that have their own %s; remove that bean, or paxos.fleet.*"
+                    .formatted(part.getSimpleName()));
         throw new IllegalStateException(
             "a %s bean serves one group, but this member is set up for several; remove the bean, and use the properties paxos.* in its place"
                 .formatted(part.getSimpleName()));

@@ -89,7 +89,8 @@ final class Owners {
     }
     for (String name : places.isEmpty() ? stored() : recorded(GROUP)) {
       if (layout.named(name).isEmpty() && hasDirectory(name)) {
-        abandon(name, directoryOf(name), cluster.isEmpty() && main.isPresent());
+        abandon(
+            name, directoryOf(name), cluster.isEmpty() && main.filter(this::mayBeNew).isPresent());
       }
     }
   }
@@ -191,7 +192,13 @@ final class Owners {
   }
 
   private boolean hasNewGroup() {
-    return layout.groups().stream().anyMatch(it -> !layout.isMain(it) && !hasDirectory(it.name()));
+    return layout.groups().stream()
+        .anyMatch(it -> !layout.isMain(it) && !hasDirectory(it.name()) && mayBeNew(it));
+  }
+
+  /** In a fleet, a group that has run here has no directory while it waits to join again. */
+  private boolean mayBeNew(Group group) {
+    return !settings.has("fleet") || !places.containsKey(group.name());
   }
 
   private boolean hasDirectory(String group) {
@@ -225,7 +232,7 @@ final class Owners {
         .toList();
   }
 
-  /** Notes a group whose log has been opened, so that this process has locked the directory. */
+  /** Notes a group that has been started, so that this process has locked the directory. */
   synchronized void note(Group group) {
     String place = layout.isMain(group) ? PaxosHost.MAIN : GROUP;
     if (recorded(place).contains(group.name())) {

@@ -39,8 +39,8 @@ final class TestMember implements AutoCloseable {
           .filter(
               key ->
                   key.matches(
-                      "id|members|join.*|existing|bootstrap|generation|data|listen|servers|trusted-network"
-                          + "|(tls|status|serve)\\..*|(client\\.)?(user|password.*|ssl-bundle)"))
+                      "id|members|join.*|existing|bootstrap|generation|lost|data|listen|servers|trusted-network"
+                          + "|(fleet|tls|status|serve)\\..*|(client\\.)?(user|password.*|ssl-bundle)"))
           .flatMap(key -> Stream.of(key, key.replaceFirst("^serve\\.(?=max|idle)", "")))
           .map(key -> key.replaceAll("[.-]", ""))
           .collect(Collectors.toUnmodifiableSet());
@@ -67,7 +67,8 @@ final class TestMember implements AutoCloseable {
   /** Returns whether a property has no effect, given the letters and digits of its key. */
   static boolean ignores(String letters) {
     String key = letters.replaceFirst("[0-9]+$", "");
-    return IGNORED.contains(key) || key.matches("groups.+(data|members|join|existing|generation)");
+    return IGNORED.contains(key)
+        || key.matches("groups.+(data|members|join|existing|generation|lost)");
   }
 
   void place(PaxosNode.Builder<?, ?> node, Settings given) {

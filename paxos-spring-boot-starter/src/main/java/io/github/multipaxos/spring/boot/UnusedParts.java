@@ -26,11 +26,13 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
       Declared.candidates(RecordMachine.class, beans).forEach(this::warnOfService);
     }
     if (!Declared.all(Groups.class, beans).isEmpty()) {
-      return;
-    }
-    if (!Declared.all(NodeSetup.class, beans).isEmpty()) {
+      List<Declared> running = MemberKind.machines(settings, beans);
+      if (running.size() == 1) {
+        warnOfOthers(running.get(0));
+      }
+    } else if (!Declared.all(NodeSetup.class, beans).isEmpty()) {
       MemberKind.onlyMachine(beans).ifPresent(this::warnOfOthers);
-    } else if (settings.has("id")) {
+    } else if (MemberKind.isPlaced(settings)) {
       reportOwnMember();
     }
   }
@@ -69,14 +71,15 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
     if (own.isEmpty()) {
       return; // a parent context has the member
     }
+    boolean isFleet = settings.has("fleet");
     if (!connection.isMember() && settings.has("data")) {
       throw new IllegalStateException(
-          "paxos.id and paxos.data ask for a member, but the Coordination bean %s takes the place of its lock service, and is only a client; remove the bean, or those properties"
-              .formatted(own.get(0)));
+          "%s and paxos.data ask for a member, but the Coordination bean %s takes the place of its lock service, and is only a client; remove the bean, or those properties"
+              .formatted(isFleet ? "paxos.fleet.*" : "paxos.id", own.get(0)));
     }
     warn(
-        "the starter runs no member, because the application has the bean %s; paxos.id, paxos.members and paxos.data have no effect unless that bean reads them. To run one beside it, set paxos.main"
-            .formatted(own.get(0)));
+        "the starter runs no member, because the application has the bean %s; %s and paxos.data have no effect unless that bean reads them. To run one beside it, set paxos.main"
+            .formatted(own.get(0), isFleet ? "paxos.fleet.*" : "paxos.id, paxos.members"));
   }
 
   private static void warn(String text) {
