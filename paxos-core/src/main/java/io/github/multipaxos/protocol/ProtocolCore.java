@@ -232,6 +232,11 @@ public final class ProtocolCore {
     return roles.elections().leader();
   }
 
+  /** Returns the tick at which this follower's election timeout expires. */
+  public long campaignTick() {
+    return roles.elections().campaignTick(retainedLog.isFarBehind());
+  }
+
   /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration configuration() {
     return epoch.configuration();

@@ -173,6 +173,11 @@ final class ElectionTimer {
     return !leader.equals(Ballot.NONE) && tick - lastContactTick >= electionTicks;
   }
 
+  /** Returns the tick at which the election timeout expires. */
+  long campaignTick() {
+    return campaignTick;
+  }
+
   /** Returns whether the election timeout has expired. */
   boolean isExpired(long tick) {
     return tick >= campaignTick;

@@ -418,6 +418,12 @@ public final class Elections {
     }
   }
 
+  /** Returns the tick at which a follower that hears nothing more times out (rule E3). */
+  public long campaignTick(boolean isFarBehind) {
+    boolean isLast = isFarBehind || placement.isIsolated();
+    return timer.campaignTick() + (isLast ? 2L * config.timing().electionTicks() : 0);
+  }
+
   /** Starts phase 1 (the real election) if a quorum has granted the pre-vote. */
   public void campaignIfSupported(Ballot promised, long chosenThrough) {
     if (proposer.isSupported() && !guard.refusesSelf(clock.tick())) {

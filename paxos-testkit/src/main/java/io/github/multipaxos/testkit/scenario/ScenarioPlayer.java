@@ -30,6 +30,10 @@ public final class ScenarioPlayer {
     }
   }
 
+  ScriptedCluster cluster() {
+    return run.cluster();
+  }
+
   /** Returns the present state of the cluster; an empty one before the first directive. */
   public ClusterView view() {
     ScriptedCluster cluster = run.latest();
