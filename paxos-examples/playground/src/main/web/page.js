@@ -33,7 +33,11 @@ function openLink() {
   const position = parseInt(parameters.get("step"), 10) || undefined;
   const index = Number(parameters.get("lesson")) - 1;
   const linked = Scenario.fromHash(hash);
-  if (linked) {
+  Free.setOpen(hash === "#free");
+  if (Free.isOpen) {
+    playback.pause();
+    at("mode").href = run ? runHash() + "&step=" + run.at : "#lesson=1";
+  } else if (linked) {
     openRun(linked, position || linked.steps.length);
   } else if (lessons[index]) {
     openLesson(index, position);
@@ -107,7 +111,7 @@ function paste(text) {
 /** Sets a text only if it differs, because screen readers announce every change of a live region. */
 function setText(id, text) {
   if (at(id).textContent !== text) {
-    at(id).textContent = text;
+    at(id).replaceChildren(...Values.paint(text).filter(Boolean));
   }
 }
 
@@ -116,7 +120,6 @@ function show(isAnimated = false) {
   const view = run.shown;
   const restoreFocus = saveFocus();
   ["problem", "action-error", "error", "copied"].forEach((id) => setText(id, ""));
-  Ballots.assignColours(run.results);
   showStory();
   const messages = Traffic.of(run, isValuesOnly());
   Slots.draw(at("slots"), view, run.before, isValuesOnly(), run.violation);
@@ -134,7 +137,7 @@ function show(isAnimated = false) {
 
 /** Returns a function that focuses the button that has replaced the focused one. */
 function saveFocus() {
-  const area = document.activeElement?.closest("#stage, #actions, #flight, #script");
+  const area = document.activeElement?.closest("#stage, .actions, #flight, #script");
   if (!area) {
     return () => {};
   }
@@ -147,7 +150,7 @@ function showStory() {
   const current = run.steps[run.at - 1];
   at("lesson").value = isInLesson() ? lesson : "";
   setText("title", run.title);
-  at("intro").replaceChildren(...(run.at <= 1 ? run.intro.map((text) => make("p", {}, text)) : []));
+  at("intro").replaceChildren(...(run.at <= 1 ? run.intro.map((text) => make("p", {}, ...Values.paint(text))) : []));
   setText("note", current ? current.note || describe(current.line, run.shown) : "");
   setText("count", `step ${run.at} of ${run.steps.length}`);
   at("omitted").hidden = !isValuesOnly();
@@ -190,7 +193,7 @@ function actions(view) {
   const [kind, number] = selected.split(" ");
   const close = make("button", { id: "deselect", title: "Back to the actions of the cluster (Esc)", onclick: () => select(selected) }, "Close");
   if (kind === "message" && view.messages[number]) {
-    return [make("h3", {}, Stage.label(view.messages[number])), ...messageActions(view.messages[number]), close];
+    return [make("h3", {}, ...Values.paint(Stage.label(view.messages[number]))), ...messageActions(view.messages[number]), close];
   }
   const node = view.nodes.find((it) => kind === "node" && it.id === Number(number));
   if (node) {
@@ -220,25 +223,28 @@ function nodeActions(view, node) {
   if (node.role === "down") {
     return [button("Restart", "restart " + node.id, { class: "main" })];
   }
-  const links = view.nodes.filter((other) => other.id !== node.id).map((other) => {
-    const isCut = view.cuts.includes(node.id + "->" + other.id);
-    return button(`${isCut ? "Repair" : "Cut"} link to ${other.id}`, `${isCut ? "heal" : "cut"} ${node.id} ${other.id}`);
-  });
   return [
     make("button", { class: "main", onclick: () => perform(`propose ${node.id} ${nextCommand()}`) }, "Propose a value"),
     node.role === "leader" ? null : button("Campaign", "campaign " + node.id),
     button(node.isStalled ? "Crash, and forget what is not synced" : "Crash", "crash " + node.id),
     node.isStalled ? button("Sync the disk", "sync " + node.id) : button("Stall the disk", "nosync " + node.id),
-    ...links,
+    ...linkActions(view, node).map((action) => button(...action)),
   ].filter(Boolean);
+}
+
+/** Returns the label and the directive that cut or repair each link of a node. */
+function linkActions(view, node) {
+  return view.nodes.filter((other) => other.id !== node.id).map((other) => {
+    const isCut = view.cuts.includes(node.id + "->" + other.id);
+    return [`${isCut ? "Repair" : "Cut"} link to ${other.id}`, `${isCut ? "heal" : "cut"} ${node.id} ${other.id}`];
+  });
 }
 
 /** Returns a value that no step has proposed yet. */
 function nextCommand() {
-  const names = ["red", "blue", "green", "gold", "pink", "teal", "grey", "plum"];
   const used = run.steps.slice(0, run.at).map((it) => it.line).join(" ");
   for (let i = 0; ; i++) {
-    const name = "x=" + names[i % names.length] + (i < names.length ? "" : Math.floor(i / names.length) + 1);
+    const name = Values.nth(i);
     if (!used.includes(name)) {
       return name;
     }
@@ -252,8 +258,8 @@ function flight(messages) {
   return messages.map((message) => make("li", {},
     make("button", {
       class: "line", "aria-pressed": String(selected === "message " + message.index), onclick: () => select("message " + message.index),
-    }, make("span", { class: "badge " + Ballots.colour(Stage.ballot(message)) }, `${message.from} → ${message.to}`),
-    ` ${message.kind} `, make("span", { class: "quiet" }, message.text + (message.isHeld ? " (delayed)" : ""))),
+    }, make("span", { class: "badge" }, `${message.from} → ${message.to}`),
+    ` ${message.kind} `, make("span", { class: "quiet" }, ...Values.paint(message.text), message.isHeld ? " (delayed)" : null)),
     message.isHeld ? button("Release", "release " + message.selection) : button("Deliver", "deliver " + message.selection)));
 }
 
@@ -295,6 +301,9 @@ at("resume").onclick = () => {
   openLesson(lesson, leftLessonAt);
   at("title").focus();
 };
+at("free-play").onclick = () => Free.setPlaying(!Free.isPlaying);
+at("free-again").onclick = () => Free.begin();
+at("speed").oninput = () => Free.showSpeed();
 at("lesson").onchange = (event) => openLesson(Number(event.target.value));
 at("copy-text").onclick = () => copy(Scenario.format(run.title, run.steps.slice(0, run.at), run.results), "scenario");
 at("copy-link").onclick = () => copy(location.href.split("#")[0] + runHash() + "&step=" + run.at, "link");
@@ -333,10 +342,11 @@ at("solve").onclick = () => {
   at("title").focus();
 };
 document.addEventListener("keydown", (event) => {
-  if (event.target.closest("input, select, .scroll") || event.altKey || event.ctrlKey || event.metaKey) {
+  if (event.target.closest("input:not([type=range]), select, .scroll") || event.altKey || event.ctrlKey || event.metaKey) {
     return;
   }
-  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", p: "play", P: "play", Escape: "deselect" }[event.key];
+  const move = (Free.isOpen ? { p: "free-play", P: "free-play", Escape: "free-deselect" }
+    : { ArrowRight: "next", ArrowLeft: "back", Home: "first", p: "play", P: "play", Escape: "deselect" })[event.key];
   if (move && at(move)) {
     event.preventDefault();
     at(move).click();
@@ -346,7 +356,7 @@ document.addEventListener("keydown", (event) => {
 lessons.forEach((text, index) => at("lesson").append(make("option", { value: index }, `${index + 1}. ${Scenario.parse(text).title}`)));
 at("lesson").append(make("option", { value: "", disabled: true, hidden: true }, "Your own run"));
 window.addEventListener("hashchange", openLink);
-window.addEventListener("resize", () => Stage.arrange(at("stage")));
+window.addEventListener("resize", () => (Free.isOpen ? Free.draw() : Stage.arrange(at("stage"))));
 document.addEventListener("visibilitychange", () => document.hidden && playback.pause());
 const isFirstVisit = location.hash === "";
 openLink();

@@ -31,7 +31,8 @@ const Slots = {
   table(view, before, isValuesOnly, conflict) {
     const votes = Slots.votes(view).filter((vote) => !isValuesOnly || vote.decree !== "[noop]");
     const slots = [...new Set(votes.map((vote) => vote.slot))].sort((a, b) => a - b).slice(-Slots.maxColumns);
-    const ballots = [...new Set(votes.map((vote) => vote.ballot))].filter(Boolean).sort(Ballots.compare).reverse();
+    const ballots = [...new Set(votes.filter((vote) => slots.includes(vote.slot)).map((vote) => vote.ballot))]
+      .filter(Boolean).sort(Ballots.compare).reverse();
     if (slots.length === 0) {
       return make("p", { class: "quiet" }, "No node has voted for a value yet.");
     }
@@ -40,13 +41,13 @@ const Slots = {
     const row = (name, cellOf) => make("tr", {}, make("th", { scope: "row" }, name), ...slots.map(cellOf));
     const head = make("tr", {}, make("td", {}),
         ...slots.map((slot, index) => make("th", { scope: "col" }, isValuesOnly ? "value " + (index + 1) : "slot " + slot)));
-    const rows = ballots.map((ballot) => row(make("span", { class: "badge " + Ballots.colour(ballot) }, "ballot " + ballot), (slot) => {
+    const rows = ballots.map((ballot) => row(make("span", { class: "badge" }, "ballot " + ballot), (slot) => {
       const [now, then] = [votes, earlier].map((among) => among.filter((vote) => vote.slot === slot && vote.ballot === ballot));
       return cell(JSON.stringify(now) !== JSON.stringify(then) && now.length > 0, ...Slots.tally(now, view));
     }));
     const applied = row(make("span", { class: "quiet" }, "applied by"), (slot) => {
       if (slot === conflict?.slot) {
-        return cell(true, ...conflict.lines.map((line) => make("span", { class: "applied conflict" }, line)));
+        return cell(true, ...conflict.lines.map((line) => make("span", { class: "applied conflict" }, ...Values.paint(line))));
       }
       const by = Slots.appliers(view, slot);
       return cell(by.some((id) => !Slots.appliers(before, slot).includes(id)),
@@ -62,14 +63,14 @@ const Slots = {
     }
     const { ballot, decree } = votes[votes.length - 1];
     const dots = [...new Map(votes.map((vote) => [vote.node, vote])).values()].map((vote) => make("i", {
-      class: "dot " + Ballots.colour(ballot) + (vote.isDurable ? "" : " volatile"),
+      class: "dot " + Values.colour(valueName(decree)) + (vote.isDurable ? "" : " volatile"),
       role: "img",
       title: `node ${vote.node}, ${vote.isDurable ? "on disk" : "only in memory"}`,
     }, String(vote.node)));
     const quorum = view.quorums.find((it) => it.epoch === Ballots.parts(ballot)[0]);
     const isChosen = quorum.votes.filter((id) => votes.some((vote) => vote.node === id && vote.isDurable)).length >= quorum.size;
     return [
-      make("span", { class: "decree" + (decree === "[noop]" ? " quiet" : ""), title: decree.slice(1, -1) }, valueName(decree),
+      make("span", { class: "decree" + (decree === "[noop]" ? " quiet" : ""), title: decree.slice(1, -1) }, ...Values.paint(valueName(decree)),
           isChosen ? make("b", { class: "chosen" }, "✓", make("span", { class: "wide" }, " chosen")) : null),
       make("span", { class: "dots" }, ...dots),
     ];

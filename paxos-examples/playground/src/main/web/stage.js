@@ -17,12 +17,18 @@ function make(name, attributes, ...children) {
   return element;
 }
 
-/** Replaces the children that differ, so that the browser need not lay out the others again. */
+/**
+ * Replaces the children that differ, so that the browser need not lay out the others again. The
+ * card of a node stays, so that it keeps the focus and a click that has begun.
+ */
 function update(parent, children) {
   const old = [...parent.children];
   children.forEach((child, index) => {
     if (!old[index]) {
       parent.append(child);
+    } else if (child.dataset.node && child.dataset.node === old[index].dataset.node) {
+      [...child.attributes].forEach(({ name, value }) => old[index].setAttribute(name, value));
+      update(old[index], [...child.children]);
     } else if (!old[index].isEqualNode(child)) {
       old[index].replaceWith(child);
     }
@@ -30,14 +36,7 @@ function update(parent, children) {
   old.slice(children.length).forEach((child) => child.remove());
 }
 
-/** Ballots in the order in which they were first seen determine colours. */
 const Ballots = {
-  colours: 6,
-  seen: [],
-  assignColours(views) {
-    const promised = new Set(views.flatMap((view) => view.nodes.map((node) => node.promised)));
-    Ballots.seen = [...promised].filter((ballot) => !Ballots.isNone(ballot));
-  },
   compare(a, b) {
     const [x, y] = [a, b].map(Ballots.parts);
     return x[0] - y[0] || x[1] - y[1] || x[2] - y[2];
@@ -49,10 +48,27 @@ const Ballots = {
   isNone(ballot) {
     return !ballot || Ballots.parts(ballot)[1] === 0;
   },
-  /** Returns the CSS class of a ballot's colour, which is the same for the whole run. */
-  colour(ballot) {
-    const index = Ballots.seen.indexOf(ballot);
-    return index < 0 ? "no-ballot" : "ballot-" + (index % Ballots.colours);
+};
+
+/** Colours belong to the values that name them. Every other value has the colour of the text around it, which has no hue. */
+const Values = {
+  colours: ["red", "blue", "green", "orange", "purple", "teal", "pink", "brown"], // each has a class in page.css
+
+  /** Returns a value of its own for each number from 0. */
+  nth(index) {
+    const round = Math.floor(index / Values.colours.length);
+    return "x=" + Values.colours[index % Values.colours.length] + (round === 0 ? "" : round + 1);
+  },
+
+  /** Returns the CSS class of a value such as x=red, red or x=Red2; "" if it has no colour. */
+  colour(value) {
+    const name = /^(?:\w+=)?([a-z]+)\d*$/i.exec(value)?.[1].toLowerCase();
+    return Values.colours.includes(name) ? name : "";
+  },
+
+  /** Returns a text as pieces, in which the values have their colours. */
+  paint(text) {
+    return text.split(/([\w=-]+)/).map((word) => (Values.colour(word) ? make("span", { class: Values.colour(word) }, word) : word));
   },
 };
 
@@ -78,7 +94,8 @@ const Stage = {
 
   /**
    * Draws a scene: the "view" of the cluster, the "messages" of Traffic, the "requests" of Client,
-   * whether it "isInLesson", "isValuesOnly" and "isAnimated", and what is "selected".
+   * whether it "isInLesson", "isValuesOnly" and "isAnimated", and what is "selected". If it has a
+   * function "footer", that ends the card of each node.
    */
   draw(stage, scene, select) {
     const { view, messages } = scene;
@@ -147,19 +164,25 @@ const Stage = {
   links(view, places, requests) {
     const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
     svg.setAttribute("aria-hidden", "true");
-    svg.setAttribute("viewBox", "0 0 100 100");
-    svg.setAttribute("preserveAspectRatio", "none");
-    const draw = (from, to, className) => {
-      const line = document.createElementNS("http://www.w3.org/2000/svg", "line");
-      Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y, class: className }).forEach((it) => line.setAttribute(...it));
-      svg.append(line);
+    const add = (name, className, percents) => {
+      const element = svg.appendChild(document.createElementNS(svg.namespaceURI, name));
+      element.setAttribute("class", className);
+      Object.entries(percents).forEach(([key, value]) => element.setAttribute(key, value + "%"));
+      return element;
     };
+    const draw = (from, to, className) => add("line", className, { x1: from.x, y1: from.y, x2: to.x, y2: to.y });
+    const marks = [];
     view.nodes.forEach((from) => {
       view.nodes.filter((to) => to.id > from.id).forEach((to) => {
+        const [a, b] = [places[from.id], places[to.id]];
         const cuts = [from.id + "->" + to.id, to.id + "->" + from.id].filter((it) => view.cuts.includes(it));
-        draw(places[from.id], places[to.id], ["link", "half-cut", "cut"][cuts.length]);
+        draw(a, b, [from.role === "down" || to.role === "down" ? "idle" : "link", "half-cut", "cut"][cuts.length]);
+        if (cuts.length > 0) {
+          marks.push({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, text: cuts.length === 1 ? "✕ " + cuts[0].replace("->", "→") : "✕" });
+        }
       });
     });
+    marks.forEach(({ x, y, text }) => add("text", "cut", { x, y }).append(text));
     requests.filter((it) => it.state === "waiting").forEach((it) => draw(Stage.clientPlace, places[it.node], "request"));
     return svg;
   },
@@ -175,7 +198,7 @@ const Stage = {
       make("span", { class: "name" }, new Set(requests.map((it) => it.node)).size > 1 ? "Clients" : "Client"),
       requests.length === 0 ? make("span", { class: "fact" }, "no request yet") : null,
       ...requests.slice(-3).map((it) => make("span", { class: "fact " + it.state, title: `Node ${it.node} ${titles[it.state]}` },
-        make("b", {}, it.text), " ", make("span", {}, it.state, it.state === "waiting" ? make("span", { class: "wide" }, " for node " + it.node) : null))));
+        make("b", {}, ...Values.paint(it.text)), " ", make("span", {}, it.state, it.state === "waiting" ? make("span", { class: "wide" }, " for node " + it.node) : null))));
   },
 
   /** Says who leads, and who only believes to. */
@@ -194,7 +217,7 @@ const Stage = {
     return bySlot.find((entry) => entry.decree !== "[noop]") || (isValuesOnly ? undefined : bySlot[0]);
   },
 
-  node({ view, isValuesOnly, selected }, node, place, select) {
+  node({ view, isValuesOnly, selected, footer }, node, place, select) {
     const isUp = node.role !== "down";
     const role = Stage.role(view, node);
     const unsynced = node.entries.filter((entry) => !entry.isDurable).length;
@@ -203,8 +226,10 @@ const Stage = {
     const [epoch] = Ballots.parts(promised);
     const accepted = Stage.latest(node.entries.filter((entry) => entry.ballot), isValuesOnly);
     const applied = Stage.latest(node.entries.filter((entry) => isUp && entry.slot <= node.chosenThrough), isValuesOnly);
-    const fact = (name, title, className, ...value) => make("span", { class: "fact", title },
-        make("span", {}, name), " ", make("b", { class: className }, ...value));
+    const fact = (name, title, ...value) => make("span", { class: "fact", title },
+        make("span", {}, name), " ", make("b", {}, ...value));
+    const value = (entry) => Values.paint(entry ? valueName(entry.decree) : "–");
+    const isInSnapshot = isUp && !applied && !isValuesOnly && node.chosenThrough > 0;
     return make("button", {
       class: "node " + node.role + (role.startsWith("thinks") ? " deposed" : ""),
       style: `left:${place.x}%;top:${place.y}%`,
@@ -213,15 +238,16 @@ const Stage = {
       onclick: () => select("node " + node.id),
     },
     make("span", { class: "name" }, make("i", {}, String(node.id)), " ", role),
-    fact("promised", "This node ignores all lower ballots", Ballots.colour(promised),
+    fact("promised", "This node ignores all lower ballots",
         ...(Ballots.isNone(promised) ? [epoch > 0 ? "epoch " + epoch : "–"] : [make("span", { class: "wide" }, "ballot "), promised])),
-    fact("accepted", "The latest value that this node has voted for", Ballots.colour(accepted?.ballot), accepted ? valueName(accepted.decree) : "–"),
+    fact("accepted", "The latest value that this node has voted for", ...value(accepted)),
     make("span", { class: "where wide" }, accepted ? `in ballot ${accepted.ballot}${isValuesOnly ? "" : ", slot " + accepted.slot}` : ""),
-    fact("applied", "The latest value that this node knows to be chosen, and has executed", applied ? "value" : "", applied ? valueName(applied.decree) : "–"),
+    fact("applied", "The latest value that this node knows to be chosen, and has executed", ...(isInSnapshot ? ["snapshot"] : value(applied))),
     unreachable.length > 0 ? make("span", { class: "spoken" }, "links cut to " + unreachable.join(", ")) : null,
     isUp && node.isStalled ? make("span", { class: "warning" }, unsynced > 0 ? "vote not on disk" : "disk stalls") : null,
     isUp && Ballots.compare(promised, node.promisedOnDisk) > 0 && !Ballots.isNone(promised) && unsynced === 0
-      ? make("span", { class: "warning" }, "promise not saved") : null);
+      ? make("span", { class: "warning" }, "promise not saved") : null,
+    footer?.(node));
   },
 
   /** Returns what fits on a small label. */
@@ -251,14 +277,14 @@ const Stage = {
       moving: isAnimated && (message.isNew || !isFlying),
     };
     return make(isFlying ? "button" : "span", {
-      class: ["message", message.fate, Ballots.colour(Stage.ballot(message)), ...Object.keys(classes).filter((it) => classes[it])].join(" "),
+      class: ["message", message.fate, ...Object.keys(classes).filter((it) => classes[it])].join(" "),
       "data-from": message.from,
       "data-to": message.to,
       "data-index": message.index,
       title: `${message.from} to ${message.to}${isFlying ? "" : ", " + message.fate}: ${message.kind} ${message.text}`,
       "aria-pressed": isFlying ? String(selected === "message " + message.index) : null,
       onclick: () => isFlying && select("message " + message.index),
-    }, make("span", { class: "label" }, make("b", {}, `${message.from}→${message.to}`), " ", Stage.label(message, isValuesOnly)),
+    }, make("span", { class: "label" }, make("b", {}, `${message.from}→${message.to}`), " ", ...Values.paint(Stage.label(message, isValuesOnly))),
     isFlying ? null : make("i", {}, " " + message.fate));
   },
 };

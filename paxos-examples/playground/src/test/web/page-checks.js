@@ -247,9 +247,47 @@ const checks = {
     expectText("stage", "Promise, voted x=red");
   },
 
-  givesSuccessiveBallotsDifferentColours() {
-    visit("#run=cluster+nodes=1,2,3+leader=3;elect+1");
-    expect(Ballots.colour("1.3") !== Ballots.colour("2.1"), "1.3 and 2.1 have one colour");
+  drawsAValueInTheColourThatItNamesOrInNone() {
+    const hue = (element) => {
+      const [red, green, blue] = getComputedStyle(element).color.match(/\d+/g).map(Number);
+      return Math.max(red, green, blue) - Math.min(red, green, blue) < 30 ? "none" : red > blue ? "red" : "blue";
+    };
+    const split = CLUSTER.replace("3", "3,4") + "+broken=majority;cut+1,2+3,4;propose+1+x=blue;propose+1+x=yellow";
+    for (const hash of ["#lesson=2&step=9", split, split + ";stabilize;elect+3"]) {
+      visit(hash);
+      for (const element of all(".screen *")) {
+        const own = element.matches(".dot") ? element.closest("td").textContent
+          : [...element.childNodes].filter((it) => it.nodeType === Node.TEXT_NODE).map((it) => it.data).join("");
+        const name = /x=(red|blue|yellow)/.exec(own)?.[1].replace("yellow", "none");
+        expect(!name || hue(element) === name, `"${own}" is ${hue(element)} in ${hash}`);
+      }
+    }
+    expectTexts("#stage text", "✕; ✕; ✕; ✕");
+  },
+
+  runsFreelyUntilItIsPaused() {
+    const pass = (seconds) => Free.pass(1000 * seconds);
+    visit("#free");
+    expectText("free-status", "No node leads");
+    const ticks = Math.min(...all(".timer b").map((it) => parseInt(it.textContent, 10)));
+    at("speed").value = 2;
+    pass(ticks / 16);
+    expectTexts(".packet:first-child", "Pre-vote?");
+    pass(10);
+    const first = Free.leader().id;
+    const card = all("#free-run .node")[first % 5];
+    press(`#free-run [data-node='${first}']`);
+    press(`#free-actions [title='crash ${first}']`);
+    press("#free-deselect");
+    press("#free-actions button");
+    card.focus();
+    pass(12);
+    expect(Free.leader().id !== first && document.activeElement === card, "no new leader, or the focus is lost");
+    expectText("free-stage", "x=red done");
+    card.dispatchEvent(new KeyboardEvent("keydown", { key: "p", bubbles: true }));
+    expectText("free-play", "Play");
+    visit("#lesson=1");
+    expect(at("free-run").offsetHeight === 0 && all(".node").length === 3, "the lesson is not back");
   },
 };
 

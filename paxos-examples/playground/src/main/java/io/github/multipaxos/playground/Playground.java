@@ -1,16 +1,20 @@
 package io.github.multipaxos.playground;
 
+import io.github.multipaxos.testkit.scenario.FreeRun;
 import io.github.multipaxos.testkit.scenario.Scenario;
 import io.github.multipaxos.testkit.scenario.ScenarioException;
 import io.github.multipaxos.testkit.scenario.ScenarioFailure;
 import io.github.multipaxos.testkit.scenario.ScenarioPlayer;
+import java.util.ArrayList;
 import java.util.List;
 import org.teavm.jso.JSExport;
 
-/** The functions that the page calls. There is one cluster at a time. */
+/** The functions that the page calls. There is one scripted cluster, and one that runs freely. */
 public final class Playground {
 
   private static ScenarioPlayer player = new ScenarioPlayer();
+
+  private static FreeRun free = new FreeRun();
 
   private Playground() {}
 
@@ -35,6 +39,28 @@ public final class Playground {
     } catch (ScenarioException | ScenarioFailure e) {
       return ViewJson.ofError(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Replaces the cluster that runs freely with a new one. */
+  @JSExport
+  public static void beginFree() {
+    free = new FreeRun();
+  }
+
+  /** Lets ticks pass in the cluster that runs freely. Returns the output and its state as JSON. */
+  @JSExport
+  public static String advanceFree(int ticks) {
+    List<String> output = new ArrayList<>();
+    for (int i = 0; i < ticks; i++) {
+      output.addAll(free.tick());
+    }
+    return ViewJson.of(output, free);
+  }
+
+  /** Carries out a directive in that cluster. Returns the output and its state as JSON. */
+  @JSExport
+  public static String performFree(String directive) {
+    return ViewJson.of(free.perform(directive), free);
   }
 
   /** Runs a scenario file. Returns the text with the actual output. */

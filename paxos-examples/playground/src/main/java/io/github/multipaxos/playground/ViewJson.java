@@ -6,6 +6,7 @@ import static io.github.multipaxos.playground.JsonText.object;
 import static io.github.multipaxos.playground.JsonText.text;
 
 import io.github.multipaxos.testkit.scenario.ClusterView;
+import io.github.multipaxos.testkit.scenario.FreeRun;
 import io.github.multipaxos.testkit.scenario.MembersView;
 import java.util.List;
 
@@ -24,6 +25,13 @@ final class ViewJson {
         member("cuts", array(view.cuts(), JsonText::text)));
   }
 
+  static String of(List<String> output, FreeRun run) {
+    return object(
+        member("view", of(output, run.view(), run.members())),
+        member("flights", array(run.flights(), ViewJson::flight)),
+        member("timers", array(run.timers(), ViewJson::timer)));
+  }
+
   static String ofError(String message) {
     return object(member("error", text(message)));
   }
@@ -38,6 +46,14 @@ final class ViewJson {
         member("chosenThrough", node.chosenThrough()),
         member("isStalled", node.isStalled()),
         member("entries", array(node.entries(), ViewJson::entry)));
+  }
+
+  private static String flight(FreeRun.Flight flight) {
+    return object(member("age", flight.age()), member("ticks", flight.ticks()));
+  }
+
+  private static String timer(FreeRun.Timer timer) {
+    return object(member("id", timer.id()), member("ticksLeft", timer.ticksLeft()));
   }
 
   private static String standing(MembersView.Standing standing) {
