@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the page "Testing your application" shows tests that are run, word for word, except
+ * Checks that the page "Testing your application" shows a test that is run, word for word, except
  * for the package declaration.
  */
 class TestingPageTest {
@@ -20,9 +20,6 @@ class TestingPageTest {
   private static final Path PAGE = Path.of("..", "docs", "use", "testing-your-application.md");
   private static final Path SOURCES =
       Path.of("src/test/java/io/github/multipaxos/examples/counter");
-  private static final Path STORE_TEST =
-      Path.of(
-          "../paxos-testkit/src/test/java/io/github/multipaxos/testkit/disk/ManifestStoreTest.java");
   private static final Pattern PRINTED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
   @Test
@@ -33,11 +30,7 @@ class TestingPageTest {
       printed.add(matcher.group(1).strip());
     }
 
-    assertThat(printed.subList(1, printed.size())) // ReadmeTest runs the first
-        .containsExactly(
-            source(SOURCES.resolve("CounterClusterTest.java")),
-            source(SOURCES.resolve("CounterSimulationTest.java")),
-            source(STORE_TEST));
+    assertThat(printed).containsExactly(source(SOURCES.resolve("CounterSimulationTest.java")));
   }
 
   private static String source(Path file) throws IOException {

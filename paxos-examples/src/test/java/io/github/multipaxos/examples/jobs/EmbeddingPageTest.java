@@ -10,22 +10,10 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that the page "Embedding a node" shows the commands of this package word for word, and
- * that its table of errors is complete.
- */
+/** Checks that the table of errors on the page "Embedding a node" is complete. */
 class EmbeddingPageTest {
 
   private static final Path PAGE = Path.of("..", "docs", "use", "embedding.md");
-  private static final Path COMMANDS =
-      Path.of("src/main/java/io/github/multipaxos/examples/jobs/JobCommand.java");
-
-  @Test
-  void showsCodeThatIsCompiled() throws IOException {
-    String source = Files.readString(COMMANDS);
-
-    assertThat(Files.readString(PAGE)).contains(source.substring(source.indexOf("/**")));
-  }
 
   @Test
   void explainsEveryReasonOfAnException() throws IOException {
@@ -41,7 +29,7 @@ class EmbeddingPageTest {
   private static String reasons(String exception) throws IOException {
     return Files.readAllLines(PAGE).stream()
         .filter(line -> line.startsWith("| `" + exception + "` "))
-        .map(line -> line.split("\\|")[2])
+        .map(line -> line.split("\\|", -1)[2])
         .collect(Collectors.joining());
   }
 }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** The class that the README shows, with free ports in place of its own, and its processes. */
@@ -49,9 +49,17 @@ final class QuickStart implements AutoCloseable {
   }
 
   static String block(String page, String language) throws IOException {
-    String readme = Files.readString(root().resolve(page));
-    Matcher blocks = Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL).matcher(readme);
-    return blocks.results().filter(it -> it.group(1).equals(language)).toList().get(0).group(2);
+    return blocks(page, language).get(0);
+  }
+
+  static List<String> blocks(String page, String language) throws IOException {
+    String text = Files.readString(root().resolve(page));
+    Matcher blocks = Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL).matcher(text);
+    return blocks
+        .results()
+        .filter(it -> it.group(1).equals(language))
+        .map(it -> it.group(2))
+        .toList();
   }
 
   /** Lengthens the timeout of operations, so that the speed of the machine does not matter. */
@@ -69,16 +77,17 @@ final class QuickStart implements AutoCloseable {
 
   /** Compiles the class into its directory, with the class path of the test. */
   void compile() {
-    compile("Bank.java");
+    compile(directory, "Bank.java");
   }
 
-  void compile(String file) {
+  static void compile(Path directory, String... files) {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    String source = directory.resolve(file).toString();
-    String classPath = System.getProperty("java.class.path") + File.pathSeparator + directory;
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+    Stream.of(files).forEach(it -> arguments.add(directory.resolve(it).toString()));
     int failed =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, null, errors, "-proc:none", "-cp", classPath, source);
+            .run(null, null, errors, arguments.toArray(String[]::new));
     assertThat(failed).as(errors.toString(StandardCharsets.UTF_8)).isZero();
   }
 
@@ -120,7 +129,8 @@ final class QuickStart implements AutoCloseable {
             () ->
                 outputs().split("balances: ", -1).length > 3
                     || !processes.stream().allMatch(Process::isAlive));
-    assertThat(outputs()).contains("deposited 5, now 5", "now 10", "now 15", "balances: {ann=15}");
+    assertThat(outputs()).contains("deposited 5, now 5", "now 10");
+    assertThat(outputs()).contains(block("text").lines().toList());
     assertThat(processes).allMatch(Process::isAlive);
   }
 

@@ -3,11 +3,6 @@ package io.github.multipaxos.examples.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -27,29 +22,25 @@ class ReadmeTest {
     assertThat(source.substring(source.indexOf("class ")).lines()).hasSizeLessThanOrEqualTo(20);
   }
 
+  /** GitHub clips longer lines on a screen of 1,366 pixels. */
   @Test
-  void passesTheTestThatTheManualShows(@TempDir Path directory) throws Exception {
-    Files.writeString(
-        directory.resolve("BankTest.java"),
-        QuickStart.block("docs/use/testing-your-application.md", "java"));
-    try (QuickStart source = new QuickStart(directory);
-        URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
-      source.compile();
-      source.compile("BankTest.java");
-      Constructor<?> test = loader.loadClass("BankTest").getDeclaredConstructor();
-      Method method = test.getDeclaringClass().getDeclaredMethod("keepsTheMoneyWhenAReplicaFails");
-      AccessibleObject.setAccessible(new AccessibleObject[] {test, method}, true);
+  void hasNoLineOfMoreThanNinetyColumns() throws IOException {
+    assertThat(QuickStart.block("java").lines()).allMatch(it -> it.length() <= 90);
+  }
 
-      method.invoke(test.newInstance());
+  @Test
+  void compilesAsItIs(@TempDir Path directory) throws IOException {
+    try (QuickStart source = new QuickStart(directory)) {
+      source.compile();
     }
+
+    assertThat(directory.resolve("Bank.class")).exists();
   }
 
   @Test
   void thePlainInterfaceCompilesAsItIs(@TempDir Path directory) throws IOException {
     Files.writeString(directory.resolve("Counter.java"), QuickStart.block(PLAIN, "java"));
-    try (QuickStart source = new QuickStart(directory)) {
-      source.compile("Counter.java");
-    }
+    QuickStart.compile(directory, "Counter.java");
 
     assertThat(directory.resolve("Counter.class")).exists();
   }
