@@ -43,6 +43,9 @@ class NamedSettingsTest {
 
   private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"");
 
+  /** Helm has an option {@code --set} too, which names values of the chart. */
+  private static final String HELM_VALUES = "(?m)^helm .*|--set env\\.";
+
   /** A word that looks like a limit or a time, follows an advice, or is given as a key. */
   private static final Pattern SETTING =
       Pattern.compile(
@@ -75,7 +78,7 @@ class NamedSettingsTest {
         String text = Files.readString(file);
         Stream<String> prose =
             file.toString().endsWith(".md")
-                ? Stream.of(text.replaceAll("(?s)```java.*?```", ""))
+                ? Stream.of(text.replaceAll("(?s)```java.*?```", "").replaceAll(HELM_VALUES, ""))
                 : LITERAL
                     .matcher(text)
                     .results()
