@@ -57,6 +57,9 @@ public final class DivergenceDetector {
 
   private boolean isReported;
 
+  /** Whether the basis of this node's digest has changed, as only that of a sample does. */
+  private boolean isSampled;
+
   /**
    * The tick from which the shutdown timeout for conflicting state hashes counts. The timeout
    * restarts in every tick in which there is no conflict, or a reachable voter can still break the
@@ -73,6 +76,10 @@ public final class DivergenceDetector {
 
   /** Records the hash of this node's own state, and compares it with the hash of the majority. */
   public void onHashed(StateHash hash) {
+    isSampled |=
+        HashPart.COMMANDS.isIn(newest)
+            && HashPart.DIGEST.isIn(hash)
+            && !HashPart.DIGEST.isComparable(hash, new StateHash(hash.slot(), newest.basis(), 0));
     newest = hash.slot() >= newest.slot() ? hash : newest; // rule L18 may have one ahead
     own.put(hash.slot(), hash);
     trim(own);
@@ -153,10 +160,10 @@ public final class DivergenceDetector {
   /**
    * Shuts this node down if it has collected conflicting state hashes as the leader, and the
    * conflict cannot be resolved. Called on every tick. The leader continues as long as a reachable
-   * replica has yet to report its hash. Once all reachable replicas have reported and no hash has a
-   * majority, the leader shuts down after two election timeouts: its own state may lack
-   * acknowledged commands, so reads could return wrong results. A divergence that lasts for one
-   * election timeout is reported once.
+   * replica has yet to report its hash, or lacks the sample that is in dispute. Once all reachable
+   * replicas have reported and no hash has a majority, the leader shuts down after two election
+   * timeouts: its own state may lack acknowledged commands, so reads could return wrong results. A
+   * divergence that lasts for one election timeout is reported once.
    *
    * @param isActive returns whether a voter is reachable
    */
@@ -185,8 +192,18 @@ public final class DivergenceDetector {
 
   private boolean canBeDecided(Predicate<NodeId> isActive) {
     return membership.leaders().stream()
-        .filter(voter -> !undecided.containsKey(voter))
+        .filter(voter -> !undecided.containsKey(voter) || lacksSample(undecided.get(voter)))
         .anyMatch(voter -> voter.equals(self) || isActive.test(voter));
+  }
+
+  /**
+   * Returns whether a replica takes no side only until the next sample. A leader that has just been
+   * restored has no digest yet, and so cannot know whether the others are samples.
+   */
+  private boolean lacksSample(StateHash hash) {
+    return (isSampled || !HashPart.DIGEST.isIn(newest))
+        && disputed.equals(EnumSet.of(HashPart.DIGEST))
+        && undecided.values().stream().allMatch(other -> differing(hash, other).isEmpty());
   }
 
   private boolean isMajority(SortedMap<NodeId, StateHash> hashes, Predicate<StateHash> which) {

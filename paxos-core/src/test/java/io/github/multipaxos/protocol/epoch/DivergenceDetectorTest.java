@@ -238,4 +238,49 @@ class DivergenceDetectorTest {
     leader.onReported(NODE_3, new StateHash(64, 4, 11)); // three releases at once
     assertThat(leader.agreed()).isEqualTo(StateHash.NONE);
   }
+
+  /** Returns a hash with the digest of a sample, or for the sample 0 with none. */
+  private static StateHash sampled(long slot, long sample, long digest) {
+    StateHash hash = HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, -1);
+    return sample == 0 ? hash : HashPart.DIGEST.addTo(hash, sample << 33, digest << 24);
+  }
+
+  @Test
+  void waitsForAReachableReplicaThatLacksTheSampleInDispute() {
+    states.onHashed(sampled(64, 1, 1));
+    states.onHashed(sampled(128, 2, 1));
+    states.onReported(NODE_2, sampled(128, 2, 9));
+    states.onReported(NODE_3, sampled(128, 3, 1));
+
+    states.onTick(100L * ELECTION_TICKS, node -> true);
+
+    assertThat(outbox.drain().notices())
+        .hasExactlyElementsOfTypes(MachineNotice.StatesDiffer.class);
+    assertThatThrownBy(() -> states.onTick(102L * ELECTION_TICKS, NODE_2::equals))
+        .hasMessageContaining("no majority can be reached");
+  }
+
+  @Test
+  void waitsForItsOwnFirstSampleAndThenDecides() {
+    states.onHashed(sampled(64, 0, 0));
+    states.onReported(NODE_2, sampled(64, 1, 9));
+    states.onReported(NODE_3, sampled(64, 1, 1));
+    states.onTick(100L * ELECTION_TICKS, node -> true);
+
+    states.onHashed(sampled(128, 2, 1));
+    states.onReported(NODE_3, sampled(128, 2, 1));
+
+    assertThat(states.agreed()).isEqualTo(sampled(128, 2, 1));
+  }
+
+  @Test
+  void waitsForNoReplicaWhoseReleaseHasAnotherDigest() {
+    states.onHashed(sampled(64, 1, 1));
+    states.onHashed(sampled(128, 1, 1));
+    states.onReported(NODE_2, sampled(128, 1, 9));
+    states.onReported(NODE_3, sampled(128, 2, 1));
+
+    assertThatThrownBy(() -> states.onTick(2L * ELECTION_TICKS, node -> true))
+        .hasMessageContaining("no majority can be reached");
+  }
 }
