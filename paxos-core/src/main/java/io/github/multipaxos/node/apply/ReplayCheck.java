@@ -26,6 +26,9 @@ public final class ReplayCheck {
   private final StateHash expected;
   private StateHash stored; // used by the protocol thread only
 
+  /** This process may be the wrong application, so its hashes must not replace the stored one. */
+  private volatile boolean isContradicted;
+
   ReplayCheck(@Nullable LocalFacts facts) {
     this.facts = facts;
     expected =
@@ -52,7 +55,7 @@ public final class ReplayCheck {
   public boolean remember(StateHash agreed) {
     boolean isNew = agreed.slot() >= stored.slot() && !agreed.equals(stored);
     boolean showsState = HashPart.DIGEST.isIn(agreed) || HashPart.RESULTS.isIn(agreed);
-    if (facts == null || !isNew || !showsState) {
+    if (facts == null || !isNew || !showsState || isContradicted) {
       return false;
     }
     stored = agreed;
@@ -83,6 +86,7 @@ public final class ReplayCheck {
     if (differing.isEmpty() || differing.contains(HashPart.COMMANDS)) { // an accepted skip
       return;
     }
+    isContradicted = true;
     String problem =
         "the replay of the log gives another state: at slot "
             + own.slot()

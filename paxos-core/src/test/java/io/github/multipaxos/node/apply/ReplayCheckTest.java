@@ -1,0 +1,50 @@
+package io.github.multipaxos.node.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.spi.LocalFacts;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Rule L10, on a sole replica. */
+class ReplayCheckTest {
+
+  private final Map<String, byte[]> stored = new HashMap<>();
+  private final LocalFacts facts =
+      new LocalFacts() {
+        @Override
+        public Optional<byte[]> get(String name) {
+          return Optional.ofNullable(stored.get(name));
+        }
+
+        @Override
+        public void put(String name, byte[] value) {
+          stored.put(name, value);
+        }
+      };
+
+  private static StateHash hash(long slot, long digest) {
+    StateHash commands = HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, -1);
+    return HashPart.DIGEST.addTo(commands, 0, digest << 24);
+  }
+
+  private StateHash storedAfterAStartWith(long digest) throws StateMachineFailure {
+    ReplayCheck start = new ReplayCheck(facts);
+    start.check(hash(2, digest), /* hasPeers= */ false);
+    start.remember(hash(4, digest));
+    return new ReplayCheck(facts).expected();
+  }
+
+  @Test
+  void storesNoHashOfAnApplicationWhoseReplayHasDiffered() throws StateMachineFailure {
+    new ReplayCheck(facts).remember(hash(2, 1));
+
+    assertThat(storedAfterAStartWith(9)).isEqualTo(hash(2, 1));
+    assertThat(storedAfterAStartWith(1)).isEqualTo(hash(4, 1));
+  }
+}
