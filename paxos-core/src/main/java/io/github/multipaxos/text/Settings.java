@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,7 +120,18 @@ public final class Settings {
    *     values
    */
   public static Settings of(Map<?, ?> values, String prefix) {
-    return forProgram(List.of(), key -> key).with(values, prefix);
+    String start = variable(prefix + "_");
+    boolean areVariables =
+        !Values.letters(prefix).isEmpty()
+            && (start.startsWith(prefix)
+                || values.keySet().stream().anyMatch(it -> String.valueOf(it).startsWith(start))
+                || values.equals(System.getenv()));
+    return forProgram(List.of(), key -> areVariables ? start + variable(key) : key)
+        .with(values, prefix);
+  }
+
+  private static String variable(String key) {
+    return key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
   }
 
   /** Returns a copy with the settings of a map too; see {@link #of(Map, String)}. */

@@ -354,4 +354,16 @@ class SettingsTest {
     assertThat(first.or(second))
         .hasToString("Settings[members[1], password-file, serve.max-watches]");
   }
+
+  @Test
+  void callsAMissingKeyByItsVariableIfTheOthersAreVariables() {
+    Settings variables = Settings.of(Map.of("MY_APP_ID", "1"), "my-app");
+
+    assertThat(variables.nameOf("serve.password-file")).isEqualTo("MY_APP_SERVE_PASSWORD_FILE");
+    assertThat(variables.group("orders").nameOf("data")).isEqualTo("MY_APP_GROUPS_ORDERS_DATA");
+    assertThat(Settings.of(Map.of(), "PAXOS_").nameOf("id")).isEqualTo("PAXOS_ID");
+    assertThat(Settings.of(System.getenv(), "no-such-app").nameOf("id"))
+        .isEqualTo("NO_SUCH_APP_ID");
+    assertThat(Settings.of(Map.of("paxos.id", "1"), "paxos").nameOf("data")).isEqualTo("data");
+  }
 }

@@ -73,7 +73,9 @@ public final class FileLog implements DurableLog {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "the setting data is missing; set it to the data directory of this node"));
+                        "the setting "
+                            + settings.nameOf("data")
+                            + " is missing; set it to the data directory of this node"));
     return in(directory, FileLogOptions.DEFAULT.with(settings));
   }
 

@@ -136,7 +136,8 @@ class LaterAdditionsTest {
     variables.put("PAXOS_ID", "1");
     variables.put("PAXOS_MEMBERS", Loopback.members(1).toString());
     variables.put("PAXOS_SERVE_PASSWORD", "a long password");
-    assertThatThrownBy(start::call).hasMessageContainingAll("needs the setting data", "PAXOS_ID");
+    assertThatThrownBy(start::call)
+        .hasMessageContainingAll("needs the setting PAXOS_DATA", "PAXOS_ID");
     variables.put("PAXOS_DATA", directory.toString());
     assertThatThrownBy(start::call).hasMessageContaining("PAXOS_SERVE_PASSWORD has no effect");
     variables.put("PAXOS_SERVE_LISTEN", address);

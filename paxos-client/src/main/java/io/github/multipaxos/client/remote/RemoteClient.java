@@ -61,6 +61,7 @@ public final class RemoteClient {
     private List<Address> seeds = List.of();
     private ClientOptions options = ClientOptions.defaults();
     private @Nullable Supplier<SSLContext> tls;
+    private String seedsSetting = "servers";
     private String group = "";
     private String user = "";
     private Secret password = Secret.EMPTY;
@@ -118,6 +119,7 @@ public final class RemoteClient {
      */
     public Builder<C, R, E> settings(Settings settings) throws IOException {
       var unused = settings.get("servers", this::seeds);
+      seedsSetting = settings.nameOf("servers");
       var unusedGroup = settings.get("client.group", this::group);
       options = options.with(settings);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
@@ -225,7 +227,8 @@ public final class RemoteClient {
     public PaxosClient<C, R, E> start() {
       if (seeds.isEmpty()) {
         throw new IllegalArgumentException(
-            "a remote client needs an address; call seeds(\"host:port,…\")");
+            "a remote client needs an address; call seeds(\"host:port,…\"), or give the setting "
+                + seedsSetting);
       }
       // Longer than an election if the time to live allows, or every client would dial after one.
       long patienceMillis = Math.min(3000, Math.max(1000, options.ttl().toMillis() * 3 / 10));
