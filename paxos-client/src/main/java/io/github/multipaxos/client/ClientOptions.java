@@ -97,6 +97,7 @@ public final class ClientOptions {
    * Returns what completes futures and calls listeners; by default a pool of daemon threads, whose
    * tasks have the context class loader of the thread that started the client. The pool runs
    * callbacks one after the other, and takes further threads when one blocks for some milliseconds.
+   * Beyond 512 it adds one only if all are stuck, or wait for a {@code CompletableFuture}.
    * Warnings, such as the status of a session, do not wait for it: they come on threads of the
    * client.
    */

@@ -4,7 +4,9 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -28,6 +30,12 @@ final class Callbacks implements Executor {
 
   private static final int MAX_NEW_THREADS = 16;
 
+  /** A process that can create no more threads would also lose its node. */
+  private static final int MAX_THREADS = 512;
+
+  /** If no callback begins for so many checks, they may all wait for one that is queued. */
+  private static final int STUCK_CHECKS = 100;
+
   private final Executor threads;
   private final ClientClock clock;
 
@@ -42,6 +50,8 @@ final class Callbacks implements Executor {
   private long begunSinceCheck;
   private int newThreads;
   private int slowChecks;
+  private int stuckChecks;
+  private int busyWorkers;
 
   Callbacks(Executor threads, ClientClock clock) {
     this.threads = threads;
@@ -89,7 +99,8 @@ final class Callbacks implements Executor {
       slowChecks = begunSinceCheck < Math.min(waitedAtCheck, QUICK_TASKS) ? slowChecks + 1 : 0;
       boolean isHeldUp =
           slowChecks >= PATIENT_CHECKS || (slowChecks > 0 && latest != null && latest.isWaiting());
-      count = isHeldUp ? Math.min(Math.min(2 * newThreads + 1, MAX_NEW_THREADS), tasks.size()) : 0;
+      stuckChecks = begunSinceCheck == 0 ? stuckChecks + 1 : 0;
+      count = isHeldUp ? Math.min(Math.min(2 * newThreads + 1, room()), tasks.size()) : 0;
       newThreads = count;
       isWatched = false;
       if (begunSinceCheck > 0 || !tasks.isEmpty()) {
@@ -103,6 +114,19 @@ final class Callbacks implements Executor {
       }
       threads.execute(more);
     }
+  }
+
+  /** Returns how many threads may be added. A future may be waiting for a queued result. */
+  private int room() {
+    return latest != null && latest.isWaitingForFuture()
+        ? MAX_NEW_THREADS
+        : Math.min(
+            MAX_NEW_THREADS,
+            Math.max(MAX_THREADS - busyWorkers, stuckChecks >= STUCK_CHECKS ? 1 : 0));
+  }
+
+  private synchronized void count(int workers) {
+    busyWorkers += workers;
   }
 
   private synchronized @Nullable Runnable next(Worker worker) {
@@ -124,10 +148,17 @@ final class Callbacks implements Executor {
       return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
     }
 
+    boolean isWaitingForFuture() {
+      Thread thread = runner;
+      Object blocker = thread == null ? null : LockSupport.getBlocker(thread);
+      return blocker != null && blocker.getClass().getNestHost() == CompletableFuture.class;
+    }
+
     @Override
     public void run() {
       Thread thread = Thread.currentThread();
       runner = thread;
+      count(1);
       ClassLoader loader = thread.getContextClassLoader();
       for (Runnable task = next(this); task != null; task = next(this)) {
         try {
@@ -139,6 +170,7 @@ final class Callbacks implements Executor {
         Thread.interrupted();
         thread.setContextClassLoader(loader);
       }
+      count(-1);
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 /** A thread is a task that the test runs. A callback blocks by doing the test's next steps. */
@@ -83,6 +84,47 @@ class CallbacksTest {
 
     assertThat(other.complete(0)).isFalse();
     first.join();
+  }
+
+  /** Blocks 520 callbacks on threads of their own, and returns how many checks that has taken. */
+  private int checksToBlock(Runnable block, Runnable unblock) throws InterruptedException {
+    for (int i = 0; i < 520; i++) {
+      callbacks.execute(block);
+    }
+    List<Thread> started = new ArrayList<>();
+    int checks = 0;
+    for (; callbacks.hasWaiting() && checks < 2000; checks++) {
+      while (!threads.isEmpty()) {
+        Thread thread = new Thread(threads.remove());
+        started.add(thread);
+        thread.start();
+        while (thread.getState() != Thread.State.WAITING && thread.isAlive()) {
+          thread.join(1);
+        }
+      }
+      clock.advance(1);
+    }
+    unblock.run();
+    for (Thread thread : started) {
+      thread.join();
+    }
+    return checks;
+  }
+
+  @Test
+  void addsAThreadBeyondItsLimitOnlyAfterAllHaveBeenStuck() throws InterruptedException {
+    Semaphore database = new Semaphore(0);
+
+    int checks = checksToBlock(database::acquireUninterruptibly, () -> database.release(520));
+
+    assertThat(checks).isBetween(800, 900);
+  }
+
+  @Test
+  void hasNoLimitForCallbacksThatMayWaitForItsResults() throws InterruptedException {
+    CompletableFuture<Integer> result = new CompletableFuture<>();
+
+    assertThat(checksToBlock(result::join, () -> result.complete(1))).isLessThan(50);
   }
 
   @Test
