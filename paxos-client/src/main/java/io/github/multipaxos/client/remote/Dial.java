@@ -182,7 +182,8 @@ final class Dial {
   }
 
   private void open(Channel connected, @Nullable SSLEngine engine) {
-    ServerConnection connection = new ServerConnection(connected, route, this, options, listener);
+    ServerConnection connection =
+        new ServerConnection(connected, route, this, options, listener, System::nanoTime);
     connected.pipeline().addLast(connection);
     if (engine == null) {
       connection.send(options.hello());

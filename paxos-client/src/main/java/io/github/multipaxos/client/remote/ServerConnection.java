@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,12 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   final Map<Long, RemoteWatch<?>> watches = new HashMap<>();
   private final DialOptions options;
   private final Listener listener;
+  private final LongSupplier nanos;
   private Wire.Welcome welcome = Wire.Welcome.getDefaultInstance();
   private boolean isWelcome;
   private @Nullable Future<?> timer;
   private long pingNanos;
+  private long wideReplyNanos;
   private long lastChanceNanos;
   private long pongNanos;
   private long lastId;
@@ -82,12 +85,18 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   }
 
   ServerConnection(
-      Channel channel, Route route, Dial dial, DialOptions options, Listener listener) {
+      Channel channel,
+      Route route,
+      Dial dial,
+      DialOptions options,
+      Listener listener,
+      LongSupplier nanos) {
     super(channel, Wire.ToClient.parser());
     this.route = route;
     this.dial = dial;
     this.options = options;
     this.listener = listener;
+    this.nanos = nanos;
   }
 
   Wire.Welcome welcome() {
@@ -133,7 +142,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
         case UPDATE -> onUpdate(frame.getUpdate());
         case CLUSTER -> listener.onCluster(this, frame.getCluster());
         case PING -> {
-          pingNanos = System.nanoTime();
+          pingNanos = nanos.getAsLong();
           route.onPing();
         }
         case GOODBYE, KIND_NOT_SET -> {}
@@ -156,15 +165,21 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     }
     welcome = received;
     isWelcome = true;
-    pingNanos = System.nanoTime();
+    pingNanos = nanos.getAsLong();
     pongNanos = pingNanos;
+    wideReplyNanos = pingNanos;
     watchOver();
     listener.onWelcome(this);
   }
 
-  private void watchOver() {
-    long now = System.nanoTime();
-    long untilSilent = pingNanos + options.patienceNanos() - now;
+  /** Leaves a server that is silent, and sets the timer for the next look. */
+  void watchOver() {
+    long now = nanos.getAsLong();
+    // A ping waits for the commands of a wide window, and leaving would lose their large results.
+    long untilSilent =
+        Math.max(
+            pingNanos + options.patienceNanos() - now,
+            wideReplyNanos + options.patienceNanos() / 2 - now);
     if (untilSilent <= 0 && lastChanceNanos != pingNanos) {
       // If this process was held up, the ping waits in the socket.
       lastChanceNanos = pingNanos;
@@ -247,6 +262,9 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     } else {
       if (call.isExec) {
         window = reply.getWindow();
+      }
+      if (call.isWide) {
+        wideReplyNanos = nanos.getAsLong();
       }
       call.complete(reply);
     }
