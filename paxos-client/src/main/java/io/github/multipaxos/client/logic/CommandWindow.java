@@ -66,7 +66,9 @@ final class CommandWindow {
   void onReply(long sequence, long tookNanos, long timeoutNanos, long nowNanos) {
     leastNanos = Math.min(leastNanos, tookNanos);
     long quick = 2 * leastNanos + Math.min(QUICK_NANOS, timeoutNanos / 16);
-    if (tookNanos > 2 * quick) {
+    if (tookNanos > 4 * quick) {
+      reset();
+    } else if (tookNanos > 2 * quick) {
       narrow(sequence);
     } else if (sequence == probe && tookNanos <= quick && nowNanos - cautiousUntilNanos >= 0) {
       width = Math.max(granted, Math.min(2 * width, offered.getAsInt()));
@@ -80,11 +82,16 @@ final class CommandWindow {
   }
 
   /** Halves the window, once for all the commands that are in flight together. */
-  void narrow(long sequence) {
+  private void narrow(long sequence) {
     if (sequence > narrowedAfter) {
       narrowedAfter = lastSequence;
       width = Math.max(granted, width / 2);
     }
+  }
+
+  /** Gives up the whole width, because half of it would still add to a long backlog. */
+  void reset() {
+    width = granted;
   }
 
   /** Forgets the least delay, because the next member may be farther away. */

@@ -244,7 +244,7 @@ final class SessionCommands<C, R> {
 
   private void onFailure(Call<?> call, Throwable failure, boolean mayBeApplied) {
     if (mayBeApplied) {
-      window.narrow(call.sequence);
+      window.reset();
     }
     onCompleted(call, failure);
     call.fail(mayBeApplied ? unknown(failure) : failure);

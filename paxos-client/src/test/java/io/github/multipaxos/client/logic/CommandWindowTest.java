@@ -85,6 +85,20 @@ class CommandWindowTest extends WithFakeLink {
   }
 
   @Test
+  void addsNothingToTheBacklogOfCommandsThatHaveTurnedSlow() {
+    widen();
+    int sent = link.proposals.size();
+    var pending = link.pending(Exec.class);
+
+    for (var slow : pending.subList(0, pending.size() - WINDOW)) {
+      clock.advance(100);
+      slow.reply(new Applied<>("done"));
+    }
+
+    assertThat(link.proposals).hasSize(sent);
+  }
+
+  @Test
   void staysBelowAWidthThatTheMemberHasRejected() {
     widen();
 
