@@ -171,6 +171,10 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     return offer.window(node, maxCommands);
   }
 
+  int takeResultBytes() {
+    return offer.takeResultBytes();
+  }
+
   /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
   CompletableFuture<SessionResponse<R>> proposeReserved(
       SessionRequest<C> request, Duration timeout) {

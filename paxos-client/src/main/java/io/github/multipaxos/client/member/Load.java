@@ -38,6 +38,9 @@ final class Load {
   /** The results of wide windows that wait to be encoded. */
   final Budget unencodedResults;
 
+  /** The size of the large ones among them, from when their commands are applied. */
+  final Budget largeResultBytes;
+
   final LongAdder arrived;
   final LongAdder refused;
   final LongAdder overloaded;
@@ -99,6 +102,7 @@ final class Load {
     arrivingBytes = new Budget(2 * limits.bytes() + Protocol.ENVELOPE_BYTES);
     unsentBytes = new Budget(MAX_UNSENT_BYTES);
     unencodedResults = new Budget(WindowOffer.MAX_COMMANDS);
+    largeResultBytes = new Budget(Math.max(MAX_UNSENT_BYTES, Runtime.getRuntime().maxMemory() / 4));
     essentialWatches = new LongAdder();
     arrived = new LongAdder();
     refused = new LongAdder();
@@ -118,6 +122,7 @@ final class Load {
     arrivingBytes = server.arrivingBytes;
     unsentBytes = server.unsentBytes;
     unencodedResults = server.unencodedResults;
+    largeResultBytes = server.largeResultBytes;
     essentialWatches = server.essentialWatches;
     arrived = server.arrived;
     refused = server.refused;

@@ -32,12 +32,15 @@ final class Output {
   private final Channel channel;
   private final Load.Budget budget;
   private final Load.Budget unencodedResults;
+  private final Load.Budget largeResultBytes;
   private final Consumer<Throwable> dismiss;
 
   /** Replies that wait until the client has read earlier ones, so that renewals can pass them. */
   private final Queue<Wire.ToClient> held = new ArrayDeque<>(1);
 
-  private final Queue<Runnable> unencoded = new ArrayDeque<>(0);
+  private final Queue<Unencoded> unencoded = new ArrayDeque<>(0);
+
+  private record Unencoded(int largeBytes, Runnable reply) {}
 
   private final AtomicLong chargedBytes = new AtomicLong();
   private long unchargedBytes;
@@ -50,6 +53,7 @@ final class Output {
     this.channel = channel;
     this.budget = load.unsentBytes;
     this.unencodedResults = load.unencodedResults;
+    this.largeResultBytes = load.largeResultBytes;
     this.dismiss = dismiss;
   }
 
@@ -130,21 +134,32 @@ final class Output {
    * Has the result of a command encoded and sent, but if the budget is scarce, only when the client
    * has read the earlier ones. A window that small results have widened may be answered with more
    * than the budget. Those results are in the heap already, and a retry would not find them all.
+   *
+   * @param largeBytes what the result has taken of {@link Load#largeResultBytes}
    */
-  void encodeInTurn(Runnable reply) {
+  void encodeInTurn(int largeBytes, Runnable reply) {
     boolean waits = !unencoded.isEmpty() || (isBehind() && !hasRoom());
     if (waits && !connection.isEnded() && unencodedResults.take(1)) {
-      unencoded.add(reply);
+      unencoded.add(new Unencoded(largeBytes, reply));
     } else {
+      if (largeBytes > 0) {
+        largeResultBytes.give(largeBytes);
+      }
       reply.run();
     }
   }
 
   private void encodeWaiting() {
     while (!unencoded.isEmpty() && !isBehind()) {
-      unencodedResults.give(1);
-      unencoded.remove().run();
+      removeUnencoded().run();
     }
+  }
+
+  private Runnable removeUnencoded() {
+    Unencoded first = unencoded.remove();
+    unencodedResults.give(1);
+    largeResultBytes.give(first.largeBytes);
+    return first.reply;
   }
 
   void resume() {
@@ -172,8 +187,9 @@ final class Output {
 
   /** What is in the channel is released when that closes. */
   void close() {
-    unencodedResults.give(unencoded.size());
-    unencoded.clear();
+    while (!unencoded.isEmpty()) {
+      var unused = removeUnencoded();
+    }
     while (!held.isEmpty()) {
       release(bytesOf(held.remove()));
     }

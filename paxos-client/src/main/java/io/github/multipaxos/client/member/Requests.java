@@ -38,6 +38,9 @@ final class Requests<C, R> {
   /** An answer up to this size is bounded by the number of requests, and needs no budget. */
   private static final int SMALL_ANSWER_BYTES = 1024;
 
+  /** A whole window of results up to this size takes no more heap than the stored ones. */
+  private static final int LARGE_RESULT_BYTES = 64 << 10;
+
   private final Output output;
   private final LoopQueue loop;
   private final Gate<C, R, ?> gate;
@@ -116,7 +119,7 @@ final class Requests<C, R> {
             response -> {
               room.release();
               if (wideRoom > 0 && response.reply() instanceof SessionReply.Applied) {
-                output.encodeInTurn(() -> onResponse(id, response));
+                output.encodeInTurn(room.resultBytes, () -> onResponse(id, response));
               } else {
                 onResponse(id, response);
               }
@@ -132,7 +135,9 @@ final class Requests<C, R> {
   private final class Room {
     private boolean isReserved;
     private boolean isCounted;
+    private boolean isWide;
     private int size;
+    private int resultBytes; // published by the outcome
     private WriteWindow.@Nullable Write<?> write;
     private long answerBytes; // guarded by this
     private boolean isReleased; // guarded by this
@@ -148,6 +153,7 @@ final class Requests<C, R> {
       growTo(request.getExec().getCommand().size() + request.getQuery().getQuery().size());
       if (request.getExec().getIsWide()) {
         wideRoom = limits.wideCommands();
+        isWide = wideRoom > 0;
       }
       if (inFlight + output.heldReplies() - wideRoom >= limits.requestsEach()) {
         throw busy("connection", (limits.requestsEach() + wideRoom) + " requests in flight");
@@ -185,9 +191,24 @@ final class Requests<C, R> {
               size,
               timeout,
               gate.endpoint().isUrgent(request),
-              left -> gate.endpoint().proposeChecked(request, left));
+              left -> gate.endpoint().proposeChecked(request, left),
+              this::keep);
       write = entered;
       return entered.outcome();
+    }
+
+    /** Drops a large result that the heap may have no room for, before more are produced. */
+    private SessionResponse<R> keep(SessionResponse<R> response) {
+      int encoded = gate.endpoint().takeResultBytes();
+      if (isWide
+          && encoded > LARGE_RESULT_BYTES
+          && response.reply() instanceof SessionReply.Applied) {
+        if (!load.largeResultBytes.take(encoded)) {
+          return new SessionResponse<>(response.slot(), new SessionReply.ResultDropped<>());
+        }
+        resultBytes = encoded;
+      }
+      return response;
     }
 
     /**

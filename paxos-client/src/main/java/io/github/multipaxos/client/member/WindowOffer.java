@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /**
  * Counts the commands that sessions have in a member, and says how many each may have. Those that
@@ -39,17 +40,32 @@ final class WindowOffer {
   private final AtomicInteger earlyOffers = new AtomicInteger();
   private volatile boolean hasLevel;
 
+  /** Written and read by the thread that applies commands; a race only spoils an estimate. */
+  private int lastResultBytes;
+
   WindowOffer(SessionLimits limits) {
     this.limits = limits;
     this.resultBytes = (int) Math.min(MeanSize.WINDOW_BYTES, limits.maxCachedBytes() / 16);
   }
 
   <C> Codec<C> measuringCommands(Codec<C> codec) {
-    return new Measuring<>(codec, commands);
+    return new Measuring<>(codec, commands::add);
   }
 
   <R> Codec<R> measuringResults(Codec<R> codec) {
-    return new Measuring<>(codec.withNulls(), results);
+    return new Measuring<>(
+        codec.withNulls(),
+        bytes -> {
+          results.add(bytes);
+          lastResultBytes = bytes;
+        });
+  }
+
+  /** Returns the size of the result of the command that has just been applied, once. */
+  int takeResultBytes() {
+    int bytes = lastResultBytes;
+    lastResultBytes = 0;
+    return bytes;
   }
 
   /** Returns whether the node knows that all members can read wide requests. */
@@ -93,12 +109,12 @@ final class WindowOffer {
     return inNode.containsKey(session);
   }
 
-  private record Measuring<T>(Codec<T> codec, MeanSize sizes) implements Codec<T> {
+  private record Measuring<T>(Codec<T> codec, IntConsumer sizes) implements Codec<T> {
     @Override
     public byte[] encode(T value) {
       byte[] bytes = codec.encode(value);
       if (bytes != null) { // the caller names that mistake of a codec
-        sizes.add(bytes.length);
+        sizes.accept(bytes.length);
       }
       return bytes;
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Limits the bytes of the clients' commands that the node has at once, and queues the others. A
@@ -31,6 +32,7 @@ final class WriteWindow {
     private final int size;
     private final long maxBytes;
     private final Function<Duration, CompletableFuture<T>> propose;
+    private final UnaryOperator<T> keep;
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private volatile boolean isProposed;
 
@@ -39,12 +41,14 @@ final class WriteWindow {
         int size,
         Duration timeout,
         boolean isUrgent,
-        Function<Duration, CompletableFuture<T>> propose) {
+        Function<Duration, CompletableFuture<T>> propose,
+        UnaryOperator<T> keep) {
       super(window.queue, timeout.toNanos(), isUrgent);
       this.window = window;
       this.size = size;
       this.maxBytes = isUrgent ? MAX_BYTES + MAX_BYTES / 8 : MAX_BYTES;
       this.propose = propose;
+      this.keep = keep;
     }
 
     CompletableFuture<T> outcome() {
@@ -67,7 +71,7 @@ final class WriteWindow {
         Futures.when(
             propose.apply(Duration.ofNanos(leftNanos)),
             Runnable::run,
-            outcome::complete,
+            result -> outcome.complete(keep.apply(result)),
             outcome::completeExceptionally);
       } catch (Throwable e) { // whatever the codec throws refuses only this command
         outcome.completeExceptionally(Gate.refusal(e));
@@ -83,13 +87,16 @@ final class WriteWindow {
   /**
    * Proposes a command now or in its turn. Call {@link #leave} once, when it has its outcome, and
    * not on the thread that completes that.
+   *
+   * @param keep returns the outcome for a result, on the thread that has produced it
    */
   <T> Write<T> enter(
       int size,
       Duration timeout,
       boolean isUrgent,
-      Function<Duration, CompletableFuture<T>> propose) {
-    Write<T> write = new Write<>(this, size, timeout, isUrgent, propose);
+      Function<Duration, CompletableFuture<T>> propose,
+      UnaryOperator<T> keep) {
+    Write<T> write = new Write<>(this, size, timeout, isUrgent, propose, keep);
     queue.add(write);
     return write;
   }

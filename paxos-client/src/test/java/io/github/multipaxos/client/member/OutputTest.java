@@ -24,11 +24,11 @@ class OutputTest {
       new Load(new Limits(1, 1, 1, 1, 1, 1, 1, 1, 1, Duration.ZERO, Duration.ZERO));
   private final List<Throwable> dismissals = new ArrayList<>();
   private final List<Integer> encoded = new ArrayList<>();
-  private final Output output = new Output(new Silent(), channel, load, dismissals::add);
+  private final Output output = new Output(new Silent(channel), channel, load, dismissals::add);
 
-  private final class Silent extends FramedConnection<Wire.ToServer> {
-    Silent() {
-      super(OutputTest.this.channel, Wire.ToServer.parser());
+  static final class Silent extends FramedConnection<Wire.ToServer> {
+    Silent(EmbeddedChannel channel) {
+      super(channel, Wire.ToServer.parser());
     }
 
     @Override
@@ -55,7 +55,9 @@ class OutputTest {
     Wire.ToClient frame = Wire.ToClient.newBuilder().setReply(reply).build();
     for (int i = 0; i < 20; i++) {
       int number = i;
+      assertThat(load.largeResultBytes.take(1 << 20)).isTrue();
       output.encodeInTurn(
+          1 << 20,
           () -> {
             encoded.add(number);
             output.sendInTurn(frame);
@@ -80,6 +82,7 @@ class OutputTest {
     assertThat(encoded).isEqualTo(IntStream.range(0, 20).boxed().toList());
     assertThat(channel.outboundMessages()).hasSize(20);
     assertThat(dismissals).isEmpty();
+    assertThat(load.largeResultBytes.used()).isZero();
     assertThat(load.unencodedResults.used()).isZero();
   }
 
@@ -93,6 +96,7 @@ class OutputTest {
     output.close();
 
     assertThat(output.heldReplies()).isZero();
+    assertThat(load.largeResultBytes.used()).isZero();
     assertThat(load.unencodedResults.used()).isZero();
   }
 }

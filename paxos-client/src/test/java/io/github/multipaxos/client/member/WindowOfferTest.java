@@ -3,6 +3,7 @@ package io.github.multipaxos.client.member;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
@@ -13,14 +14,19 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.watch.Feed;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -175,6 +181,53 @@ class WindowOfferTest {
 
     burst(1, 20, i -> "0".repeat(200_000));
     assertThat(member.window(1000)).isLessThan(2 * GRANTED);
+  }
+
+  @Test
+  void keepsTheLargeResultsOfAWideWindowWithinTheirPartOfTheHeap() throws IOException {
+    start();
+    driver.await(member.node().changeMembers(to -> to.upgrade()));
+    long key = SessionKeys.derive("", 0, "", 0);
+    var opened =
+        member.propose(SessionRequest.of(key, new SessionCommand.Open<>(60_000)), ofSeconds(5));
+    SessionId session = ((SessionReply.Opened<String>) opened.join().reply()).session();
+    Limits limits = new Limits(1, 99, 256, 999, 999, 999, 999, 1, 1, Duration.ZERO, Duration.ZERO);
+    Load load = new Load(limits);
+    long ofOthers = load.largeResultBytes.limit() - 250_000;
+    assertThat(load.largeResultBytes.take(ofOthers)).isTrue();
+    EmbeddedChannel channel = new EmbeddedChannel();
+    Output output = new Output(new OutputTest.Silent(channel), channel, load, why -> {});
+    var gate = new Gate<>(member, Authorizer.allowingAll());
+    var requests =
+        new Requests<>(output, channel.eventLoop(), gate, limits, load, "", new Rate(999, 0));
+
+    int sequence = 0;
+    for (String size : List.of("100000", "100001", "100002", "65536")) {
+      var exec =
+          Wire.Exec.newBuilder()
+              .setSession(Messages.toWire(session))
+              .setSequence(++sequence)
+              .setIsWide(true)
+              .setCommand(ByteString.copyFromUtf8(size));
+      requests.accept(
+          Wire.Request.newBuilder().setTimeoutMillis(60_000).setExec(exec).build(),
+          Wire.Cluster.getDefaultInstance(),
+          0);
+    }
+    driver.advance(ofSeconds(1)); // in which the event loop gets no turn
+    channel.runPendingTasks();
+    output.resume();
+    channel.flushOutbound();
+
+    List<Object> results = new ArrayList<>();
+    for (Object frame : channel.outboundMessages()) {
+      var reply = Wire.ToClient.parseFrom(((ByteBuf) frame).skipBytes(4).nioBuffer()).getReply();
+      results.add(reply.hasResult() ? reply.getResult().size() : reply.getKindCase());
+    }
+    channel.finishAndReleaseAll();
+    assertThat(results)
+        .containsExactlyInAnyOrder(100_000, 100_001, Wire.Reply.KindCase.RESULT_DROPPED, 65_536);
+    assertThat(load.largeResultBytes.used()).isEqualTo(ofOthers);
   }
 
   @Test
