@@ -62,7 +62,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
       reasons.add(blocked(status.sinceIteration()));
     }
     List<String> obstacles =
-        Stream.of(NodeWarning.SHORTAGE, NodeWarning.DOWNLOAD_FAILED)
+        Stream.of(NodeWarning.SHORTAGE, NodeWarning.DOWNLOAD_FAILED, NodeWarning.NOT_JOINED)
             .flatMap(details::warnings)
             .map(NodeWarning::message)
             .toList();
@@ -70,7 +70,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     if (!status.awaited().isEmpty()) {
       reasons.add(notConfirmed(status));
     } else if (status.leader().isEmpty()) {
-      reasons.add(noLeader(status));
+      boolean isMember = status.members().members().containsKey(status.identity().node());
+      if (isMember || details.warnings(NodeWarning.NOT_JOINED).findAny().isEmpty()) {
+        reasons.add(noLeader(status)); // otherwise its host adds it, and nobody else should
+      }
     } else if (status.spareVoters() < 1) {
       addUnreachable(details, reasons);
     }

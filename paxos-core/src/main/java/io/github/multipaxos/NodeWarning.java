@@ -72,6 +72,14 @@ public final class NodeWarning {
    */
   public static final String UNSAFE_STATE = "UNSAFE_STATE";
 
+  /**
+   * The host of the node has yet to found or join a group, so the node is not ready. The message
+   * says what it waits for.
+   *
+   * @since 0.1.0
+   */
+  public static final String NOT_JOINED = "NOT_JOINED";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

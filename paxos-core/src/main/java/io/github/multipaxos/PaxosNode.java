@@ -15,6 +15,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.node.host.RunningNode;
 import io.github.multipaxos.node.host.Tenancy;
 import io.github.multipaxos.node.host.ThreadedNode;
@@ -60,14 +61,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaxosNode<C, R> implements AutoCloseable {
 
-  private final RunningNode<C, R> node;
+  private final NodeSlot<C, R> node;
   private final Duration timeout;
   private final List<String> startWarnings;
   private final Supplier<List<NodeWarning>> ownWarnings;
   private final boolean isUrgent;
 
   private PaxosNode(
-      RunningNode<C, R> node,
+      NodeSlot<C, R> node,
       Duration timeout,
       List<String> startWarnings,
       Supplier<List<NodeWarning>> ownWarnings,
@@ -193,7 +194,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * elected.
    */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
-    return node.transferLeadership(target);
+    return node.call(it -> it.transferLeadership(target));
   }
 
   /**
@@ -218,7 +219,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *     member would vote, or because an id was used before
    */
   public CompletableFuture<ClusterConfiguration> changeMembers(Consumer<MembershipEdit> change) {
-    return node.changeMembers(now -> MembershipEdit.wanted(now, change));
+    return node.call(it -> it.changeMembers(now -> MembershipEdit.wanted(now, change)));
   }
 
   /**
@@ -241,12 +242,12 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * snapshot could not be written; the node continues.
    */
   public CompletableFuture<Long> snapshot() {
-    return node.snapshot();
+    return node.call(RunningNode::snapshot);
   }
 
   /** Saves a {@link #backup() backup} to a new file, durably, and returns the backup's slot. */
   public CompletableFuture<Long> backup(Path file) {
-    return node.backup(file);
+    return node.call(it -> it.backup(file));
   }
 
   /**
@@ -255,7 +256,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * stream at any pace, for instance with {@link Backup#save}, and then close it.
    */
   public CompletableFuture<InputStream> backup() {
-    return node.backup();
+    return node.call(RunningNode::backup);
   }
 
   /**
@@ -312,6 +313,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     List<NodeWarning> all = new ArrayList<>(details.warnings());
     warnings().forEach(it -> all.add(NodeWarning.of(NodeWarning.OPTIONS, it)));
     all.addAll(ownWarnings.get());
+    node.obstacle().ifPresent(it -> all.add(NodeWarning.of(NodeWarning.NOT_JOINED, it)));
     return details.withWarnings(all);
   }
 
@@ -386,6 +388,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private boolean isExisting;
     private boolean mayFound = true;
     private boolean hasSettings;
+    private @Nullable Settings fleet;
     private @Nullable NodeId self;
     private @Nullable Members members;
     private @Nullable DurableLog log;
@@ -510,6 +513,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      */
     public Builder<C, R> settings(Settings settings) {
       hasSettings = true;
+      fleet = settings.has("fleet") ? settings : fleet;
       settings.get("id", it -> (int) Values.number(it, 1, Integer.MAX_VALUE)).ifPresent(this::self);
       cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
       isJoining = settings.get("join", Values::bool).orElse(isJoining);
@@ -643,6 +647,24 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     private PaxosNode<C, R> startNode() throws IOException {
+      if (tenancy == null && fleet != null) {
+        fleet.refuse(
+            key -> key.startsWith("fleet."),
+            "needs a host; give the settings to PaxosHost.builder(), and start this node as its"
+                + " main()");
+      }
+      var unused = options(); // so that a missing one is reported before any warning
+      List<String> warnings = missedCalls();
+      warnings.forEach(EventLogger::warn);
+      return new PaxosNode<>(
+          new NodeSlot<>(this::options, () -> launcher, tenancy),
+          config.operationTimeout(),
+          warnings,
+          ownWarnings,
+          false);
+    }
+
+    private NodeSettings<C, R> options() {
       NodeId id = required(self, hasSettings ? "the setting id" : "self(…)");
       Members all =
           required(members, hasSettings ? "the setting members or join-as" : "members(…)");
@@ -653,30 +675,21 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             "the state machine is a DiskState, but the node would not know of its files; pass it to"
                 + " diskState(…) of the builder too");
       }
-      NodeSettings<C, R> settings =
-          new NodeSettings<>(
-              cluster,
-              id,
-              all,
-              isJoining,
-              machine,
-              codec,
-              disk,
-              network,
-              config,
-              listener,
-              time,
-              Versions.NEWEST_LEVEL,
-              isExisting || !(mayFound || isJoining),
-              new Attachments<>(wakeUps, feeds, diskState, skipped));
-      List<String> warnings = missedCalls();
-      warnings.forEach(EventLogger::warn);
-      return new PaxosNode<>(
-          launcher.start(settings, tenancy),
-          config.operationTimeout(),
-          warnings,
-          ownWarnings,
-          false);
+      return new NodeSettings<>(
+          cluster,
+          id,
+          all,
+          isJoining,
+          machine,
+          codec,
+          disk,
+          network,
+          config,
+          listener,
+          time,
+          Versions.NEWEST_LEVEL,
+          isExisting || !(mayFound || isJoining),
+          new Attachments<>(wakeUps, feeds, diskState, skipped));
     }
 
     /** Only warns: to make the calls would change what the commands in existing logs do. */

@@ -23,7 +23,8 @@ final class SettingKeys {
       List.of(
           """
           id cluster members join join-as existing bootstrap skip-commands
-          generation spread-leaders new-in
+          fleet.address fleet.self fleet.size fleet.size-file
+          generation lost spread-leaders new-in
 
           tick heartbeat election-timeout retransmit operation-timeout close-timeout window-slots
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes

@@ -6,6 +6,7 @@ import io.github.multipaxos.host.GroupNote.Origin;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredMembers;
+import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a replica opens its directory, founds its group or joins it, and under which id
  * (rules G2 and G3). A wrong guess cannot harm a group that exists, whose members refuse such a
- * replica (rules N4 and N5). Thread-safe.
+ * replica (rules N4 and N5), and a {@link GroupKeeper} corrects it. A fleet does not guess (F1).
+ * Thread-safe.
  */
 final class Founding {
 
@@ -44,8 +47,14 @@ final class Founding {
    * How to start a replica.
    *
    * @param isExisting whether its options, unlike those of a first start, found nothing by mistake
+   * @param isDeferred whether the node waits for the inquiries; the other components mean nothing
    */
-  record Start(GroupNote note, Members members, boolean joins, boolean isExisting) {}
+  record Start(
+      GroupNote note, Members members, boolean joins, boolean isExisting, boolean isDeferred) {
+    Start(GroupNote note, Members members, boolean joins, boolean isExisting) {
+      this(note, members, joins, isExisting, false);
+    }
+  }
 
   private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
@@ -65,6 +74,8 @@ final class Founding {
   /** The groups whose directories were there at the start of the host, with a note or without. */
   private final SortedSet<String> found = new TreeSet<>();
 
+  private final boolean hadNotes;
+
   Founding(HostOptions options, HostDirectory directory, Replicas replicas, HostClock clock)
       throws IOException {
     this.options = options;
@@ -76,18 +87,35 @@ final class Founding {
     options
         .groups()
         .declareStored(Stream.concat(found.stream(), directory.notes().keySet().stream()).toList());
+    for (String group : known()) {
+      Volumes.finish(options.directoryOf(group));
+    }
+    hadNotes = !directory.notes().isEmpty();
   }
 
   synchronized Start decide(String group) throws IOException {
     requireSpelling(group);
     Path path = options.directoryOf(group);
+    OptionalInt anew = directory.takeAnew(group);
+    int told = anew.isPresent() && discardIfEmpty(group) ? anew.getAsInt() : 0;
     Optional<GroupNote> note = directory.noteOf(group);
     Optional<SharedLogs.Owner> owner = SharedLogs.ownerOf(path);
     requireMoved(group, path, owner.isPresent());
     Start start;
     if (owner.isPresent()) {
       HostDirectory.requireOwn(options, group, owner.get());
-      start = reopen(group, owner.get().node(), note);
+      NodeId replica = owner.get().node();
+      start =
+          options.fleet().isPresent()
+              ? reopenIn(options.fleet().get(), group, replica, note)
+              : reopen(group, replica, note);
+    } else if (ReplicaIds.hostOf(new NodeId(told)) == options.id()) {
+      start = join(NodeId.of(told), options.joins() ? Origin.FIRST : Origin.ADDED);
+    } else if (options.fleet().isPresent()
+        || note.filter(it -> options.isLost(group, it.replica())).isPresent()) {
+      Start any = join(options.self().id(), Origin.ADDED);
+      // The log refuses to open on the remains of another, and says what to do.
+      start = new Start(any.note(), any.members(), true, false, !HostDirectory.hasLog(path));
     } else if (note.isPresent()) {
       start = replace(group, note.get());
     } else {
@@ -107,6 +135,75 @@ final class Founding {
       replicas.opening(group);
     }
     return start;
+  }
+
+  /** Discards the note and then the log of a closed replica, unless that has content (rule F3). */
+  boolean discardIfEmpty(String group) throws IOException {
+    Path path = options.directoryOf(group);
+    if (!HostDirectory.hasLog(path) || !StoredReplica.in(path, false).isEmpty()) {
+      return false;
+    }
+    directory.forget(group);
+    Volumes.discard(path);
+    return true;
+  }
+
+  /** Returns whether no setting says who founds a group. */
+  boolean isGuessed(String group) {
+    Settings own = options.own(group);
+    return options.fleet().isPresent()
+        || !(HostOptions.isMain(group)
+            || directory.isElsewhere(group)
+            || Stream.of("members", "join", "generation", "lost").anyMatch(own::has));
+  }
+
+  /** Returns the start of a first member, when all of these hosts have agreed (rule F3). */
+  Start foundWith(String group, List<Integer> founders) throws IOException {
+    List<NodeId> ids = founders.stream().map(NodeId::of).toList();
+    if (options.fleet().isPresent()) {
+      Origin origin = HostOptions.isMain(group) ? Origin.FIRST : Origin.ADDED;
+      return found(options.fleet().get().membersOf(ids), origin);
+    }
+    Hosts hosts =
+        presentHosts()
+            .filter(it -> it.founders().equals(founders))
+            .orElseThrow(() -> new IOException("the members have just changed"));
+    List<Member> members = new ArrayList<>();
+    for (NodeId id : ids) {
+      String address =
+          hosts
+              .addressOf(id.value())
+              .orElseThrow(() -> new IOException("the address of host " + id + " is not known"));
+      members.add(Member.parse(id, address));
+    }
+    return found(Members.of(members), hosts.isPlain() ? Origin.ADDED : Origin.PARTIAL);
+  }
+
+  /** The first members are the recorded ones, whatever the size is now (rule N6). */
+  private Start reopenIn(Fleet fleet, String group, NodeId replica, Optional<GroupNote> given) {
+    Set<NodeId> voters = firstVotersOf(group);
+    Members members = fleet.membersOf(voters.isEmpty() ? Set.of(replica) : voters);
+    Origin origin = HostOptions.isMain(group) ? Origin.FIRST : Origin.ADDED;
+    GroupNote note =
+        given
+            .filter(it -> it.replica().equals(replica))
+            .orElse(new GroupNote(replica, members, origin));
+    return new Start(note, members, voters.isEmpty(), fleet.neverBootstraps());
+  }
+
+  private Set<NodeId> firstVotersOf(String group) {
+    return FileLog.in(options.directoryOf(group))
+        .peekFirstEpoch()
+        .<Set<NodeId>>map(Epoch::voters)
+        .orElse(Set.of());
+  }
+
+  /** Returns whether the host has kept its notes, or its cluster has gained a member (rule G1). */
+  boolean isEstablished() {
+    int listed = options.hosts().stream().mapToInt(it -> it).max().orElse(0);
+    return hadNotes
+        || options.joins()
+        || replicas.all().values().stream().anyMatch(it -> it.status().members().lastId() > listed);
   }
 
   /** A group may have run in its usual directory, while a setting was missing or had no effect. */
@@ -149,14 +246,21 @@ final class Founding {
               && options.settings().path(key).filter(Founding::hasOrigin).isPresent();
     }
     if (isRestored) {
-      throw new IOException(
-          ("this host has no group '%1$s', and does not found it unasked, because it has a group that"
-                  + " was restored or recovered, or whose first replicas were all replaced."
-                  + " If '%1$s' had data, stop the host, and add it with"
-                  + " 'paxos restore FILE --group %1$s'. If it is new, or you accept its loss, set"
-                  + " %2$s=%3$s on every host")
-              .formatted(group, options.own(group).nameOf("new-in"), options.cluster()));
+      throw new IOException(lackedByRestore(group));
     }
+  }
+
+  String lackedByRestore(String group) {
+    return ("this host has no group '%1$s', and does not found it unasked, because it has a group that"
+            + " was restored or recovered, or whose first replicas were all replaced."
+            + " If '%1$s' had data, stop the host, and add it with"
+            + " 'paxos restore FILE --group %1$s'. If it is new, or you accept its loss, set"
+            + " %2$s=%3$s on every host")
+        .formatted(group, options.own(group).nameOf("new-in"), options.cluster());
+  }
+
+  boolean hasRestoredGroup() {
+    return known().stream().anyMatch(it -> hasOrigin(options.directoryOf(it)));
   }
 
   /** A host that still has a replica from its first start has kept its notes. */
@@ -216,11 +320,7 @@ final class Founding {
   private Start reopen(String group, NodeId replica, Optional<GroupNote> given) throws IOException {
     Optional<GroupNote> note = given.filter(it -> it.replica().equals(replica));
     boolean isExisting = options.neverFounds() || options.own(group).isOn("existing");
-    Set<NodeId> voters =
-        FileLog.in(options.directoryOf(group))
-            .peekFirstEpoch()
-            .<Set<NodeId>>map(Epoch::voters)
-            .orElse(Set.of());
+    Set<NodeId> voters = firstVotersOf(group);
     Members listed = options.firstMembersOf(group).orElse(options.members());
     boolean isAsListed = !options.joins() && ReplicaIds.generationOf(replica) == 0;
     boolean isAdded =
@@ -228,6 +328,11 @@ final class Founding {
     Optional<Origin> known =
         given.isEmpty() ? originIfUnfinished(group, replica, voters) : note.map(GroupNote::origin);
     Origin origin = known.orElse(isAdded ? Origin.ADDED : Origin.FIRST);
+    // An added group that rule N13 has stopped listens again, and lets the others start (rule G1).
+    isExisting |=
+        origin != Origin.FIRST
+            && !voters.isEmpty()
+            && StoredReplica.in(options.directoryOf(group), true).peers().containsKey(replica);
     Members members;
     if (voters.isEmpty()) {
       members = membersToJoin(replica);
@@ -266,19 +371,16 @@ final class Founding {
     // The generation with which a host has joined says nothing about the groups added since.
     boolean isMeant = !lost.isAdded() || options.own(group).has("generation");
     if (!isMeant || next.compareTo(lost.replica()) <= 0) {
-      int generation = ReplicaIds.generationOf(lost.replica()) + 1;
       throw new IOException(
           ("%s has no identity file, but this host has run the group '%s' before. Check the path, the"
-                  + " group's setting data, and that the volume is mounted. If the directory is lost, set groups.%s.generation=%d, and"
-                  + " then, in that group, replace member %s by %s. Only if the group is to begin"
+                  + " group's setting data, and that the volume is mounted. If the directory is lost,"
+                  + " set %s=%s, and the leader replaces that replica. Only if the group is to begin"
                   + " anew, delete its directory and %s on every host")
               .formatted(
                   options.directoryOf(group),
                   group,
-                  group,
-                  generation,
+                  options.own(group).nameOf("lost"),
                   lost.replica(),
-                  ReplicaIds.of(generation, options.id()),
                   directory.fileOf(group)));
     }
     return join(next, Origin.ADDED);
@@ -292,6 +394,9 @@ final class Founding {
               .formatted(options.directoryOf(group), own.nameOf("existing")));
     }
     NodeId joining = ReplicaIds.of(options.generationOf(group), options.id());
+    if (directory.isElsewhere(group) && !(options.joins() && isBeingAdded())) {
+      return join(joining, Origin.ADDED);
+    }
     if (own.isOn("join") || (own.has("generation") && options.generationOf(group) > 0)) {
       return join(joining, Origin.ADDED);
     }
@@ -376,14 +481,14 @@ final class Founding {
         new GroupNote(options.self().id(), members, origin), members, false, options.neverFounds());
   }
 
-  private Start join(NodeId replica, Origin origin) {
+  Start join(NodeId replica, Origin origin) {
     Members members = membersToJoin(replica);
     return new Start(new GroupNote(replica, members, origin), members, true, false);
   }
 
   /** The listed ids are those of the peers only in the first generation. */
   private Members membersToJoin(NodeId replica) {
-    return ReplicaIds.generationOf(replica) == 0
+    return ReplicaIds.generationOf(replica) == 0 && options.fleet().isEmpty()
         ? options.members()
         : Members.of(List.of(Member.parse(replica, options.self().address())));
   }
@@ -455,19 +560,32 @@ final class Founding {
    * Returns the groups that have a log or a note on this host and were not started, or were closed.
    */
   SortedSet<String> unstarted() {
-    return knownExcept(replicas.all().keySet());
+    Set<String> running = replicas.all().keySet();
+    SortedSet<String> groups = knownExcept(running);
+    directory.elsewhere().stream().filter(it -> !running.contains(it)).forEach(groups::add);
+    return groups;
   }
 
-  private SortedSet<String> knownExcept(Set<String> groups) {
+  /** Returns the groups that have a log or a note of a replica on this host. */
+  SortedSet<String> stored() {
+    return knownExcept(Set.of());
+  }
+
+  private SortedSet<String> known() {
     SortedSet<String> known = new TreeSet<>(found);
     known.add(PaxosHost.MAIN);
     known.addAll(directory.notes().keySet());
+    return known;
+  }
+
+  private SortedSet<String> knownExcept(Set<String> groups) {
+    SortedSet<String> known = known();
     known.removeAll(groups);
     known.removeIf(it -> !Files.exists(identityOf(it)) && !Files.exists(directory.fileOf(it)));
     return known;
   }
 
-  private Path identityOf(String group) {
+  Path identityOf(String group) {
     return options.directoryOf(group).resolve("identity");
   }
 
@@ -512,9 +630,21 @@ final class Founding {
         || (status.identity().opened().slot() > 0 && status.members().lastId() > 0);
   }
 
+  /** Returns the members of the running group that stands for the host, if it has a leader. */
+  Optional<Hosts> presentHosts() {
+    for (var entry : replicas.all().entrySet()) {
+      NodeStatus status = entry.getValue().status();
+      if (standsForHost(entry.getKey(), status)) {
+        return status.leader().map(it -> hostsOf(entry.getKey(), status.members()));
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns whether a replica's members are those of the host, as far as it can tell. */
   boolean standsForHost(String group, NodeStatus status) {
     return status.failure().isEmpty()
+        && !Tenant.isWaiting(status)
         && !isRecovering(status)
         && isComplete(group, Optional.of(status.members()).filter(it -> hasFormed(status)));
   }

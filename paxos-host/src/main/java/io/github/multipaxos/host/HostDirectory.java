@@ -5,6 +5,7 @@ import io.github.multipaxos.log.DirectoryLock;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.shared.SharedLogs;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,8 +14,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,11 +28,16 @@ import java.util.stream.Stream;
 final class HostDirectory implements Closeable {
 
   private static final String SUFFIX = ".group";
+  private static final String ELSEWHERE = ".elsewhere";
+  private static final String ANEW = ".anew";
   private static final String REFUSED = "refused";
 
   private final Path directory;
   private final DirectoryLock lock;
   private final SortedMap<String, GroupNote> notes = new ConcurrentSkipListMap<>();
+
+  /** The groups that have data which this host lacks, with its futile retirements (F2, F6). */
+  private final SortedMap<String, Integer> elsewhere = new ConcurrentSkipListMap<>();
 
   private HostDirectory(Path directory, DirectoryLock lock) {
     this.directory = directory;
@@ -52,10 +61,12 @@ final class HostDirectory implements Closeable {
   private static void checkBeforeWriting(HostOptions options, Path directory) throws IOException {
     Path data = options.data();
     SharedLogs.requireFinished(data);
+    if (options.fleet().isPresent()) {
+      Volumes.prove(options);
+    }
     Path groups = data.resolve(SharedLogs.GROUPS);
     // A log on another disk does not show that this one, which has the notes, is mounted.
-    boolean isUsed =
-        hasLog(data) || namesIn(directory).stream().anyMatch(it -> it.endsWith(SUFFIX));
+    boolean isUsed = hasLog(data) || hasNotes(data);
     for (String name : isUsed ? List.<String>of() : namesIn(groups)) {
       Path group = groups.resolve(name);
       isUsed |= hasLog(group) && (Files.isDirectory(directory) || isRestored(group));
@@ -73,6 +84,11 @@ final class HostDirectory implements Closeable {
     if (main.isPresent()) {
       requireOwn(options, PaxosHost.MAIN, main.get());
     }
+  }
+
+  static boolean hasNotes(Path data) throws IOException {
+    return namesIn(data.resolve("host")).stream()
+        .anyMatch(it -> it.endsWith(SUFFIX) || it.endsWith(ELSEWHERE));
   }
 
   /** The commands that restore groups write no notes. */
@@ -112,13 +128,34 @@ final class HostDirectory implements Closeable {
                   .formatted(options.data(), ReplicaIds.hostOf(note.replica()), options.id()));
         }
         notes.put(name.substring(0, name.length() - SUFFIX.length()), note);
+      } else if (name.endsWith(ELSEWHERE) && !name.startsWith(".")) {
+        elsewhere.put(
+            name.substring(0, name.length() - ELSEWHERE.length()),
+            numberIn(directory.resolve(name), "retirements"));
       }
     }
+    if (!options.neverFounds() && options.fleet().isEmpty()) {
+      requireNotRefused(false);
+    }
+  }
+
+  /** Throws if rule G1 has stopped the host, unless rule F6 has retired the mistaken replicas. */
+  void requireNotRefused(boolean hasRetired) throws IOException {
     Path refused = directory.resolve(REFUSED);
-    if (Files.exists(refused) && !options.neverFounds()) {
+    if (hasRetired) {
+      delete(refused);
+    } else if (Files.exists(refused)) {
       throw new IOException(
           "this host was stopped after an earlier start: " + TextFile.read(refused));
     }
+  }
+
+  /** That such a note exists is what matters, so a line that is missing or damaged counts as 0. */
+  private static int numberIn(Path note, String key) throws IOException {
+    Matcher line =
+        Pattern.compile("(?im)^\\h*" + key + "\\h*=\\h*([0-9]{1,9})\\h*$")
+            .matcher(TextFile.decode(Files.readAllBytes(note)));
+    return line.find() ? Integer.parseInt(line.group(1)) : 0;
   }
 
   private static GroupNote readNote(Path file) throws IOException {
@@ -170,6 +207,84 @@ final class HostDirectory implements Closeable {
     if (!note.equals(notes.get(group))) {
       write(fileOf(group), note.text());
       notes.put(group, note);
+    }
+  }
+
+  /** Deletes the note of a replica whose empty log is about to be discarded. */
+  void forget(String group) throws IOException {
+    delete(fileOf(group));
+    notes.remove(group);
+  }
+
+  /** Returns a pattern for all notes of a group, for messages. */
+  String notesOf(String group) {
+    return directory + directory.getFileSystem().getSeparator() + group + ".*";
+  }
+
+  Path elsewhereFileOf(String group) {
+    return directory.resolve(group + ELSEWHERE);
+  }
+
+  /** Returns whether a group has data that this host has yet to join. An operator may say no. */
+  boolean isElsewhere(String group) {
+    if (elsewhere.containsKey(group)
+        && Files.notExists(elsewhereFileOf(group))
+        && Files.exists(directory.resolve("lock"))) {
+      elsewhere.remove(group);
+    }
+    return elsewhere.containsKey(group);
+  }
+
+  List<String> elsewhere() {
+    return elsewhere.keySet().stream().filter(this::isElsewhere).toList();
+  }
+
+  void noteElsewhere(String group) throws IOException {
+    noteElsewhere(group, 0);
+  }
+
+  private void noteElsewhere(String group, int retirements) throws IOException {
+    write(elsewhereFileOf(group), "format=1\nretirements=" + retirements + "\n");
+    elsewhere.put(group, retirements);
+  }
+
+  /** A replica that has voted starts the count anew, because it has deleted the note. */
+  void noteRetirement(String group) throws IOException {
+    noteElsewhere(group, isElsewhere(group) ? retirementsOf(group) + 1 : 0);
+  }
+
+  int retirementsOf(String group) {
+    return isElsewhere(group) ? elsewhere.getOrDefault(group, 0) : 0;
+  }
+
+  void clearElsewhere(String group) throws IOException {
+    delete(elsewhereFileOf(group));
+    elsewhere.remove(group);
+  }
+
+  /** Has the next start discard a group's log if that is still empty, and join with an id. */
+  void noteAnew(String group, Optional<NodeId> replica) throws IOException {
+    String text = "format=1\n" + replica.map(it -> "replica=" + it + "\n").orElse("");
+    Path file = directory.resolve(group + ANEW);
+    if (!Files.exists(file) || !TextFile.read(file).equals(text)) {
+      write(file, text);
+    }
+  }
+
+  /** Deletes that note, and returns its id, or 0; empty if there is none. */
+  OptionalInt takeAnew(String group) throws IOException {
+    Path file = directory.resolve(group + ANEW);
+    if (!Files.exists(file)) {
+      return OptionalInt.empty();
+    }
+    int replica = numberIn(file, "replica");
+    delete(file);
+    return OptionalInt.of(replica);
+  }
+
+  private void delete(Path file) throws IOException {
+    if (Files.deleteIfExists(file)) {
+      FileTrees.syncNames(directory);
     }
   }
 

@@ -6,6 +6,7 @@ import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.NettyOptions;
@@ -36,13 +37,33 @@ record HostOptions(
     NettyOptions transport,
     boolean spreadsLeaders,
     Settings settings,
-    GroupSettings groups) {
+    GroupSettings groups,
+    Optional<Fleet> fleet) {
 
   private static final PaxosConfig LONE = PaxosConfig.defaults();
   private static final long MIB = 1 << 20;
 
   int id() {
     return self.id().value();
+  }
+
+  /** Returns the hosts that the settings name now. */
+  List<Integer> hosts() {
+    return fleet
+        .map(Fleet::hosts)
+        .orElseGet(() -> members.ids().stream().map(NodeId::value).toList());
+  }
+
+  /** Returns where the settings say that a host is. */
+  Optional<String> addressOf(int host) {
+    return fleet.isPresent()
+        ? fleet.get().addressOf(host)
+        : Hosts.addressIn(List.of(members), host);
+  }
+
+  /** Returns whether an operator has said that the directory of this replica is gone for good. */
+  boolean isLost(String group, NodeId replica) {
+    return own(group).get("lost", Values::integer).equals(Optional.of(replica.value()));
   }
 
   /** Returns whether the host could not found a cluster on an empty volume. */
@@ -210,6 +231,7 @@ record HostOptions(
             "the settings of group '" + group + "': " + e.getMessage(), e);
       }
     }
+    settings.refuse(key -> key.equals("lost"), "needs a group, as in groups.orders.lost");
     check(PaxosHost.MAIN);
     var unused = sharedConfig();
   }
@@ -226,6 +248,7 @@ record HostOptions(
             transportOf(group),
             generationOf(group),
             of(group).isOn("spread-leaders"),
+            isLost(group, self.id()),
             own.isOn("join"),
             own.isOn("existing"));
   }

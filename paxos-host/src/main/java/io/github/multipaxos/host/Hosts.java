@@ -48,6 +48,25 @@ record Hosts(SortedMap<Integer, ConfiguredMember> members, Quorums quorums, bool
         .findFirst();
   }
 
+  /** Returns the addresses of the hosts that are joining. */
+  static SortedMap<Integer, String> announced(ClusterConfiguration now) {
+    SortedMap<Integer, String> hosts = new TreeMap<>();
+    now.members()
+        .forEach(
+            (replica, member) -> {
+              if (member.kind() == Kind.JOINING && !member.address().isEmpty()) {
+                hosts.put(ReplicaIds.hostOf(replica), member.address());
+              }
+            });
+    return hosts;
+  }
+
+  Optional<String> addressOf(int host) {
+    return Optional.ofNullable(members.get(host))
+        .map(ConfiguredMember::address)
+        .filter(it -> !it.isEmpty());
+  }
+
   /** Returns whether a host has caught up with the change that added it. */
   boolean has(int host) {
     ConfiguredMember member = members.get(host);

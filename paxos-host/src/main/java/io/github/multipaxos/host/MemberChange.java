@@ -110,6 +110,8 @@ final class MemberChange {
             step.group(),
             new RejectedException(
                 RejectionReason.STOPPED, "it has stopped: " + status.failure().get()));
+      } else if (Tenant.isWaiting(status) || startsOverAfter(step, status)) {
+        return;
       } else if (isRemoved(status)) {
         failures.put(step.group(), new RejectedException(RejectionReason.REMOVED, REMOVED));
       } else if (!hasResult(status, status.members(), step.edit())) {
@@ -126,6 +128,18 @@ final class MemberChange {
         failures.put(step.group(), refusal);
       }
     }
+  }
+
+  /** A founding that waits for a host which is to leave is repeated without it (rule F3). */
+  private static boolean startsOverAfter(Step step, NodeStatus status) {
+    return step.node().group().filter(it -> !HostOptions.isMain(it)).isPresent()
+        && Tenant.isEmpty(status)
+        && !status.awaited().isEmpty()
+        && !edited(status.members(), step.edit())
+            .wanted()
+            .members()
+            .keySet()
+            .containsAll(status.awaited());
   }
 
   private static boolean isRemoved(NodeStatus status) {

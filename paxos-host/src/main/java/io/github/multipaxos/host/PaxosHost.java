@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +95,10 @@ public final class PaxosHost implements AutoCloseable {
    * consumer throws an {@link IllegalStateException} if the group runs already, or {@link
    * #MAX_GROUPS} do.
    *
+   * <p>In a fleet, a group without a directory is founded or joined when the other hosts have
+   * answered. Until then its node has no members, its operations wait, and its {@linkplain
+   * PaxosNode#details details} say why. The id of a node may change while its log is empty.
+   *
    * @param name ASCII letters and digits, and between them dots, dashes or underscores; with the
    *     name of the cluster and a dot at most 64 characters
    * @throws IllegalArgumentException if the name is invalid, or a setting may mean this group as
@@ -155,8 +160,8 @@ public final class PaxosHost implements AutoCloseable {
   }
 
   /**
-   * Returns the groups that have a directory on this host, or have lost it, but are not among
-   * {@link #groups}.
+   * Returns the groups that have a directory on this host, have lost it, or are known to have data
+   * on other hosts, but are not among {@link #groups}.
    */
   public List<String> unstartedGroups() {
     return running.unstartedGroups();
@@ -178,6 +183,26 @@ public final class PaxosHost implements AutoCloseable {
   /** Returns the name of the cluster, which is that of the main group. */
   public String cluster() {
     return options.cluster().name();
+  }
+
+  /**
+   * Returns the size of the fleet, as this host has last read it; empty without the settings {@code
+   * fleet.*}.
+   *
+   * @since 0.1.0
+   */
+  public OptionalInt fleetSize() {
+    return options.fleet().stream().mapToInt(Fleet::size).findFirst();
+  }
+
+  /**
+   * Returns how many ids the running groups of this host have granted, as leaders, to hosts without
+   * a directory. Each is a host that was added, or has lost its data.
+   *
+   * @since 0.1.0
+   */
+  public long grants() {
+    return running.grants();
   }
 
   /** Returns the data directory of a group. */
@@ -250,7 +275,8 @@ public final class PaxosHost implements AutoCloseable {
 
   /**
    * Returns what an operator should correct, as sentences: settings of a group that was never
-   * started, and groups whose members differ from the others'. Never blocks.
+   * started, groups whose members differ from the others', and what a fleet waits for. Never
+   * blocks.
    */
   public List<String> warnings() {
     return running.warnings();
@@ -262,8 +288,9 @@ public final class PaxosHost implements AutoCloseable {
   }
 
   /**
-   * Returns why the host has stopped all its groups: the process ran out of memory, or a peer has
-   * shown that the host has lost its data. Empty otherwise.
+   * Returns why the host has stopped all its groups: the process ran out of memory, a peer has
+   * shown that the host has lost its data, or a host of a fleet must restart to set a removed
+   * replica aside. Empty otherwise.
    */
   public Optional<String> failure() {
     return running.failure();
@@ -299,7 +326,9 @@ public final class PaxosHost implements AutoCloseable {
 
   /**
    * Configures and starts a host. {@code data} is required, and so are {@code self} and {@code
-   * members}, or {@code joinsAs}.
+   * members}, or {@code joinsAs}. The settings {@code fleet.address}, {@code fleet.self} and {@code
+   * fleet.size} or {@code fleet.size-file} take the place of those: hosts that all have the same
+   * settings then found their cluster once, replace lost replicas and follow the size.
    */
   public static final class Builder {
     private ClusterId cluster = new ClusterId("default");
@@ -410,7 +439,8 @@ public final class PaxosHost implements AutoCloseable {
     }
 
     /**
-     * Locks the data directory and listens on the port. Starts no group.
+     * Locks the data directory and listens on the port. Starts no group. A host of a fleet that has
+     * data first asks the others whether it is still a member, for up to three seconds.
      *
      * @throws IOException if the directory is in use, belongs to another host, or is empty although
      *     it should not be, or if the host cannot listen on its address
@@ -421,6 +451,25 @@ public final class PaxosHost implements AutoCloseable {
     }
 
     PaxosHost start(HostClock clock, Platform.Factory platforms) throws IOException {
+      Optional<Fleet> fleet =
+          settings.has("fleet") ? Optional.of(new Fleet(settings)) : Optional.empty();
+      HostOptions options = fleet.isPresent() ? ofFleet(fleet.get()) : ofListed();
+      options.check();
+      return new PaxosHost(options, clock, platforms);
+    }
+
+    private HostOptions ofFleet(Fleet fleet) {
+      if (self != null || members != null || isJoining || isExisting) {
+        throw new IllegalArgumentException(
+            settings.nameOf("fleet.address")
+                + " contradicts self(…), members(…), joins() and existing(), because a fleet finds"
+                + " its own members; remove these calls");
+      }
+      Members all = fleet.membersOf(fleet.hosts().stream().map(NodeId::of).toList());
+      return options(fleet.self(), all, false, false, Optional.of(fleet));
+    }
+
+    private HostOptions ofListed() {
       NodeId id =
           settings
               .get("id", it -> NodeId.of(ReplicaIds.requireHost(Values.integer(it))))
@@ -439,26 +488,34 @@ public final class PaxosHost implements AutoCloseable {
               .orElseGet(() -> required(members, "members(…), or the setting members or join-as"));
       HostOptions.requireHosts(all);
       boolean mayFound = settings.get("bootstrap", Values::bool).orElse(true);
-      HostOptions options =
-          new HostOptions(
-              settings.get("cluster", ClusterId::new).orElse(cluster),
-              all.get(id)
-                  .orElseThrow(
-                      () ->
-                          new IllegalArgumentException(
-                              "host " + id + " is not among the members " + all)),
-              all,
-              joins,
-              settings.get("existing", Values::bool).orElse(isExisting) || !(mayFound || joins),
-              settings.path("data").orElseGet(() -> required(data, "data(…) or the setting data")),
-              config,
-              log,
-              transport.with(settings),
-              spreadsLeaders,
-              settings,
-              new GroupSettings(settings));
-      options.check();
-      return new PaxosHost(options, clock, platforms);
+      return options(
+          all.get(id)
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "host " + id + " is not among the members " + all)),
+          all,
+          joins,
+          settings.get("existing", Values::bool).orElse(isExisting) || !(mayFound || joins),
+          Optional.empty());
+    }
+
+    private HostOptions options(
+        Member host, Members all, boolean joins, boolean exists, Optional<Fleet> fleet) {
+      return new HostOptions(
+          settings.get("cluster", ClusterId::new).orElse(cluster),
+          host,
+          all,
+          joins,
+          exists,
+          settings.path("data").orElseGet(() -> required(data, "data(…) or the setting data")),
+          config,
+          log,
+          transport.with(settings),
+          spreadsLeaders,
+          settings,
+          new GroupSettings(settings),
+          fleet);
     }
   }
 }

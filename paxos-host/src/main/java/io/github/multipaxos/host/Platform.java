@@ -1,12 +1,15 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.node.host.Guest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /**
  * Runs the work of one host, and connects its replicas to disk and network. With the {@link
@@ -27,6 +30,18 @@ interface Platform extends AutoCloseable {
 
   /** Returns the executor for changes of the members. It runs one task at a time, in order. */
   Executor changes();
+
+  /** Returns the executor that completes the futures of nodes without a replica. */
+  Executor callbacks();
+
+  /** Asks another host; fails within a few seconds if that does not answer (rule F2). */
+  CompletableFuture<byte[]> ask(Member host, byte[] question);
+
+  /** Begins to answer such questions. The answerer gets the id of the host, and never blocks. */
+  void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer);
+
+  /** Fails all nodes together. */
+  void fail(String why);
 
   /** Runs a task that never blocks after each period, until {@link #close}. */
   void repeat(Duration period, Runnable task);

@@ -53,6 +53,11 @@ final class Replicas {
     }
   }
 
+  /** Returns whether a group runs, has failed, or is starting. */
+  synchronized boolean isTaken(String group) {
+    return taken.containsKey(group);
+  }
+
   synchronized void reserve(String group) {
     requireFree(group);
     taken.put(group, group);

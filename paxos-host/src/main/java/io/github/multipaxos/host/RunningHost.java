@@ -6,22 +6,20 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Starts the replicas of a host on its platform, follows them, and closes them together. */
-final class RunningHost {
+final class RunningHost implements Tenant.Landlord {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
 
@@ -31,6 +29,8 @@ final class RunningHost {
   private final Founding founding;
   private final Upkeep upkeep;
   private final Platform platform;
+  private final HostClock clock;
+  private final Inquiries inquiries;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile boolean isClosing;
   private @Nullable MemberChange change; // guarded by this
@@ -39,10 +39,18 @@ final class RunningHost {
       HostOptions options, Replicas replicas, HostClock clock, Platform.Factory platforms)
       throws IOException {
     HostDirectory directory = HostDirectory.open(options);
+    RunningHost host;
     try {
-      return new RunningHost(options, replicas, directory, clock, platforms);
+      host = new RunningHost(options, replicas, directory, clock, platforms);
     } catch (IOException | RuntimeException e) {
       directory.close();
+      throw e;
+    }
+    try {
+      host.inquiries.start();
+      return host;
+    } catch (IOException | RuntimeException e) {
+      host.close();
       throw e;
     }
   }
@@ -60,12 +68,14 @@ final class RunningHost {
     this.founding = new Founding(options, directory, replicas, clock);
     this.upkeep = new Upkeep(options, directory, replicas, founding, clock);
     this.platform = platforms.open(options, this::closeApart);
+    this.clock = clock;
+    this.inquiries = new Inquiries(options, directory, replicas, founding, platform, clock);
     platform.repeat(upkeep.period(), this::tend);
   }
 
   private void tend() {
     if (!isClosing) {
-      upkeep.run();
+      upkeep.run(inquiries.warnings());
     }
   }
 
@@ -85,80 +95,56 @@ final class RunningHost {
     }
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
-    platform.place(group, node, new Replica(group, node, onStarted));
+    platform.place(
+        group, node, new Tenant(group, node, onStarted, this, options, directory, platform, clock));
   }
 
-  /** Follows one replica from its start to its end. */
-  private final class Replica implements Guest<PaxosNode<?, ?>> {
-    private final String group;
-    private final PaxosNode.Builder<?, ?> builder;
-    private final Consumer<PaxosNode<?, ?>> onStarted;
-    private @Nullable GroupNote note;
-
-    Replica(String group, PaxosNode.Builder<?, ?> builder, Consumer<PaxosNode<?, ?>> onStarted) {
-      this.onStarted = onStarted;
-      this.group = group;
-      this.builder = builder;
+  @Override
+  public Founding.Start starting(Tenant tenant) throws IOException {
+    replicas.reserve(tenant.group());
+    try {
+      return founding.decide(tenant.group());
+    } catch (IOException | RuntimeException e) {
+      replicas.remove(tenant.group());
+      throw e;
     }
+  }
 
-    @Override
-    public void starting() throws IOException {
-      replicas.reserve(group);
-      try {
-        Founding.Start start = founding.decide(group);
-        note = start.note();
-        builder.self(start.note().replica().value()).members(start.members());
-        if (start.joins()) {
-          builder.joins();
-        }
-        if (start.isExisting()) {
-          builder.existing();
-        }
-      } catch (IOException | RuntimeException e) {
-        replicas.remove(group);
-        throw e;
-      }
+  @Override
+  public void started(Tenant tenant) {
+    upkeep.onStarted(tenant.group());
+    inquiries.add(tenant);
+    try {
+      replicas.add(tenant.group(), tenant.node());
+    } catch (RuntimeException e) {
+      LOG.warn("a listener of the host has thrown", e);
     }
+    if (isClosing) { // too late for the closing to have seen it
+      tenant.slot().end(failure());
+    }
+  }
 
-    @Override
-    public boolean mayBeNew() {
-      return note != null && note.isAdded();
+  @Override
+  public void ended(Tenant tenant, boolean freesName) {
+    if (freesName) {
+      inquiries.remove(tenant);
+      replicas.remove(tenant.group());
     }
+    wakeWaiters();
+  }
 
-    @Override
-    public void started(PaxosNode<?, ?> node) {
-      try {
-        directory.note(group, Objects.requireNonNull(note));
-      } catch (IOException e) {
-        node.close();
-        replicas.remove(group);
-        throw new UncheckedIOException(
-            "cannot write "
-                + directory.fileOf(group)
-                + "; check the disk, and start the host again",
-            e);
-      }
-      upkeep.onStarted(group);
-      onStarted.accept(node);
-      try {
-        replicas.add(group, node);
-      } catch (RuntimeException e) {
-        LOG.warn("a listener of the host has thrown", e);
-      }
-    }
+  @Override
+  public Optional<String> obstacleOf(Tenant tenant) {
+    return inquiries.obstacleOf(tenant);
+  }
 
-    @Override
-    public void startFailed(Throwable cause) {
-      replicas.remove(group);
-    }
+  @Override
+  public boolean isEstablished() {
+    return founding.isEstablished();
+  }
 
-    @Override
-    public void stopped(Optional<String> why) {
-      if (why.isEmpty()) {
-        replicas.remove(group);
-      }
-      wakeWaiters();
-    }
+  long grants() {
+    return inquiries.granted();
   }
 
   /** Returns why the main group, or else every group, has failed. */
@@ -228,7 +214,7 @@ final class RunningHost {
   }
 
   List<String> warnings() {
-    return upkeep.warnings();
+    return Stream.concat(inquiries.warnings().stream(), upkeep.warnings().stream()).toList();
   }
 
   boolean isRunning() {
@@ -291,6 +277,7 @@ final class RunningHost {
             .changes()
             .execute(() -> pending.abandon(UnknownOutcomeReason.STOPPED, "the host has stopped"));
       }
+      inquiries.close(failure());
       platform.closeNodes();
       String reason = failure().orElse(null);
       if (reason != null && FoundingGuard.isRefusal(reason)) {

@@ -3,6 +3,7 @@ package io.github.multipaxos.host;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /** The threads, the port and the writers of logs that the replicas of a host share. */
 final class ThreadedPlatform implements Platform {
@@ -29,16 +31,23 @@ final class ThreadedPlatform implements Platform {
   private final SharedThreads threads;
   private final SharedLogs logs;
   private final Executor changes;
+  private final Executor callbacks;
 
   ThreadedPlatform(HostOptions options, Runnable onFatal) throws IOException {
     this.options = options;
     this.name = options.cluster() + "-" + options.id();
     this.port =
-        SharedPort.open(options.cluster(), options.self(), options.transportOf(PaxosHost.MAIN));
+        SharedPort.open(
+            options.cluster(),
+            options.self(),
+            options.transportOf(PaxosHost.MAIN),
+            options.fleet().isPresent());
+    port.locateWith(options::addressOf);
     this.threads =
         new SharedThreads(name, options.config().with(options.settings()), why -> onFatal.run());
     this.logs = new SharedLogs(threads::pool, threads.timer());
     this.changes = threads.pool("members", 1).lane("");
+    this.callbacks = threads.pool("waiting", 1).lane("");
   }
 
   @Override
@@ -73,6 +82,26 @@ final class ThreadedPlatform implements Platform {
   @Override
   public Executor changes() {
     return changes;
+  }
+
+  @Override
+  public Executor callbacks() {
+    return callbacks;
+  }
+
+  @Override
+  public CompletableFuture<byte[]> ask(Member host, byte[] question) {
+    return port.ask(host, question);
+  }
+
+  @Override
+  public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {
+    port.answerWith(answerer);
+  }
+
+  @Override
+  public void fail(String why) {
+    threads.failAll(why);
   }
 
   @Override

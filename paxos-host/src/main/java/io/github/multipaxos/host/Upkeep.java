@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -31,7 +32,7 @@ import org.slf4j.Logger;
  * Looks at all groups of a host once per election timeout: spreads their leaders, completes the
  * members of new ones, and logs what an operator should correct. Never blocks.
  */
-final class Upkeep implements Runnable {
+final class Upkeep {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
 
@@ -83,8 +84,8 @@ final class Upkeep implements Runnable {
     unmatched.removeIf(it -> Settings.mayName(it, group));
   }
 
-  @Override
-  public void run() {
+  /** Runs a round, which also logs those warnings of others that last. */
+  void run(List<String> others) {
     try {
       SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
       SortedMap<String, NodeStatus> groups = statusOf(nodes);
@@ -100,7 +101,7 @@ final class Upkeep implements Runnable {
             new TreeSet<>(moves.values()));
       }
       nodes.forEach((group, node) -> tend(group, node, groups.get(group), moves.get(group), model));
-      report(warnings(groups));
+      report(Stream.concat(others.stream(), warnings(groups).stream()).toList());
     } catch (RuntimeException e) { // or the timer would drop this task
       LOG.warn("could not look after the groups", e);
     }
@@ -211,8 +212,11 @@ final class Upkeep implements Runnable {
                   .toList()
               + " have no effect, because no group of that name has been started; correct the name, or remove them");
     }
+    if (options.fleet().isPresent()) { // its groups converge by themselves
+      return warnings;
+    }
     Set<Integer> hosts = modelOf(groups).map(it -> hostsIn(it.getValue())).orElse(Set.of());
-    SortedMap<NodeId, List<String>> awaited = new TreeMap<>();
+    SortedMap<Integer, List<String>> awaited = new TreeMap<>();
     List<String> others = new ArrayList<>();
     groups.forEach(
         (group, status) -> {
@@ -221,34 +225,23 @@ final class Upkeep implements Runnable {
           }
           for (NodeId joining : status.members().all(Kind.JOINING)) {
             if (!status.connected().getOrDefault(joining, true)) {
-              awaited.computeIfAbsent(joining, it -> new ArrayList<>()).add(group);
+              awaited
+                  .computeIfAbsent(ReplicaIds.hostOf(joining), it -> new ArrayList<>())
+                  .add(group);
             }
           }
         });
-    boolean hasGenerations =
-        groups.values().stream().anyMatch(it -> it.members().lastId() >= ReplicaIds.HOSTS);
-    awaited.forEach((replica, waiting) -> warnings.add(awaiting(replica, waiting, hasGenerations)));
+    awaited.forEach(
+        (host, waiting) ->
+            warnings.add(
+                "the groups %s wait for host %d to join; start them there"
+                    .formatted(waiting, host)));
     if (!others.isEmpty()) {
       warnings.add(
           "the groups %s do not have the hosts %s; unless a change of the members is running, repeat it"
               .formatted(others, hosts));
     }
     return warnings;
-  }
-
-  /** A host that needs a generation for one group may have been given it for all. */
-  private static String awaiting(NodeId replica, List<String> groups, boolean hasGenerations) {
-    int generation = ReplicaIds.generationOf(replica);
-    return "the groups %s wait for host %d to join; start them there%s"
-        .formatted(
-            groups,
-            ReplicaIds.hostOf(replica),
-            hasGenerations
-                ? ", each with groups.NAME.generation="
-                    + (generation == 0 ? "0 and groups.NAME.join=true" : generation)
-                    + ". If one was started there with another generation, first delete its files"
-                    + " and host/NAME.group on that host"
-                : "");
   }
 
   private static Set<Integer> hostsIn(NodeStatus status) {

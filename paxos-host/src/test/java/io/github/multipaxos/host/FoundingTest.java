@@ -110,7 +110,7 @@ class FoundingTest {
       for (String group : List.of("near", "far")) {
         assertThatIOException()
             .isThrownBy(() -> hosts.add(1, group))
-            .withMessageContainingAll("volume is mounted", "groups." + group + ".generation=1");
+            .withMessageContainingAll("volume is mounted", "groups." + group + ".lost=");
       }
       assertThat(hosts.data(1).resolve("groups")).doesNotExist();
       assertThat(hosts.host(1).unstartedGroups()).containsExactly("far", "near");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +34,8 @@ class HostOptionsTest {
         NettyOptions.defaults().with(settings),
         true,
         settings,
-        new GroupSettings(settings));
+        new GroupSettings(settings),
+        Optional.empty());
   }
 
   @ParameterizedTest

@@ -175,7 +175,7 @@ class MemberChangeTest {
       assertThat(hosts.plus(3, "a", 1)).isEqualTo(8);
 
       var unused = hosts.host(1).changeMembers(to -> to.replace(3, 4, hosts.address(4)));
-      hosts.until(() -> hosts.host(1).warnings().toString().contains("groups.NAME.generation=1"));
+      hosts.until(() -> hosts.host(1).warnings().toString().contains("[a] wait for host 4"));
       hosts.start(4, "main a", generation);
       hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
 

@@ -79,11 +79,11 @@ class RestoredHostTest {
 
     String advice = paxos(command + " --all --host 1 --to /host-1 --cluster shop-2");
     hosts.start(1, GROUPS, "cluster=shop-2", "members=1=" + hosts.address(1), "existing=true");
-    hosts.start(3, GROUPS, "cluster=shop-2", "generation=1");
+    hosts.start(3, GROUPS, "cluster=shop-2");
     hosts.host(1).whenReady().join();
     hosts.host(1).changeMembers(to -> to.add(3, hosts.address(3))).join();
 
-    assertThat(advice).contains("generation=1");
+    assertThat(advice).contains("--join-as").doesNotContain("generation");
     assertThat(hosts.plus(3, "main", 1)).isEqualTo(6);
     assertThat(hosts.plus(3, "orders", 1)).isEqualTo(8);
     assertThat(hosts.voters(1, "orders")).containsExactly(10_001, 10_003);
@@ -225,23 +225,10 @@ class RestoredHostTest {
   }
 
   @Test
-  void namesTheGenerationOfAGroupThatWasAddedAfterTheRestore() throws IOException {
+  void correctsTheGenerationOfAGroupThatWasAddedAfterTheRestore() throws IOException {
     restoreAndAddAGroup();
     hosts.start(2, "main late", "cluster=shop-2", "generation=1");
 
-    var unused = hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2)));
-    hosts.until(() -> hosts.host(1).warnings().toString().contains("[late] wait for host 2"));
-    assertThat(hosts.host(1).warnings().toString())
-        .contains("groups.NAME.generation=0 and groups.NAME.join=true", "host/NAME.group");
-    hosts.lose(2, "groups/late");
-    hosts.lose(2, "host/late.group");
-    hosts.start(
-        2,
-        "main late",
-        "cluster=shop-2",
-        "generation=1",
-        "groups.late.generation=0",
-        "groups.late.join=true");
     hosts.change(1, to -> to.add(2, hosts.address(2)));
 
     assertThat(hosts.voters(1, "main")).containsExactly(10_001, 10_002);
@@ -254,7 +241,7 @@ class RestoredHostTest {
     hosts.lose(1, "groups/late");
 
     assertThatThrownBy(() -> hosts.start(1, "main late", "cluster=shop-2", "generation=1"))
-        .hasMessageContainingAll("volume is mounted", "groups.late.generation=1");
+        .hasMessageContainingAll("volume is mounted", "groups.late.lost=1");
   }
 
   /** Rule N13 on the real port and threads, although the peer calls another generation. */

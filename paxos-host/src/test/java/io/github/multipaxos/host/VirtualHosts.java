@@ -1,6 +1,7 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.testkit.simulation.engine.Site;
@@ -35,8 +36,18 @@ class VirtualHosts extends TestHosts implements HostClock {
 
   VirtualHosts(RandomSource random, Path root, int firstHosts, Integer... witnesses) {
     super(root, firstHosts, witnesses);
-    this.site = new Site(random, DELAY_NANOS);
+    this.site =
+        new Site(random, DELAY_NANOS) {
+          @Override
+          public boolean isCut(NodeId from, NodeId to) { // a host is cut off with all its replicas
+            return super.isCut(hostOf(from), hostOf(to));
+          }
+        };
     this.driver = site.driver();
+  }
+
+  private static NodeId hostOf(NodeId replica) {
+    return NodeId.of(PaxosHost.hostOf(replica));
   }
 
   @Override
@@ -58,10 +69,19 @@ class VirtualHosts extends TestHosts implements HostClock {
   PaxosNode<Long, Long> add(int id, String group) throws IOException {
     PaxosNode<Long, Long> node = super.add(id, group);
     // A host reads from this file which of its groups it has started last.
-    Files.setLastModifiedTime(
-        host(id).directoryOf(group).resolve("identity"), FileTime.fromMillis(driver.wallMillis()));
+    Path identity = host(id).directoryOf(group).resolve("identity");
+    if (Files.exists(identity)) {
+      Files.setLastModifiedTime(identity, FileTime.fromMillis(driver.wallMillis()));
+    }
     driver.advance(Duration.ofMillis(1));
     return node;
+  }
+
+  /** The futures of a node that waits for its replica do not make the time pass. */
+  @Override
+  long plus(int id, String group, long amount) {
+    until(() -> !Tenant.isWaiting(node(id, group).status()));
+    return super.plus(id, group, amount);
   }
 
   @Override
@@ -73,6 +93,18 @@ class VirtualHosts extends TestHosts implements HostClock {
   void crash(int id) throws IOException {
     platforms.get(id).crash();
     stop(id);
+  }
+
+  VirtualPlatform platformAt(String address) {
+    return platforms.values().stream()
+        .filter(it -> it.address().equals(address))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns how long a question or an answer takes. */
+  Duration inquiryDelay() {
+    return Duration.ofMillis(1);
   }
 
   /** The port of a host gives each call to the group that it names. */

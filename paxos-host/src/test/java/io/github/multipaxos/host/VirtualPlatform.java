@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.simulation.RandomSource;
@@ -18,13 +19,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 
 /** One process of a host, all of whose work the driver does. */
 final class VirtualPlatform implements Platform {
 
   private static final Duration WATCHDOG_ROUND = Duration.ofMillis(100);
+  private static final Duration INQUIRY_TIMEOUT = Duration.ofSeconds(3);
   private static final long SYNC_NANOS = 1_000_000;
 
   private final VirtualHosts hosts;
@@ -32,7 +36,9 @@ final class VirtualPlatform implements Platform {
   private final Runnable onFatal;
   private final List<DrivenNode> nodes = new ArrayList<>();
   private final List<Closeable> endedByCrash = new ArrayList<>();
+  private boolean hasCrashed;
   private Optional<String> fatal = Optional.empty();
+  private BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer;
   private boolean isOver;
 
   VirtualPlatform(VirtualHosts hosts, HostOptions options, Runnable onFatal) {
@@ -50,7 +56,7 @@ final class VirtualPlatform implements Platform {
     HostNetwork network = hosts.networkOf(group);
     node.log(SimulatedLog.in(files.proxy(), options.logOf(group), writer, random::nextLong))
         .transport(transportOf(network));
-    DrivenNode process = hosts.driver.place(node, group, guest, this::failAll);
+    DrivenNode process = hosts.driver.place(node, group, guest, this::fail);
     nodes.add(process);
     endedByCrash.add(
         () -> {
@@ -76,7 +82,8 @@ final class VirtualPlatform implements Platform {
     return (Transport) Proxy.newProxyInstance(type[0].getClassLoader(), type, forward);
   }
 
-  private void failAll(String why) {
+  @Override
+  public void fail(String why) {
     if (fatal.isEmpty()) {
       fatal = Optional.of(why);
       nodes.forEach(it -> it.failWithHost(why));
@@ -86,6 +93,7 @@ final class VirtualPlatform implements Platform {
 
   /** Ends the process at once. Closing its host then only releases the host's lock. */
   void crash() throws IOException {
+    hasCrashed = true;
     isOver = true;
     fatal = Optional.empty();
     for (Closeable replica : endedByCrash) {
@@ -108,10 +116,52 @@ final class VirtualPlatform implements Platform {
     tasks.forEach(Runnable::run);
   }
 
-  /** Also after the end, as a pool finishes its tasks: they only complete futures then. */
+  /** Also after a close, as a pool finishes its tasks: they only complete futures then. */
   @Override
   public Executor changes() {
+    return task ->
+        hosts.driver.execute(
+            () -> {
+              if (!hasCrashed) {
+                task.run();
+              }
+            });
+  }
+
+  @Override
+  public Executor callbacks() {
     return hosts.driver;
+  }
+
+  @Override
+  public CompletableFuture<byte[]> ask(Member host, byte[] question) {
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
+    NodeId self = options.self().id();
+    Runnable deliver =
+        () -> {
+          VirtualPlatform other = hosts.platformAt(host.address());
+          if (other == null || other.isOver || other.answerer == null) {
+            result.completeExceptionally(new IOException("not reachable"));
+          } else if (!hosts.site.isCut(self, host.id())) {
+            var unused =
+                other
+                    .answerer
+                    .apply(self.value(), question)
+                    .thenAccept(it -> after(hosts.inquiryDelay(), () -> result.complete(it)));
+          }
+        };
+    hosts.driver.after(hosts.inquiryDelay(), deliver);
+    after(INQUIRY_TIMEOUT, () -> result.completeExceptionally(new IOException("no answer")));
+    return result;
+  }
+
+  @Override
+  public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {
+    this.answerer = answerer;
+  }
+
+  String address() {
+    return options.self().address();
   }
 
   @Override

@@ -516,6 +516,10 @@ public final class Group<C, R> {
     transfers.close(why);
     ready.close(why);
     terms.close();
+  }
+
+  /** Fails the subscriptions of the feeds. */
+  public void endWatches(String why) {
     observers.close(why);
   }
 }

@@ -25,7 +25,7 @@ final class EventPublisher implements Runnable {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final int LIMIT = 1024;
 
-  private final List<NodeListener> listeners = new CopyOnWriteArrayList<>();
+  private final List<NodeListener> listeners;
   private final FailStop failStop;
   private final Deque<NodeEvent> waiting = new ArrayDeque<>();
   private long dropped;
@@ -34,8 +34,20 @@ final class EventPublisher implements Runnable {
   private boolean isQueued;
 
   EventPublisher(NodeListener listener, FailStop failStop) {
-    listeners.add(withOnEvent(listener));
+    this(new CopyOnWriteArrayList<>(List.of(withOnEvent(listener))), failStop);
+  }
+
+  /** Creates a publisher for a thread-safe list to which others may add. */
+  EventPublisher(List<NodeListener> listeners, FailStop failStop) {
+    this.listeners = listeners;
     this.failStop = failStop;
+  }
+
+  /** Returns the publisher for a replica. On a host, the listeners belong to its tenancy. */
+  static EventPublisher of(NodeListener listener, @Nullable Tenancy<?> tenancy, FailStop failStop) {
+    return tenancy == null
+        ? new EventPublisher(listener, failStop)
+        : new EventPublisher(tenancy.listeners(), failStop);
   }
 
   /** Adds a listener, which receives the events that are published from now on. */
@@ -49,7 +61,7 @@ final class EventPublisher implements Runnable {
    * classes that have both.
    */
   @SuppressWarnings("deprecation")
-  private static NodeListener withOnEvent(NodeListener listener) {
+  static NodeListener withOnEvent(NodeListener listener) {
     try {
       int modifiers = listener.getClass().getMethod("onEvent", NodeEvent.class).getModifiers();
       return Modifier.isAbstract(modifiers) ? listener::happened : listener;
@@ -105,6 +117,12 @@ final class EventPublisher implements Runnable {
   synchronized void close(NodeEvent.Stopped last) {
     publish(last);
     isClosed = true;
+  }
+
+  /** Closes without a final event, because another replica takes over the listeners. */
+  synchronized void close() {
+    isClosed = true;
+    notifyAll();
   }
 
   @Override

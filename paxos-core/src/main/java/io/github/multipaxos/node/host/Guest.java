@@ -21,6 +21,41 @@ public interface Guest<N> {
     return false;
   }
 
+  /**
+   * Returns whether the node starts without a replica (rule F1). Called after {@link #starting}.
+   */
+  default boolean isDeferred() {
+    return false;
+  }
+
+  /** Returns whether the host may exchange the replica, because its log is empty (rule F3). */
+  default boolean mayStartOver() {
+    return false;
+  }
+
+  /** Returns whether the host asks its peers before it founds a group, whatever its options are. */
+  default boolean guardsFounding() {
+    return false;
+  }
+
+  /** Returns whether a refusal under rule N13 shows that the whole host has lost its data. */
+  default boolean isRefusedWithHost() {
+    return true;
+  }
+
+  /** Returns why clients should not use the node. Called by any thread; never blocks. */
+  default Optional<String> obstacle() {
+    return Optional.empty();
+  }
+
+  /** Returns the time of the host. */
+  default long nanos() {
+    return System.nanoTime();
+  }
+
+  /** Called before {@link #started}, with the place of the node's replica. */
+  default void placed(NodeSlot<?, ?> slot) {}
+
   /** Called before the start returns the node. */
   default void started(N node) {}
 

@@ -71,6 +71,9 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   final LeaderTasks tasks;
   final @Nullable Tenancy<?> tenancy;
   private final EventPublisher publisher;
+  private final Object ending = new Object();
+  private boolean isEnding; // guarded by ending
+  private volatile @Nullable Runnable successor;
 
   RunningNode(
       Replica<C, R> host,
@@ -214,6 +217,26 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   /** Returns whether the node has shut down. */
   public abstract boolean hasEnded();
 
+  /** Starts the shutdown, without a transfer of leadership, and returns at once. */
+  abstract void beginShutdown();
+
+  /**
+   * Makes the shutdown end with a task, in place of all that tells the application and the host.
+   * Returns false if the shutdown has begun.
+   */
+  final boolean giveWay(Runnable then) {
+    synchronized (ending) {
+      if (!isEnding) {
+        successor = then;
+      }
+    }
+    return hasGivenWay();
+  }
+
+  final boolean hasGivenWay() {
+    return successor != null;
+  }
+
   // The phases of closing, which a host takes all its nodes through together
 
   final void stopTasks() {
@@ -245,6 +268,9 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
    * @param end finishes the work of a stage
    */
   final void shutDown(Consumer<Stage> end) {
+    synchronized (ending) {
+      isEnding = true;
+    }
     group.refuseOperations(failStop.reasonForCallers().orElse("the node is closed"));
     end.accept(Stage.PROTOCOL);
     group.afterLastStep();
@@ -255,6 +281,15 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
     end.accept(Stage.SNAPSHOTS);
     host.closeLog();
     group.failAll(failStop.reasonForCallers().orElse("the node closed"));
+    Runnable next = successor;
+    if (next != null) {
+      end.accept(Stage.CALLBACKS);
+      publisher.close();
+      end.accept(Stage.EVENTS);
+      next.run();
+      return;
+    }
+    group.endWatches(failStop.reasonForCallers().orElse("the node closed"));
     end.accept(Stage.CALLBACKS);
     NodeEvent.Stopped last = new NodeEvent.Stopped(failStop.reason());
     EventLogger.write(last);
@@ -263,7 +298,7 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
       AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
     } else {
       AsyncLogger.flushQueued(failStop.hasFailed() ? HostThreads.LOG_FLUSH_TIMEOUT : Duration.ZERO);
-      tenancy.onStopped(failStop);
+      tenancy.onStopped(last);
     }
     publisher.close(last);
     end.accept(Stage.EVENTS);

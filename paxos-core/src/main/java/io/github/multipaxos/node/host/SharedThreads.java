@@ -134,6 +134,11 @@ public final class SharedThreads implements AutoCloseable {
     }
   }
 
+  /** Fails all nodes, and refuses further ones. */
+  public void failAll(String why) {
+    nodes.failAll(why);
+  }
+
   /** Returns why all nodes were failed. It is known up to a round before the call of onFatal. */
   public Optional<String> fatal() {
     return Optional.ofNullable(nodes.fatal());

@@ -130,7 +130,7 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
       throws IOException {
     FailStop failStop = tenancy == null ? new FailStop() : tenancy.newFailStop();
     UserCode userCode = new UserCode(settings, future -> driver.await(future::isDone));
-    EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
+    EventPublisher publisher = EventPublisher.of(settings.listener(), tenancy, failStop);
     publisher.deliverOn(driver.listeners());
     Replica<C, R> host =
         open(settings, tenancy, failStop, userCode, driver, publisher, observer::andThen);
@@ -255,6 +255,7 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
   public void crash(String why) {
     hasEnded = true;
     group.failAll(why);
+    group.endWatches(why);
   }
 
   /** Closes the node as a {@link ThreadedNode} does, while the driver lets the time pass. */
@@ -266,12 +267,17 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
       handOver();
       driver.runUntil(this::isDone, host.settings().config().closeTimeout());
     }
-    refuseOperations();
-    isClosed = true;
-    driver.stepReady();
+    beginShutdown();
     if (mayWait) {
       driver.runUntil(this::hasEnded, HostThreads.SHUTDOWN_TIMEOUT);
     }
+  }
+
+  @Override
+  void beginShutdown() {
+    refuseOperations();
+    isClosed = true;
+    driver.stepReady();
   }
 
   /** Returns whether the node has failed or was closed, so that {@link #shutDown} is due. */

@@ -1,13 +1,18 @@
 package io.github.multipaxos.node.host;
 
+import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.logging.LogContext;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.HostedWork;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.identity.FoundingGuard;
+import io.github.multipaxos.node.observe.EventLogger;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +34,9 @@ public final class Tenancy<N> {
   private final String group;
   private final boolean isShared;
   private final Guest<N> guest;
+  private final List<NodeListener> listeners = new CopyOnWriteArrayList<>();
   private boolean hasStarted; // guarded by this
-  private @Nullable FailStop stopped; // guarded by this
+  private NodeEvent.@Nullable Stopped stopped; // guarded by this
 
   Tenancy(SharedThreads host, String group, boolean isShared, Guest<N> guest) {
     this(host, host.nodes()::failAll, group, isShared, guest);
@@ -79,33 +85,59 @@ public final class Tenancy<N> {
 
   private <T> T admitted(Start<T> start) throws IOException {
     try {
-      return host == null ? start.run() : host.admit(group, start);
+      return admit(start);
     } catch (IOException | RuntimeException | Error e) {
       guest.startFailed(e);
       throw e;
     }
   }
 
+  <T> T admit(Start<T> start) throws IOException {
+    String before = LogContext.enter(group);
+    try {
+      return host == null ? start.run() : host.admit(group, start);
+    } finally {
+      LogContext.enter(before);
+    }
+  }
+
   private void onStarted() {
-    FailStop ended;
+    NodeEvent.Stopped ended;
     synchronized (this) {
       hasStarted = true;
       ended = stopped;
     }
     if (ended != null) { // it was quicker than its start
-      guest.stopped(ended.reason());
+      guest.stopped(ended.failure());
     }
   }
 
-  void onStopped(FailStop failStop) {
-    Optional<String> failure = failStop.reason();
+  void onStopped(NodeEvent.Stopped last) {
     synchronized (this) {
       if (!hasStarted) {
-        stopped = failStop;
+        stopped = last;
         return;
       }
     }
-    guest.stopped(failure);
+    guest.stopped(last.failure());
+  }
+
+  /** Reports the end of a node that has no replica, and so no thread for its listeners. */
+  void onEnded(NodeEvent.Stopped last) {
+    LogContext.run(group, () -> EventLogger.write(last));
+    onStopped(last);
+    EventPublisher publisher = new EventPublisher(listeners, newFailStop());
+    publisher.deliverOn(Runnable::run);
+    publisher.close(last);
+  }
+
+  /** Returns the listeners of the node, which outlast its replicas. */
+  List<NodeListener> listeners() {
+    return listeners;
+  }
+
+  Guest<N> guest() {
+    return guest;
   }
 
   Workers workers(
@@ -116,7 +148,13 @@ public final class Tenancy<N> {
   }
 
   FailStop newFailStop() {
-    return new FailStop(group, stopHost);
+    return new FailStop(
+        group,
+        why -> {
+          if (!FoundingGuard.isRefusal(why) || guest.isRefusedWithHost()) {
+            stopHost.accept(why);
+          }
+        });
   }
 
   SharedThreads host() {

@@ -35,7 +35,7 @@ public final class ThreadedNode<C, R> extends RunningNode<C, R> {
       NodeSettings<C, R> settings, @Nullable Tenancy<?> tenancy) throws IOException {
     FailStop failStop = tenancy == null ? new FailStop() : tenancy.newFailStop();
     UserCode userCode = new UserCode(settings);
-    EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
+    EventPublisher publisher = EventPublisher.of(settings.listener(), tenancy, failStop);
     Workers workers =
         tenancy == null
             ? new ThreadScheduler(settings, failStop, publisher, null)
@@ -136,6 +136,7 @@ public final class ThreadedNode<C, R> extends RunningNode<C, R> {
 
   // What a host calls
 
+  @Override
   void beginShutdown() {
     refuseOperations();
     workers.close();

@@ -1,0 +1,195 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.host.Report.Entry;
+import io.github.multipaxos.host.Report.State;
+import io.github.multipaxos.log.tool.StoredReplica;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What one round of inquiries has shown about one group, and what follows for the host that asked.
+ * Every entry was fetched from the address of its host.
+ *
+ * @param own what the host itself said in its question, and so knew before all answers
+ * @param silent why hosts have not answered
+ */
+record Answers(
+    int self, Entry own, SortedMap<Integer, Entry> others, SortedMap<Integer, String> silent) {
+
+  /** Returns why the host must not become a first member now; empty if it may (rule F3). */
+  Optional<String> obstacleToFounding() {
+    if (!own.founders().contains(self)) {
+      return Optional.of("this host is not among its first hosts " + own.founders());
+    }
+    return hostsWith(it -> it.state().isHistory(), "have run it before")
+        .or(this::missing)
+        .or(() -> hostsWith(it -> !it.isStarted(), "have not started it"))
+        .or(() -> hostsWith(this::isUnfinished, "have yet to give up an earlier founding"));
+  }
+
+  /** Returns which founders have not answered, or want other founders. */
+  private Optional<String> missing() {
+    List<Integer> absent =
+        own.founders().stream().filter(it -> it != self && !others.containsKey(it)).toList();
+    if (!absent.isEmpty()) {
+      return Optional.of("the hosts " + absent + " do not answer" + whySilent(absent.get(0)));
+    }
+    return hostsWith(
+        it -> !it.founders().equals(own.founders()),
+        "do not agree that the first hosts are " + own.founders());
+  }
+
+  private String whySilent(int host) {
+    return silent.containsKey(host) ? " (" + silent.get(host) + ")" : "";
+  }
+
+  private Optional<String> hostsWith(Predicate<Entry> test, String what) {
+    return Optional.of(hostsWith(test))
+        .filter(it -> !it.isEmpty())
+        .map(it -> "the hosts " + it + " " + what);
+  }
+
+  private List<Integer> hostsWith(Predicate<Entry> test) {
+    return others.entrySet().stream()
+        .filter(it -> test.test(it.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns whether an empty log was created for other founders, or has met a lost directory. */
+  private boolean isUnfinished(Entry entry) {
+    return entry.state() == State.EMPTY
+        && entry
+            .replica()
+            .map(
+                it ->
+                    !hostsOf(it).equals(own.founders())
+                        || it.peers().values().stream().anyMatch(this::isGone))
+            .orElse(true);
+  }
+
+  private static List<Integer> hostsOf(StoredReplica replica) {
+    return replica.firstMembers().stream().map(ReplicaIds::hostOf).toList();
+  }
+
+  private boolean isGone(KnownPeer met) {
+    int host = ReplicaIds.hostOf(met.node());
+    Entry there = host == self ? own : others.get(host);
+    return own.founders().contains(host)
+        && there != null
+        && there.replica().filter(it -> it.identity().incarnation() == met.incarnation()).isEmpty();
+  }
+
+  /**
+   * Returns whether the host must discard its empty log, because that founding cannot end (rule
+   * F3). One that has a quorum of admitted replicas can: they are about to elect a leader.
+   */
+  boolean mustStartOver() {
+    if (!own.founders().contains(self)
+        || !isUnfinished(own)
+        || missing().isPresent()
+        || !hostsWith(it -> it.state().isHistory()).isEmpty()) {
+      return false;
+    }
+    var first = own.replica().orElseThrow().firstMembers();
+    long admitted =
+        Stream.concat(Stream.of(own), others.values().stream())
+            .flatMap(it -> it.replica().stream())
+            .filter(it -> it.isAdmitted() && it.firstMembers().equals(first))
+            .count();
+    return 2 * admitted <= first.size();
+  }
+
+  /** Returns the members of the latest leader that has answered. */
+  Optional<ClusterConfiguration> led() {
+    return others.values().stream()
+        .flatMap(it -> it.led().stream())
+        .reduce((one, other) -> one.epoch() >= other.epoch() ? one : other);
+  }
+
+  /** Returns whether a leader has shown that the host's replica will never vote (rule F6). */
+  boolean isRemoved() {
+    return own.replica().isPresent()
+        && others.values().stream().anyMatch(it -> removes(it, own.replica().get()));
+  }
+
+  private boolean removes(Entry leader, StoredReplica replica) {
+    ClusterConfiguration now = leader.led().filter(Grants::isPlain).orElse(null);
+    if (now == null) {
+      return false;
+    }
+    Identity self = replica.identity();
+    ConfiguredMember member = now.members().get(self.node());
+    boolean isMistaken = replica.isEmpty() && !replica.firstMembers().isEmpty();
+    if (member == null) {
+      return isMistaken || self.node().value() <= now.lastId();
+    }
+    long known =
+        member.incarnation() != 0
+            ? member.incarnation()
+            : leader
+                .replica()
+                .map(it -> it.peers().get(self.node()))
+                .map(KnownPeer::incarnation)
+                .orElse(self.incarnation());
+    return isMistaken && known != self.incarnation();
+  }
+
+  /**
+   * Returns why a removed replica must stay where it is; empty if it may be retired (rule F6).
+   *
+   * @param replica with the peers that it has met
+   * @param clusterId that of its state; empty if it has none
+   */
+  Optional<String> obstacleToRetiring(StoredReplica replica, OptionalLong clusterId) {
+    if (replica.isEmpty()) {
+      return Optional.empty();
+    } else if (replica.isRejected()) {
+      return Optional.of("a peer has refused it as a copy");
+    } else if (clusterId.isPresent()
+        && (clusterId.getAsLong() == 0
+            || led().filter(it -> it.clusterId() == clusterId.getAsLong()).isEmpty())) {
+      return Optional.of("it belongs to another cluster of this name");
+    }
+    return hostsWith(
+        it -> it.isStarted() && it.replica().filter(peer -> isCopy(peer, replica)).isPresent(),
+        "run on older copies of their directories, so it may have commands that they lack");
+  }
+
+  private static boolean isCopy(StoredReplica peer, StoredReplica notes) {
+    NodeId id = peer.identity().node();
+    KnownPeer met = notes.peers().get(id);
+    return met != null && met.amnesiaOf(peer.identity()).isPresent();
+  }
+
+  /** Returns why a host that must join has no id yet, and what a person can do. */
+  String obstacleToJoining(String note) {
+    if (led().isPresent()) {
+      return Grants.isPlain(led().get())
+          ? "it waits for the leader to add it"
+          : "it must be added by hand, because " + Grants.NOT_PLAIN;
+    }
+    List<Integer> withData = hostsWith(it -> it.state() == State.DATA);
+    List<Integer> absent = List.copyOf(silent.keySet());
+    return "the group has had data, and no leader answers. The hosts with data are "
+        + withData
+        + (absent.isEmpty() ? "" : ", and " + absent + " do not answer" + whySilent(absent.get(0)))
+        + ". If this lasts, start the missing hosts with their volumes. If a majority of the volumes"
+        + " is lost, see 'paxos recover'"
+        + (withData.isEmpty() && absent.isEmpty()
+            ? " or 'paxos restore'. Only if the group is to begin anew, delete "
+                + note
+                + " on every host"
+            : "");
+  }
+}

@@ -1,0 +1,193 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.Values;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The settings {@code fleet.*}, which all hosts share, with the latest size. Thread-safe. */
+final class Fleet {
+
+  /** A joining replica knows only itself, which does not do in larger clusters. */
+  static final int MAX_SIZE = 15;
+
+  private static final int MAX_FILE_BYTES = 256;
+  private static final String ORDINAL = "{}";
+  private static final Pattern SELF = Pattern.compile("(?:([^.]*)-)?([0-9]{1,4})(?:\\..*)?");
+
+  private final String template;
+  private final int self;
+  private final @Nullable Path file;
+  private final Optional<Boolean> bootstrap;
+  private final String sizeName;
+  private volatile int size;
+  private volatile Optional<String> problem = Optional.empty();
+
+  /** Throws an {@link IllegalArgumentException} if a setting is missing, invalid or excluded. */
+  Fleet(Settings settings) throws IOException {
+    settings.refuse(
+        key -> key.matches("(groups\\..*\\.)?(id|members|join|join-as|generation|lost|existing)"),
+        "contradicts "
+            + settings.nameOf("fleet.address")
+            + ", because a fleet finds its own members; remove it. To found no cluster, set "
+            + settings.nameOf("bootstrap")
+            + " to false");
+    template =
+        settings
+            .get("fleet.address", Fleet::requireTemplate)
+            .orElseThrow(() -> missing(settings, "fleet.address", "kv-{}.kv.shop.svc:7001"));
+    self =
+        settings
+            .get("fleet.self", it -> hostNamed(it, template))
+            .orElseThrow(() -> missing(settings, "fleet.self", "kv-2, the name of the pod"));
+    bootstrap = settings.get("bootstrap", Values::bool);
+    file = settings.path("fleet.size-file").orElse(null);
+    sizeName = file == null ? settings.nameOf("fleet.size") : file.toString();
+    if (file == null) {
+      size =
+          settings
+              .get("fleet.size", Fleet::parseSize)
+              .orElseThrow(
+                  () ->
+                      missing(
+                          settings,
+                          "fleet.size",
+                          "3, or set " + settings.nameOf("fleet.size-file")));
+    } else {
+      settings.refuse(
+          key -> key.equals("fleet.size"),
+          "contradicts " + settings.nameOf("fleet.size-file") + "; remove one of them");
+      size = read(file);
+    }
+    addressOf(template, Math.max(self, size));
+  }
+
+  private static IllegalArgumentException missing(Settings settings, String key, String example) {
+    return new IllegalArgumentException(
+        "a fleet needs " + settings.nameOf(key) + "; set it to a value such as " + example);
+  }
+
+  private static String requireTemplate(String text) {
+    if (!text.contains(ORDINAL) || text.contains("$(")) {
+      throw new IllegalArgumentException(
+          "expected an address with {} for the ordinal of a host and without variables, such as"
+              + " kv-{}.kv.shop.svc:7001");
+    }
+    addressOf(text, 1);
+    return text;
+  }
+
+  /** A pod of another set must not take the place of one of this set. */
+  private static int hostNamed(String text, String template) {
+    Matcher name = SELF.matcher(text);
+    if (!name.matches() || Integer.parseInt(name.group(2)) >= PaxosHost.MAX_ID) {
+      throw new IllegalArgumentException(
+          "expected the name of a pod of a stateful set, such as kv-2, or its ordinal, such as 2");
+    }
+    String label = template.replaceFirst("[.:].*", "");
+    if (name.group(1) != null
+        && label.endsWith("-" + ORDINAL)
+        && !label.equalsIgnoreCase(name.group(1) + "-" + ORDINAL)) {
+      throw new IllegalArgumentException(
+          "the name does not fit the address "
+              + template
+              + "; correct one of them, or give the ordinal alone");
+    }
+    return Integer.parseInt(name.group(2)) + 1;
+  }
+
+  private static int parseSize(String text) {
+    return (int) Values.number(text, 1, MAX_SIZE);
+  }
+
+  private static int read(Path file) throws IOException {
+    String advice = "; it must hold the number of hosts, 1 to " + MAX_SIZE;
+    if (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES) {
+      throw new IOException("the size file " + file + " is missing, or no small file" + advice);
+    }
+    try {
+      return parseSize(TextFile.read(file).strip().replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    } catch (IllegalArgumentException e) { // without the text, which may be a secret
+      throw new IOException("the size file " + file + " is not valid" + advice);
+    }
+  }
+
+  /** Reads the size file again. A bad one leaves the size as it is. */
+  void refresh() {
+    if (file != null) {
+      try {
+        int next = read(file);
+        addressOf(template, next);
+        size = next;
+        problem = Optional.empty();
+      } catch (IOException | IllegalArgumentException e) {
+        problem = Optional.of(e.getMessage() + ". The size stays " + size);
+      }
+    }
+  }
+
+  /** Returns why the size could not be read. */
+  Optional<String> problem() {
+    return problem;
+  }
+
+  int size() {
+    return size;
+  }
+
+  /** Returns where the size comes from, for messages. */
+  String sizeName() {
+    return sizeName;
+  }
+
+  /** Returns the hosts within the size. */
+  List<Integer> hosts() {
+    return IntStream.rangeClosed(1, size).boxed().toList();
+  }
+
+  /** Returns whether hosts that vote in no group may found one (rule F3). */
+  boolean mayBootstrap() {
+    return bootstrap.orElse(size >= 3);
+  }
+
+  boolean neverBootstraps() {
+    return !bootstrap.orElse(true);
+  }
+
+  Member self() {
+    return addressOf(template, self);
+  }
+
+  /** Returns the address of a host; empty if the template gives none, such as for a high port. */
+  Optional<String> addressOf(int host) {
+    try {
+      return Optional.of(addressOf(template, host).address());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Member addressOf(String template, int host) {
+    return Member.parse(NodeId.of(host), template.replace(ORDINAL, Integer.toString(host - 1)));
+  }
+
+  /** Returns replicas with the addresses of their hosts. */
+  Members membersOf(Collection<NodeId> replicas) {
+    return Members.of(
+        replicas.stream()
+            .map(it -> Member.parse(it, addressOf(template, ReplicaIds.hostOf(it)).address()))
+            .toList());
+  }
+}

@@ -1,0 +1,505 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.host.GroupNote.Origin;
+import io.github.multipaxos.host.Report.Entry;
+import io.github.multipaxos.log.tool.StoredReplica;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.FoundingGuard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Acts on what the inquiries show about one started group: gives a waiting node its replica,
+ * exchanges one that cannot become a member, and as the leader changes the members. Without a fleet
+ * it only corrects the guesses of {@link Founding}. Used by the thread of the {@link Inquiries}.
+ */
+final class GroupKeeper {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
+
+  private static final int MAX_RETIREMENTS = 3;
+
+  /** How long a founding must look stuck: replicas that can connect have done so by then. */
+  private static final long STUCK_NANOS = Duration.ofMillis(1500).toNanos();
+
+  /** Without a fleet, a founding that looks right is left alone for this long. */
+  private static final long SUSPECT_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private static final SecureRandom TICKETS = new SecureRandom();
+
+  private final Tenant tenant;
+  private final String group;
+  private final HostOptions options;
+  private final @Nullable Fleet fleet;
+  private final HostDirectory directory;
+  private final Founding founding;
+  private final Executor thread;
+  private final Runnable wake;
+  private final Grants grants;
+  private final long startedNanos;
+
+  /** Without a fleet, the hosts that have asked this leader for an id. */
+  private final Set<Integer> askers = new TreeSet<>();
+
+  private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
+  private long requestEpoch;
+  private CompletableFuture<?> read = CompletableFuture.completedFuture(null);
+  private long ticket;
+  private Optional<String> unprepared = Optional.empty();
+  private OptionalLong stuckSince = OptionalLong.empty();
+  private boolean isVacating;
+  private boolean isPaused;
+  private Optional<String> restart = Optional.empty();
+  private final AtomicLong granted = new AtomicLong();
+  private volatile boolean isQuiet;
+  private volatile Optional<String> wait = Optional.empty();
+  private volatile Optional<String> warning = Optional.empty();
+
+  GroupKeeper(
+      Tenant tenant,
+      HostOptions options,
+      HostDirectory directory,
+      Founding founding,
+      Executor thread,
+      Runnable wake) {
+    this.tenant = tenant;
+    this.group = tenant.group();
+    this.options = options;
+    this.fleet = options.fleet().orElse(null);
+    this.directory = directory;
+    this.founding = founding;
+    this.thread = thread;
+    this.wake = wake;
+    this.grants = new Grants(options.configOf(group).electionTimeout());
+    this.startedNanos = tenant.nanos();
+    if (tenant.isDeferred()) {
+      waitBecause("it asks the other hosts");
+    }
+  }
+
+  Tenant tenant() {
+    return tenant;
+  }
+
+  Grants grants() {
+    return grants;
+  }
+
+  long ticket() {
+    return ticket;
+  }
+
+  boolean isVacating() {
+    return isVacating;
+  }
+
+  /** Returns whether the group's members are such that a fleet leaves them alone. */
+  boolean isPaused() {
+    return isPaused;
+  }
+
+  /** Returns why the host must restart. */
+  Optional<String> restart() {
+    return restart;
+  }
+
+  // Any thread may call the next five
+
+  /** Returns how many ids this leader has granted. */
+  long granted() {
+    return granted.get();
+  }
+
+  /** Returns why the node has no replica. */
+  Optional<String> waiting() {
+    return wait;
+  }
+
+  Optional<String> warning() {
+    return warning;
+  }
+
+  /** Returns whether nothing can be due before {@link #stir}. */
+  boolean isQuiet() {
+    return isQuiet;
+  }
+
+  void stir() {
+    isQuiet = false;
+    wake.run();
+  }
+
+  /** Does what needs no answer, and returns the hosts to ask about the group. */
+  SortedSet<Integer> survey(List<Integer> founders, long now) throws IOException {
+    isQuiet = fleet == null; // before the status is read, so that no call of stir() is lost
+    NodeStatus status = tenant.node().status();
+    SortedSet<Integer> hosts = new TreeSet<>();
+    boolean isEmpty = Tenant.isEmpty(status);
+    if (isEmpty || directory.isElsewhere(group)) {
+      isQuiet = false;
+    }
+    if (isVacating) {
+      return hosts;
+    } else if (Tenant.isWaiting(status)) {
+      if (status.failure().isEmpty()) {
+        prepare();
+        hosts.addAll(founders.isEmpty() ? options.hosts() : founders);
+      }
+      return hosts;
+    } else if (!isEmpty) {
+      tenant.slot().settle();
+    }
+    for (NodeId id : grants.observe(status, now)) {
+      granted.incrementAndGet();
+      LOG.warn("has granted an id group={} host={} id={}", group, ReplicaIds.hostOf(id), id);
+    }
+    noteIfJoined(status);
+    if (fleet != null && status.leader().isEmpty()) {
+      hosts.addAll(founders);
+      status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
+    } else if (fleet != null) {
+      pauseUnlessPlain(status.members());
+    } else if (status.failure().filter(FoundingGuard::isRefusal).isPresent()) {
+      warning =
+          Optional.of(
+              ("the group '%s' has stopped, because another host has an earlier group of this name."
+                      + " To begin anew, close it on every host, also on witnesses, and delete its"
+                      + " directory and %s")
+                  .formatted(group, directory.notesOf(group)));
+    } else if (isEmpty
+        && founding.isGuessed(group)
+        && founders.contains(options.id())
+        && (!tenant.firstHosts().equals(founders) || now - startedNanos > SUSPECT_NANOS)) {
+      hosts.addAll(founders);
+    }
+    hosts.addAll(absentHosts(status));
+    if (fleet != null && !isPaused) {
+      int size = fleet.size();
+      leading().flatMap(it -> grants.remove(it, size, now)).ifPresent(this::request);
+    }
+    return hosts;
+  }
+
+  private void pauseUnlessPlain(ClusterConfiguration members) {
+    isPaused = !Grants.isPlain(members);
+    warning =
+        Optional.of(
+                "the fleet neither replaces nor removes members of the group '%s', because %s"
+                    .formatted(group, Grants.NOT_PLAIN))
+            .filter(it -> isPaused);
+  }
+
+  /** Returns the hosts of which a leader expects a replica that is not connected. */
+  private Set<Integer> absentHosts(NodeStatus status) {
+    Set<Integer> hosts = new TreeSet<>(fleet == null ? askers : fleet.hosts());
+    askers.clear();
+    SortedMap<NodeId, Boolean> connected = status.connected();
+    status
+        .members()
+        .members()
+        .forEach(
+            (id, member) -> {
+              boolean isAbsent = !connected.getOrDefault(id, true);
+              if (fleet != null && !isAbsent) {
+                hosts.remove(ReplicaIds.hostOf(id));
+              } else if (fleet == null && isAbsent && !member.kind().votes()) {
+                hosts.add(ReplicaIds.hostOf(id)); // it may have started with another id
+              }
+            });
+    if (!hosts.isEmpty() || status.members().isChanging()) {
+      isQuiet = false;
+    }
+    return !isPaused && tenant.slot().ledMembers().isPresent() ? hosts : Set.of();
+  }
+
+  /** Returns the members if this replica leads them, and no request of its own is open. */
+  private Optional<ClusterConfiguration> leading() {
+    return tenant.slot().ledMembers().filter(it -> request.isDone() || it.epoch() > requestEpoch);
+  }
+
+  private void request(Grants.Change change) {
+    try {
+      requestEpoch = tenant.slot().members().epoch();
+      request = tenant.node().changeMembers(change.edit());
+      LOG.info("{} group={}", change.what(), group);
+    } catch (IllegalArgumentException e) { // the next round decides again
+      LOG.debug("left group={} as it is: {}", group, e.getMessage());
+    }
+  }
+
+  /** A read shows that a decree was chosen in the epoch in which the replica votes (rule M2). */
+  private void noteIfJoined(NodeStatus status) throws IOException {
+    ConfiguredMember self = status.members().members().get(status.identity().node());
+    if (self == null
+        || self.kind() == Kind.JOINING
+        || status.leader().isEmpty()
+        || !directory.isElsewhere(group)) {
+      return;
+    }
+    if (fleet == null || !Grants.isPlain(status.members())) {
+      directory.clearElsewhere(group);
+    } else if (read.isDone()) {
+      read =
+          tenant
+              .node()
+              .urgent()
+              .read(Consistency.LINEARIZABLE, () -> true)
+              .thenRunAsync(this::onJoined, thread);
+    }
+  }
+
+  private void onJoined() {
+    try {
+      directory.clearElsewhere(group);
+      LOG.info("has joined group={} id={}", group, tenant.node().status().identity().node());
+      wake.run();
+    } catch (IOException e) {
+      LOG.warn("cannot delete a note of group={} cause={}", group, e.toString());
+    }
+  }
+
+  private boolean mustJoin() {
+    return directory.isElsewhere(group) || directory.noteOf(group).isPresent();
+  }
+
+  /** Draws a ticket once nothing shows that a new replica would fail (rules F6 and F9). */
+  private void prepare() {
+    if (!mustJoin() || (fleet == null && directory.noteOf(group).isEmpty())) {
+      ticket = 0;
+    } else if (directory.retirementsOf(group) >= MAX_RETIREMENTS) {
+      unprepared =
+          Optional.of(
+              ("its last %d replicas were withdrawn before they could vote. Remove the cause, which"
+                      + " the log of this host shows, and then delete %s")
+                  .formatted(MAX_RETIREMENTS, directory.elsewhereFileOf(group)));
+    } else if (ticket == 0) {
+      try {
+        Volumes.prepare(path(), tenant.slot().storeDirectory());
+        unprepared = Optional.empty();
+        ticket = TICKETS.nextLong() | 1;
+      } catch (IOException e) {
+        unprepared = Optional.of("it cannot hold a replica; check the disk and the volume: " + e);
+      }
+    }
+  }
+
+  private Path path() {
+    return options.directoryOf(group);
+  }
+
+  /** Takes what another host has said, in a question or in an answer. */
+  void onEntry(Entry theirs) {
+    NodeStatus status = tenant.node().status();
+    if (isVacating || status.failure().isPresent()) {
+      return;
+    }
+    NodeId id = ticket == 0 ? null : theirs.grants().get(ticket);
+    if (id != null && ReplicaIds.hostOf(id) == options.id()) {
+      open(founding.join(id, originOfJoined()));
+    } else if (fleet == null && ticket == 0 && Tenant.isEmpty(status)) {
+      theirs.led().ifPresent(it -> takeIdFrom(it, status));
+    }
+  }
+
+  /** Notes that a host without a fleet wants an id, which it gets only if it says so when asked. */
+  void onTicketOf(int host) {
+    if (fleet == null && askers.add(host)) {
+      stir();
+    }
+  }
+
+  private Origin originOfJoined() {
+    return HostOptions.isMain(group) ? Origin.FIRST : Origin.ADDED;
+  }
+
+  /** An operator adds a host, and each leader chooses the id of its replica (rule G3). */
+  private void takeIdFrom(ClusterConfiguration members, NodeStatus status) {
+    boolean isWaiting = Tenant.isWaiting(status);
+    if (isWaiting
+        ? directory.noteOf(group).isPresent()
+        : members.members().containsKey(status.identity().node())) {
+      return;
+    }
+    for (NodeId id : members.members().keySet()) {
+      if (ReplicaIds.hostOf(id) == options.id() && !members.isVoter(id)) {
+        if (isWaiting) {
+          open(founding.join(id, originOfJoined()));
+        } else {
+          startOver(Optional.of(id), "the leader has added this host as " + id);
+        }
+        return;
+      }
+    }
+  }
+
+  /**
+   * Acts on a round of inquiries.
+   *
+   * @param veto why no group may be founded now
+   * @param kept why the start of the host has not retired the replica
+   */
+  void onAnswers(Answers answers, Optional<String> veto, Optional<String> kept, long now)
+      throws IOException {
+    NodeStatus status = tenant.node().status();
+    long asked = answers.own().replica().map(it -> it.identity().incarnation()).orElse(0L);
+    if (isVacating || asked != status.identity().incarnation()) {
+      return; // the answers are about another replica
+    }
+    if (fleet != null) {
+      answers.led().ifPresent(this::pauseUnlessPlain);
+    }
+    if (Tenant.isWaiting(status)) {
+      foundOrWait(answers, veto);
+    } else if (fleet != null && answers.isRemoved()) {
+      retire(answers, status, kept);
+    } else if (answers.mustStartOver() && founding.isGuessed(group)) {
+      stuckSince = OptionalLong.of(stuckSince.orElse(now));
+      if (now - stuckSince.getAsLong() >= STUCK_NANOS) {
+        startOver(Optional.empty(), "its first hosts have changed, or one has lost its directory");
+      }
+    } else {
+      stuckSince = OptionalLong.empty();
+      leading().filter(it -> !isPaused).ifPresent(it -> grant(it, answers, now));
+    }
+  }
+
+  private void grant(ClusterConfiguration members, Answers answers, long now) {
+    SortedMap<Integer, Long> tickets = new TreeMap<>();
+    answers.others().forEach((host, entry) -> tickets.put(host, entry.ticket()));
+    tickets.values().removeIf(it -> it == 0);
+    // An open request must be observed before the next one can be told from it.
+    if (grants.hasObserved(members)) {
+      grants
+          .grant(members, tickets, fleet == null ? 0 : fleet.size(), this::addressOf, now)
+          .ifPresent(this::request);
+    }
+  }
+
+  private String addressOf(int host) {
+    return addressOf(host, tenant.slot().members()).orElseThrow();
+  }
+
+  /** Returns where to ask a host. A member that has yet to arrive is where it was announced. */
+  Optional<String> addressOf(int host, ClusterConfiguration members) {
+    return Optional.ofNullable(fleet == null ? Hosts.announced(members).get(host) : null)
+        .or(() -> options.addressOf(host))
+        .or(() -> founding.hostsOf(group, members).addressOf(host))
+        .or(() -> founding.presentHosts().flatMap(it -> it.addressOf(host)));
+  }
+
+  private void foundOrWait(Answers answers, Optional<String> veto) {
+    Optional<String> why;
+    if (fleet != null && options.id() > fleet.size()) {
+      why =
+          Optional.of(
+              "it is host %d, but %s gives the fleet %d hosts; raise the size, or stop this host"
+                  .formatted(options.id(), fleet.sizeName(), fleet.size()));
+    } else if (mustJoin()) {
+      why = unprepared.or(() -> Optional.of(answers.obstacleToJoining(directory.notesOf(group))));
+    } else {
+      why = answers.obstacleToFounding().or(() -> veto);
+    }
+    if (why.isPresent()) {
+      waitBecause(why.get());
+    } else {
+      try {
+        open(founding.foundWith(group, answers.own().founders()));
+      } catch (IOException e) {
+        waitBecause(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private void waitBecause(String why) {
+    wait =
+        Optional.of(
+            "waits to %s the group '%s': %s".formatted(mustJoin() ? "join" : "found", group, why));
+  }
+
+  private void open(Founding.Start start) {
+    ticket = 0;
+    try {
+      LOG.info(
+          "{} group={} id={}", start.joins() ? "joins" : "founds", group, start.note().replica());
+      tenant.open(start);
+    } catch (IOException | RuntimeException e) {
+      LOG.error("cannot start a replica group={}", group, e);
+      tenant.fail("its replica cannot start: " + e.getMessage() + "; restart the host");
+    }
+    wait = Optional.empty();
+    wake.run();
+  }
+
+  /** Exchanges a replica whose log is empty: for one that joins with an id, or else for none. */
+  private void startOver(Optional<NodeId> next, String why) {
+    stuckSince = OptionalLong.empty();
+    Origin origin = directory.noteOf(group).map(GroupNote::origin).orElse(Origin.ADDED);
+    isVacating = tenant.vacate(() -> thread.execute(() -> onVacated(next, origin)));
+    if (isVacating) {
+      LOG.info("discards the empty log of group={} cause={}", group, why);
+      waitBecause("it starts over, because " + why);
+      return;
+    }
+    try {
+      directory.noteAnew(group, next);
+      restart = Optional.of("the group '" + group + "' starts over, because " + why);
+      warning = restart.map(it -> "restart this host: " + it).filter(it -> fleet == null);
+    } catch (IOException e) {
+      LOG.warn("cannot write a note of group={} cause={}", group, e.toString());
+    }
+  }
+
+  private void onVacated(Optional<NodeId> next, Origin origin) {
+    isVacating = false;
+    try {
+      if (!founding.discardIfEmpty(group)) {
+        open(tenant.start()); // it has promised or learnt something meanwhile
+      } else if (next.isPresent()) {
+        open(founding.join(next.get(), origin));
+      }
+    } catch (IOException e) {
+      tenant.fail("its empty log cannot be discarded: " + e + "; restart the host");
+    }
+    wake.run();
+  }
+
+  /** The state machine has the state of the old replica, so only a restart can retire that. */
+  private void retire(Answers answers, NodeStatus status, Optional<String> kept)
+      throws IOException {
+    StoredReplica own = answers.own().replica().orElseThrow();
+    StoredReplica replica = own.isEmpty() ? own : StoredReplica.in(path(), true);
+    boolean hasState = !replica.firstMembers().isEmpty() || status.chosenSlot() > 1;
+    OptionalLong cluster =
+        hasState ? OptionalLong.of(status.members().clusterId()) : OptionalLong.empty();
+    String removed =
+        "the replica %s is no member of the group '%s'".formatted(own.identity().node(), group);
+    warning =
+        kept.or(() -> answers.obstacleToRetiring(replica, cluster))
+            .map(
+                why ->
+                    "%s, but stays in %s, because %s. If its data is not needed, empty that volume"
+                        .formatted(removed, path(), why));
+    restart = Optional.of(removed + " any more").filter(it -> warning.isEmpty());
+  }
+}

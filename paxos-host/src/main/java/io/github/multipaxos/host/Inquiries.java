@@ -1,0 +1,549 @@
+package io.github.multipaxos.host;
+
+import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.host.Report.Entry;
+import io.github.multipaxos.log.tool.StoredReplica;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Asks the other hosts about the groups that need it, in rounds, and answers their questions (rule
+ * F2). A cluster whose members are all there asks nothing. All work is done on one thread.
+ */
+final class Inquiries {
+
+  static final Duration TICK = Duration.ofMillis(100);
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
+
+  private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long SIZE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** Without a fleet, a silent host may run an older release, which logs each inquiry. */
+  private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final long TELLING_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  /** A host that is joining, and must learn which groups have data (rule G2). */
+  private record Newcomer(String address, long sinceNanos) {}
+
+  /** The questions of one round, and its answers. */
+  private static final class Round {
+    final SortedMap<Integer, String> addresses = new TreeMap<>();
+    final SortedMap<Integer, SortedMap<String, Entry>> questions = new TreeMap<>();
+    final SortedMap<String, Entry> own = new TreeMap<>();
+    final SortedMap<Integer, Report> answers = new TreeMap<>();
+    final SortedMap<Integer, String> silent = new TreeMap<>();
+
+    SortedMap<String, Entry> questionTo(int host, String address) {
+      addresses.putIfAbsent(host, address);
+      return questions.computeIfAbsent(host, it -> new TreeMap<>());
+    }
+
+    Answers about(String group, Entry asked, int self) {
+      SortedMap<Integer, Entry> others = new TreeMap<>();
+      answers.forEach(
+          (host, it) ->
+              Optional.ofNullable(it.entries().get(group)).ifPresent(e -> others.put(host, e)));
+      return new Answers(self, asked, others, silent);
+    }
+  }
+
+  private final HostOptions options;
+  private final @Nullable Fleet fleet;
+  private final HostDirectory directory;
+  private final Founding founding;
+  private final Platform platform;
+  private final HostClock clock;
+  private final Executor thread;
+  private final Reports reports;
+  private final boolean isRestored;
+  private final SortedMap<String, GroupKeeper> keepers = new ConcurrentSkipListMap<>();
+  private final SortedMap<Integer, Newcomer> newcomers = new ConcurrentSkipListMap<>();
+  private final Map<Integer, Long> silentSince = new HashMap<>();
+  private final Map<Integer, List<?>> lastHeard = new HashMap<>();
+
+  /** Why the start has not retired a removed replica, by group. */
+  private final Map<String, String> kept = new HashMap<>();
+
+  private final AtomicBoolean isAsking = new AtomicBoolean();
+  private long sizeNanos;
+  private volatile long roundNanos;
+  private volatile boolean isDue;
+  private volatile boolean isClosed;
+  private volatile Optional<String> unjoined = Optional.empty();
+  private volatile Optional<String> restart = Optional.empty();
+
+  Inquiries(
+      HostOptions options,
+      HostDirectory directory,
+      Replicas replicas,
+      Founding founding,
+      Platform platform,
+      HostClock clock) {
+    this.options = options;
+    this.fleet = options.fleet().orElse(null);
+    this.directory = directory;
+    this.founding = founding;
+    this.platform = platform;
+    this.clock = clock;
+    this.thread = platform.changes();
+    this.reports = new Reports(options, directory, replicas, founding);
+    this.isRestored = fleet != null && founding.hasRestoredGroup();
+    this.sizeNanos = clock.nanos();
+    this.roundNanos = clock.nanos();
+  }
+
+  /** Begins to answer. A fleet first asks about its directories, before any opens (rule F6). */
+  void start() throws IOException {
+    platform.answerWith(
+        (host, question) -> CompletableFuture.supplyAsync(() -> answer(host, question), thread));
+    Fleet hosts = fleet;
+    if (hosts != null) {
+      CompletableFuture<?> asked =
+          CompletableFuture.supplyAsync(() -> askAboutStored(hosts), thread)
+              .thenCompose(this::ask)
+              .thenAcceptAsync(it -> unchecked(() -> retireRemoved(it)), thread);
+      while (!asked.isDone()) {
+        clock.pause(1_000_000);
+      }
+      try {
+        asked.join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof UncheckedIOException it ? it.getCause() : new IOException(e);
+      }
+    }
+    platform.repeat(TICK, this::tick);
+  }
+
+  private static void unchecked(Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Round askAboutStored(Fleet hosts) {
+    Round round = new Round();
+    for (String group : founding.stored()) {
+      reports
+          .entryOf(group, keepers, hosts.hosts(), true)
+          .filter(it -> it.replica().isPresent())
+          .ifPresent(
+              entry -> {
+                round.own.put(group, entry);
+                for (int host : hosts.hosts()) {
+                  options
+                      .addressOf(host)
+                      .filter(it -> host != options.id())
+                      .ifPresent(it -> round.questionTo(host, it).put(group, entry));
+                }
+              });
+    }
+    return round;
+  }
+
+  private void retireRemoved(Round round) throws IOException {
+    boolean hasRetired = false;
+    for (var own : round.own.entrySet()) {
+      Answers answers = round.about(own.getKey(), own.getValue(), options.id());
+      hasRetired |= answers.isRemoved() && retire(own.getKey(), answers);
+    }
+    directory.requireNotRefused(hasRetired);
+    for (Report answer : round.answers.values()) {
+      noteHistories(answer);
+    }
+    checkJoined();
+  }
+
+  private boolean retire(String group, Answers answers) throws IOException {
+    Path path = options.directoryOf(group);
+    StoredReplica replica = answers.own().replica().orElseThrow();
+    Optional<String> obstacle;
+    try {
+      obstacle = answers.obstacleToRetiring(replica, StoredReplica.clusterIdIn(path));
+    } catch (IOException e) {
+      obstacle = Optional.of(String.valueOf(e.getMessage()));
+    }
+    if (obstacle.isPresent()) {
+      kept.put(group, obstacle.get());
+      return false;
+    }
+    directory.noteRetirement(group);
+    Path aside = Volumes.retire(path, replica.identity());
+    reports.forget(group);
+    LOG.warn(
+        "has set aside a replica that is no member any more; delete it when this host is ready"
+            + " group={} directory={}",
+        group,
+        aside);
+    return true;
+  }
+
+  // What the host calls, on any thread
+
+  void add(Tenant tenant) {
+    GroupKeeper keeper =
+        new GroupKeeper(tenant, options, directory, founding, thread, () -> isDue = true);
+    keepers.put(tenant.group(), keeper);
+    tenant.node().addListener(event -> onEvent(keeper, event));
+    isDue = true;
+  }
+
+  private void onEvent(GroupKeeper keeper, NodeEvent event) {
+    if (event instanceof NodeEvent.MembersChanged changed) {
+      // A restart repeats earlier changes.
+      if (fleet == null && changed.members().epoch() >= keeper.tenant().slot().members().epoch()) {
+        Hosts.announced(changed.members())
+            .forEach((host, address) -> newcomers.put(host, new Newcomer(address, clock.nanos())));
+        newcomers.remove(options.id());
+      }
+      keeper.stir();
+    } else if (event instanceof NodeEvent.LeaderChanged
+        && keeper.tenant().slot().members().isChanging()) {
+      keeper.stir();
+    }
+  }
+
+  void remove(Tenant tenant) {
+    keepers.values().removeIf(it -> it.tenant().equals(tenant));
+  }
+
+  /** Ends the rounds, and stops the nodes that wait for a replica. */
+  void close(Optional<String> failure) {
+    isClosed = true;
+    keepers.values().forEach(it -> it.tenant().slot().end(failure));
+  }
+
+  /** Returns why a node is not ready although its replica may be (rules F1 and F8). */
+  Optional<String> obstacleOf(Tenant tenant) {
+    return Optional.ofNullable(keepers.get(tenant.group()))
+        .flatMap(GroupKeeper::waiting)
+        .or(() -> unjoined);
+  }
+
+  long granted() {
+    return keepers.values().stream().mapToLong(GroupKeeper::granted).sum();
+  }
+
+  List<String> warnings() {
+    return Stream.of(
+            options.fleet().flatMap(Fleet::problem).stream(),
+            keepers.values().stream().flatMap(it -> it.waiting().or(it::warning).stream()),
+            unjoined.filter(it -> !keepers.keySet().containsAll(directory.elsewhere())).stream(),
+            restart.map(it -> "this host restarts when no group needs its vote: " + it).stream())
+        .flatMap(it -> it)
+        .distinct()
+        .toList();
+  }
+
+  // Asking
+
+  private void tick() {
+    boolean isNeeded = fleet != null || !newcomers.isEmpty();
+    for (GroupKeeper keeper : keepers.values()) {
+      if (!keeper.isQuiet()) {
+        isNeeded = true;
+        if (keeper.tenant().slot().holdsOperations()) {
+          platform.callbacks().execute(keeper.tenant().slot()::failOverdue);
+        }
+      }
+    }
+    if (isNeeded
+        && !isClosed
+        && (isDue || clock.nanos() - roundNanos >= ROUND_NANOS)
+        && isAsking.compareAndSet(false, true)) {
+      isDue = false;
+      roundNanos = clock.nanos();
+      var unused =
+          CompletableFuture.supplyAsync(this::survey, thread)
+              .thenCompose(this::ask)
+              .thenAcceptAsync(this::conclude, thread)
+              .whenComplete(
+                  (done, failure) -> {
+                    isAsking.set(false);
+                    if (failure != null && !isClosed) {
+                      LOG.warn("could not look after the members", failure);
+                    }
+                  });
+    }
+  }
+
+  private Round survey() {
+    long now = clock.nanos();
+    if (fleet != null && now - sizeNanos >= SIZE_NANOS) {
+      sizeNanos = now;
+      fleet.refresh();
+    }
+    Round round = new Round();
+    List<Integer> founders = reports.founders();
+    keepers.forEach(
+        (group, keeper) -> {
+          if (!keeper.isQuiet() && !isClosed) {
+            attempt(group, () -> addQuestions(round, keeper, founders, now));
+          }
+        });
+    newcomers.values().removeIf(it -> now - it.sinceNanos() > TELLING_NANOS);
+    newcomers.forEach((host, it) -> round.questionTo(host, it.address()));
+    silentSince.values().removeIf(it -> fleet != null || now - it >= SILENCE_NANOS);
+    round.questions.keySet().removeAll(silentSince.keySet());
+    return round;
+  }
+
+  private void addQuestions(Round round, GroupKeeper keeper, List<Integer> founders, long now)
+      throws IOException {
+    String group = keeper.tenant().group();
+    SortedSet<Integer> hosts = keeper.survey(founders, now);
+    Entry entry =
+        hosts.isEmpty() ? null : reports.entryOf(group, keepers, founders, false).orElse(null);
+    if (entry != null) {
+      round.own.put(group, entry);
+      hosts.remove(options.id());
+      for (int host : hosts) {
+        keeper
+            .addressOf(host, keeper.tenant().slot().members())
+            .ifPresent(it -> round.questionTo(host, it).put(group, entry));
+      }
+    }
+  }
+
+  /** One group's disk must not hold up the others. */
+  private static void attempt(String group, Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      LOG.warn("could not look after group={} cause={}", group, e.toString());
+    }
+  }
+
+  private CompletableFuture<Round> ask(Round round) {
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    round.questions.forEach(
+        (host, entries) -> {
+          Member to = Member.parse(NodeId.of(host), round.addresses.getOrDefault(host, ""));
+          boolean isTelling = newcomers.containsKey(host);
+          calls.add(
+              platform
+                  .ask(to, reportOf(entries, isTelling))
+                  .whenCompleteAsync(
+                      (bytes, failure) -> onAnswer(round, host, isTelling, bytes, failure),
+                      thread));
+        });
+    return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+        .handle((done, failure) -> round);
+  }
+
+  private void onAnswer(
+      Round round,
+      int host,
+      boolean hasTold,
+      byte @Nullable [] bytes,
+      @Nullable Throwable failure) {
+    Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
+    try {
+      if (bytes != null) {
+        round.answers.put(host, ReportFormat.decode(bytes, options.cluster()));
+        if (hasTold) {
+          newcomers.remove(host);
+        }
+        return;
+      }
+    } catch (IOException e) {
+      why = e;
+    }
+    round.silent.put(host, "host " + host + ": " + (why == null ? "" : why.getMessage()));
+    silentSince.put(host, clock.nanos());
+  }
+
+  private byte[] reportOf(SortedMap<String, Entry> entries, boolean isTelling) {
+    SortedSet<String> withData =
+        fleet != null || isTelling ? reports.withData(keepers) : new TreeSet<>();
+    if (isTelling) {
+      withData.addAll(directory.elsewhere());
+    }
+    try {
+      return ReportFormat.encode(new Report(isRestored, restart.isPresent(), withData, entries));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void conclude(Round round) {
+    if (isClosed) {
+      return;
+    }
+    round.answers.forEach((host, answer) -> unchecked(() -> take(answer)));
+    long now = clock.nanos();
+    round.own.forEach(
+        (group, asked) -> {
+          GroupKeeper keeper = keepers.get(group);
+          if (keeper != null) {
+            Answers answers = round.about(group, asked, options.id());
+            Optional<String> veto =
+                keeper.waiting().flatMap(it -> vetoOf(group, round.answers.values()));
+            Optional<String> why = Optional.ofNullable(kept.get(group));
+            attempt(group, () -> keeper.onAnswers(answers, veto, why, now));
+          }
+        });
+    if (fleet != null) {
+      checkJoined();
+      restartIfSpared(round);
+    }
+  }
+
+  /** Returns why a fleet must not found a group although all hosts are blank (rules F3, G2). */
+  private Optional<String> vetoOf(String group, Collection<Report> answers) {
+    if (fleet == null) {
+      return Optional.empty();
+    } else if (!fleet.mayBootstrap() && keepers.values().stream().noneMatch(Inquiries::votes)) {
+      String name = options.settings().nameOf("bootstrap");
+      return Optional.of(
+          (fleet.neverBootstraps()
+                  ? name + " is false, and no host has data"
+                  : "fewer than three hosts could found a second cluster beside one that has shrunk")
+              + ". Check that the volumes are mounted. Only for a new cluster, set "
+              + name
+              + " to true");
+    } else if ((isRestored || answers.stream().anyMatch(Report::isRestored))
+        && !options.isDeclaredNew(group)) {
+      return Optional.of(founding.lackedByRestore(group));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean votes(GroupKeeper keeper) {
+    NodeStatus status = keeper.tenant().node().status();
+    return status.leader().isPresent() && status.members().isVoter(status.identity().node());
+  }
+
+  private void checkJoined() {
+    unjoined =
+        directory.elsewhere().stream().flatMap(group -> whyUnjoined(group).stream()).findFirst();
+  }
+
+  /** Rule F8: a host that is ready lets Kubernetes take the next one's volume. */
+  private Optional<String> whyUnjoined(String group) {
+    GroupKeeper keeper = keepers.get(group);
+    if (keeper == null) {
+      return Optional.of(
+          ("this host has not started the group '%s', which has data on other hosts; start it. If it"
+                  + " is not needed, delete its directory on every host, and then %s")
+              .formatted(group, directory.notesOf(group)));
+    }
+    return keeper
+        .waiting()
+        .or(() -> Optional.of("this host catches up to join the group '" + group + "'"))
+        .filter(it -> !keeper.isPaused());
+  }
+
+  /** Of several hosts that must restart, the lowest goes first. */
+  private void restartIfSpared(Round round) {
+    boolean wasDue = restart.isPresent(); // so that the other hosts have been told
+    restart = keepers.values().stream().flatMap(it -> it.restart().stream()).findFirst();
+    if (wasDue
+        && restart.isPresent()
+        && round.answers.headMap(options.id()).values().stream().noneMatch(Report::mustRestart)
+        && keepers.values().stream()
+            .noneMatch(it -> votes(it) && it.tenant().node().status().spareVoters() < 1)) {
+      platform.fail(
+          "this host must restart, because "
+              + restart.get()
+              + ". Its next start sets the old directory aside; nothing else is needed");
+    }
+  }
+
+  // Answering
+
+  private byte[] answer(int host, byte[] bytes) {
+    try {
+      if (isClosed) {
+        throw new IOException("the host is closed");
+      }
+      Report question = ReportFormat.decode(bytes, options.cluster());
+      silentSince.remove(host);
+      take(question);
+      List<Integer> founders = reports.founders();
+      SortedMap<String, Entry> entries = new TreeMap<>();
+      List<Object> news = new ArrayList<>();
+      question
+          .entries()
+          .forEach(
+              (group, theirs) -> {
+                boolean isEmpty = theirs.replica().filter(StoredReplica::isEmpty).isPresent();
+                reports
+                    .entryOf(group, keepers, founders, isEmpty)
+                    .ifPresent(it -> entries.put(group, it));
+                news.add(List.of(group, theirs.state(), theirs.isStarted(), theirs.ticket()));
+                GroupKeeper keeper = keepers.get(group);
+                if (keeper != null && theirs.ticket() != 0) {
+                  keeper.onTicketOf(host);
+                }
+              });
+      if (!news.equals(lastHeard.put(host, news))) {
+        isDue = true;
+      }
+      return reportOf(entries, false);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The notes are durable before a replica opens, so that no group can be forgotten. */
+  private void take(Report report) throws IOException {
+    noteHistories(report);
+    report
+        .entries()
+        .forEach(
+            (group, entry) ->
+                Optional.ofNullable(keepers.get(group)).ifPresent(it -> it.onEntry(entry)));
+  }
+
+  private void noteHistories(Report report) throws IOException {
+    Set<String> groups = new TreeSet<>(report.withData());
+    groups.removeAll(directory.elsewhere());
+    groups.removeIf(
+        it ->
+            Optional.ofNullable(keepers.get(it))
+                .filter(keeper -> keeper.waiting().isEmpty())
+                .isPresent());
+    for (String group : groups.stream().limit(PaxosHost.MAX_GROUPS).toList()) {
+      if (!HostDirectory.hasLog(options.directoryOf(group))) {
+        directory.noteElsewhere(group);
+        isDue = true;
+      }
+    }
+    if (fleet != null) {
+      checkJoined();
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.github.multipaxos.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.DiskState;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Without a fleet, the inquiries correct what a host has guessed from its own files. */
+class CorrectedGuessTest {
+
+  @TempDir private Path root;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"main a", "a main"})
+  void stopsOnlyAGroupThatIsAddedAgainWhileAWitnessStillHasIt(String order) throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 2, 3)) {
+      hosts.found("main a").plus(1, "main", 7);
+      hosts.start(3, "main a");
+      hosts.change(1, to -> to.addWitness(3, hosts.address(3)));
+      for (int id = 1; id <= 2; id++) {
+        hosts.lose(id, "groups/a");
+        hosts.lose(id, "host/a.group");
+      }
+
+      for (int start = 0; start < 2; start++) {
+        hosts.start(1, order);
+        hosts.start(2, order);
+        hosts.until(() -> hosts.host(1).warnings().toString().contains("also on witnesses"));
+        hosts.driver.advance(Duration.ofSeconds(5));
+
+        assertThat(hosts.node(1, "a").status().failure()).isPresent();
+        assertThat(hosts.plus(1, "main", 0)).isEqualTo(7);
+      }
+    }
+  }
+
+  @Test
+  void foundsAgainOnAHostThatHadMissedAChange() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found("main")) {
+      hosts.stop(3);
+      hosts.start(4, "main");
+      hosts.change(1, to -> to.add(4, hosts.address(4)));
+      hosts.plus(4, "main", 0);
+      for (int id : List.of(1, 2, 4)) {
+        hosts.add(id, "late");
+      }
+
+      hosts.start(3, "main late");
+
+      assertThat(hosts.plus(3, "late", 7)).isEqualTo(7);
+      assertThat(hosts.voters(3, "late")).containsExactly(1, 2, 3, 4);
+    }
+  }
+
+  @Test
+  void foundsAgainWithoutAHostThatWasLostDuringTheRollout() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 3).found("main")) {
+      hosts.add(1, "late");
+      var write = hosts.add(2, "late").propose(7L);
+      hosts.stop(3);
+      hosts.start(4, "main late");
+
+      hosts.change(1, to -> to.replace(3, 4, hosts.address(4)));
+
+      hosts.until(write::isDone);
+      assertThat(hosts.plus(4, "late", 0)).isEqualTo(7);
+      assertThat(hosts.voters(1, "late")).containsExactly(1, 2, 4);
+    }
+  }
+
+  @Test
+  void neverFoundsAGroupThatEarlierHostsHaveKept() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.found("main a").plus(1, "a", 7);
+      for (int next = 2; next <= 3; next++) {
+        int id = next;
+        hosts.start(id, "main");
+        hosts
+            .node(id - 1, "main")
+            .changeMembers(to -> to.replace(id - 1, id, hosts.address(id)))
+            .join();
+        hosts.plus(id, "main", 0);
+        hosts.stop(id - 1);
+      }
+      assertThat(hosts.host(3).unstartedGroups()).containsExactly("a");
+
+      hosts.start(3, "main a");
+      hosts.driver.advance(Duration.ofMinutes(1));
+      assertThat(hosts.node(3, "a").whenReady()).isNotDone();
+
+      hosts.start(1, "a");
+      hosts.node(1, "a").whenReady().join();
+      hosts.node(1, "a").changeMembers(to -> to.replace(1, 3, hosts.address(3))).join();
+      assertThat(hosts.plus(3, "a", 0)).isEqualTo(7);
+    }
+  }
+
+  private static void replaceLostDirectory(TestHosts hosts) throws IOException {
+    hosts.found("main a").plus(1, "a", 7);
+    hosts.lose(3, "groups/a");
+    hosts.start(3, "main a", "groups.a.lost=3");
+    assertThat(hosts.plus(3, "a", 0)).isEqualTo(7);
+    hosts.until(() -> hosts.voters(1, "a").equals(List.of(1, 2, 10_003)));
+  }
+
+  @Test
+  void replacesOnlyTheLostReplicaThatTheSettingNames() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 3)) {
+      replaceLostDirectory(hosts);
+      hosts.lose(3, "groups/a");
+
+      assertThatThrownBy(() -> hosts.start(3, "main a", "groups.a.lost=3"))
+          .hasMessageContainingAll("volume is mounted", "groups.a.lost=10003");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void tellsANewHostItsIds(boolean listsMembers) throws IOException {
+    try (VirtualHosts hosts =
+        new VirtualHosts(root, 3) {
+          @Override
+          Settings settings(int id, String... more) {
+            return id < 4 || !listsMembers
+                ? super.settings(id, more)
+                : Settings.of(
+                        Map.of(
+                            "join",
+                            true,
+                            "members",
+                            "1=host-1:7001,2=host-2:7001,3=host-3:7001,4=host-4:7001"))
+                    .or(super.settings(id, more));
+          }
+        }) {
+      replaceLostDirectory(hosts);
+      hosts.start(4, "main a");
+      hosts.driver.advance(Duration.ofSeconds(20));
+
+      hosts.change(1, to -> to.replace(2, 4, hosts.address(4)));
+
+      assertThat(hosts.voters(1, "main")).containsExactly(1, 3, 4);
+      assertThat(hosts.voters(1, "a")).containsExactly(1, 10_003, 10_004);
+      assertThat(hosts.plus(4, "a", 0)).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void asksForARestartToGiveAStoreOnDiskAnotherId() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      replaceLostDirectory(hosts);
+      hosts.start(4, "main");
+      var builder = PaxosNode.builder(new Total(hosts.release), Codec.longs());
+      hosts.host(4).group("a").accept(builder.diskState(new NoFiles()));
+      builder.start();
+
+      var change = hosts.host(1).changeMembers(to -> to.add(4, hosts.address(4)));
+      hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));
+      hosts.start(4, "main a");
+      change.join();
+
+      assertThat(hosts.voters(1, "a")).containsExactly(1, 2, 10_003, 10_004);
+    }
+  }
+
+  private static final class NoFiles implements DiskState {
+    @Override
+    public void linkInto(Path directory) {}
+
+    @Override
+    public void restoreFrom(Path directory) {}
+  }
+}
