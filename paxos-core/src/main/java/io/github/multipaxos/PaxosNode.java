@@ -387,8 +387,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private boolean isJoining;
     private boolean isExisting;
     private boolean mayFound = true;
-    private boolean hasSettings;
-    private @Nullable Settings fleet;
+    private @Nullable Settings given;
     private @Nullable NodeId self;
     private @Nullable Members members;
     private @Nullable DurableLog log;
@@ -512,8 +511,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalArgumentException if a value is invalid
      */
     public Builder<C, R> settings(Settings settings) {
-      hasSettings = true;
-      fleet = settings.has("fleet") ? settings : fleet;
+      given = given != null && given.has("fleet") ? given : settings;
       settings.get("id", it -> (int) Values.number(it, 1, Integer.MAX_VALUE)).ifPresent(this::self);
       cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
       isJoining = settings.get("join", Values::bool).orElse(isJoining);
@@ -647,8 +645,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     private PaxosNode<C, R> startNode() throws IOException {
-      if (tenancy == null && fleet != null) {
-        fleet.refuse(
+      if (tenancy == null && given != null) {
+        given.refuse(
             key -> key.startsWith("fleet."),
             "needs a host; give the settings to PaxosHost.builder(), and start this node as its"
                 + " main()");
@@ -665,9 +663,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     private NodeSettings<C, R> options() {
-      NodeId id = required(self, hasSettings ? "the setting id" : "self(…)");
+      NodeId id = required(self, given == null ? "self(…)" : "the setting " + given.nameOf("id"));
       Members all =
-          required(members, hasSettings ? "the setting members or join-as" : "members(…)");
+          required(
+              members,
+              given == null
+                  ? "members(…)"
+                  : "the setting " + given.nameOf("members") + " or " + given.nameOf("join-as"));
       DurableLog disk = required(log, "log(…)");
       Transport network = required(transport, "transport(…)");
       if (diskState == null && machine.innermost() instanceof DiskState) {

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -156,14 +157,25 @@ record Answers(
       return Optional.empty();
     } else if (replica.isRejected()) {
       return Optional.of("a peer has refused it as a copy");
-    } else if (clusterId.isPresent()
-        && (clusterId.getAsLong() == 0
-            || led().filter(it -> it.clusterId() == clusterId.getAsLong()).isEmpty())) {
+    } else if (clusterId.isPresent() && !isSameCluster(replica, clusterId.getAsLong())) {
       return Optional.of("it belongs to another cluster of this name");
     }
     return hostsWith(
         it -> it.isStarted() && it.replica().filter(peer -> isCopy(peer, replica)).isPresent(),
         "run on older copies of their directories, so it may have commands that they lack");
+  }
+
+  /** A cluster has no id while a member that was lost holds up its upgrade (rules M11, N9). */
+  private boolean isSameCluster(StoredReplica replica, long clusterId) {
+    ClusterConfiguration now = led().orElse(ClusterConfiguration.UNKNOWN);
+    return clusterId != 0
+        ? clusterId == now.clusterId()
+        : replica.peers().values().stream()
+            .anyMatch(
+                met ->
+                    now.isVoter(met.node())
+                        && Objects.requireNonNull(now.members().get(met.node())).incarnation()
+                            == met.incarnation());
   }
 
   private static boolean isCopy(StoredReplica peer, StoredReplica notes) {

@@ -80,9 +80,9 @@ final class Fleet {
   }
 
   private static String requireTemplate(String text) {
-    if (!text.contains(ORDINAL) || text.contains("$(")) {
+    if (!text.contains(ORDINAL)) {
       throw new IllegalArgumentException(
-          "expected an address with {} for the ordinal of a host and without variables, such as"
+          "expected an address with {} for the ordinal of a host, such as"
               + " kv-{}.kv.shop.svc:7001");
     }
     addressOf(text, 1);

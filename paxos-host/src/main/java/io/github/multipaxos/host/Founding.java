@@ -11,6 +11,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Epoch;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -96,8 +97,7 @@ final class Founding {
   synchronized Start decide(String group) throws IOException {
     requireSpelling(group);
     Path path = options.directoryOf(group);
-    OptionalInt anew = directory.takeAnew(group);
-    int told = anew.isPresent() && discardIfEmpty(group) ? anew.getAsInt() : 0;
+    int told = startAnew(group);
     Optional<GroupNote> note = directory.noteOf(group);
     Optional<SharedLogs.Owner> owner = SharedLogs.ownerOf(path);
     requireMoved(group, path, owner.isPresent());
@@ -135,6 +135,20 @@ final class Founding {
       replicas.opening(group);
     }
     return start;
+  }
+
+  /** Clears away a log that the last run could not exchange. Returns the next id, or else 0. */
+  private int startAnew(String group) throws IOException {
+    OptionalInt next = directory.takeAnew(group);
+    Path path = options.directoryOf(group);
+    if (next.isEmpty() || !HostDirectory.hasLog(path) || discardIfEmpty(group)) {
+      return next.orElse(0);
+    }
+    Identity old = StoredReplica.in(path, false).identity();
+    if (old.node().value() < next.getAsInt()) { // so it can never be a member again (rule M8)
+      Volumes.retire(path, old);
+    }
+    return next.getAsInt();
   }
 
   /** Discards the note and then the log of a closed replica, unless that has content (rule F3). */

@@ -317,8 +317,11 @@ final class GroupKeeper {
     NodeId id = ticket == 0 ? null : theirs.grants().get(ticket);
     if (id != null && ReplicaIds.hostOf(id) == options.id()) {
       open(founding.join(id, originOfJoined()));
-    } else if (fleet == null && ticket == 0 && Tenant.isEmpty(status)) {
-      theirs.led().ifPresent(it -> takeIdFrom(it, status));
+    } else if (fleet == null && ticket == 0) {
+      theirs
+          .led()
+          .filter(it -> Tenant.isEmpty(status) || it.clusterId() == status.members().clusterId())
+          .ifPresent(it -> takeIdFrom(it, status));
     }
   }
 
@@ -451,11 +454,13 @@ final class GroupKeeper {
     wake.run();
   }
 
-  /** Exchanges a replica whose log is empty: for one that joins with an id, or else for none. */
+  /** Exchanges a replica that is no member: for one that joins with an id, or else for none. */
   private void startOver(Optional<NodeId> next, String why) {
     stuckSince = OptionalLong.empty();
     Origin origin = directory.noteOf(group).map(GroupNote::origin).orElse(Origin.ADDED);
-    isVacating = tenant.vacate(() -> thread.execute(() -> onVacated(next, origin)));
+    isVacating =
+        Tenant.isEmpty(tenant.node().status())
+            && tenant.vacate(() -> thread.execute(() -> onVacated(next, origin)));
     if (isVacating) {
       LOG.info("discards the empty log of group={} cause={}", group, why);
       waitBecause("it starts over, because " + why);
@@ -489,7 +494,7 @@ final class GroupKeeper {
       throws IOException {
     StoredReplica own = answers.own().replica().orElseThrow();
     StoredReplica replica = own.isEmpty() ? own : StoredReplica.in(path(), true);
-    boolean hasState = !replica.firstMembers().isEmpty() || status.chosenSlot() > 1;
+    boolean hasState = status.chosenSlot() > 1;
     OptionalLong cluster =
         hasState ? OptionalLong.of(status.members().clusterId()) : OptionalLong.empty();
     String removed =

@@ -262,7 +262,7 @@ final class HostDirectory implements Closeable {
     elsewhere.remove(group);
   }
 
-  /** Has the next start discard a group's log if that is still empty, and join with an id. */
+  /** Has the next start clear away a group's log, and join with an id if one is given. */
   void noteAnew(String group, Optional<NodeId> replica) throws IOException {
     String text = "format=1\n" + replica.map(it -> "replica=" + it + "\n").orElse("");
     Path file = directory.resolve(group + ANEW);

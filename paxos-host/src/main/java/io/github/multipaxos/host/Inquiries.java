@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,6 +48,7 @@ final class Inquiries {
   /** Without a fleet, a silent host may run an older release, which logs each inquiry. */
   private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
+  private static final long LINKING_NANOS = Duration.ofMinutes(1).toNanos();
   private static final long TELLING_NANOS = Duration.ofMinutes(10).toNanos();
 
   private interface Work {
@@ -96,6 +98,7 @@ final class Inquiries {
   private final Map<String, String> kept = new HashMap<>();
 
   private final AtomicBoolean isAsking = new AtomicBoolean();
+  private final long startedNanos;
   private long sizeNanos;
   private volatile long roundNanos;
   private volatile boolean isDue;
@@ -119,6 +122,7 @@ final class Inquiries {
     this.thread = platform.changes();
     this.reports = new Reports(options, directory, replicas, founding);
     this.isRestored = fleet != null && founding.hasRestoredGroup();
+    this.startedNanos = clock.nanos();
     this.sizeNanos = clock.nanos();
     this.roundNanos = clock.nanos();
   }
@@ -191,7 +195,11 @@ final class Inquiries {
     StoredReplica replica = answers.own().replica().orElseThrow();
     Optional<String> obstacle;
     try {
-      obstacle = answers.obstacleToRetiring(replica, StoredReplica.clusterIdIn(path));
+      OptionalLong cluster = StoredReplica.clusterIdIn(path);
+      obstacle = answers.obstacleToRetiring(replica, cluster);
+      if (obstacle.isPresent() && cluster.equals(OptionalLong.of(0))) {
+        return false; // once it runs, it may learn its cluster's id or meet its members
+      }
     } catch (IOException e) {
       obstacle = Optional.of(String.valueOf(e.getMessage()));
     }
@@ -200,13 +208,8 @@ final class Inquiries {
       return false;
     }
     directory.noteRetirement(group);
-    Path aside = Volumes.retire(path, replica.identity());
+    Volumes.retire(path, replica.identity());
     reports.forget(group);
-    LOG.warn(
-        "has set aside a replica that is no member any more; delete it when this host is ready"
-            + " group={} directory={}",
-        group,
-        aside);
     return true;
   }
 
@@ -249,7 +252,24 @@ final class Inquiries {
   Optional<String> obstacleOf(Tenant tenant) {
     return Optional.ofNullable(keepers.get(tenant.group()))
         .flatMap(GroupKeeper::waiting)
-        .or(() -> unjoined);
+        .or(() -> unjoined)
+        .or(() -> whyUnlinked(tenant));
+  }
+
+  /**
+   * Hosts that have moved may not find each other while their names are cached. If both were ready
+   * through a third, Kubernetes would go on and stop that one.
+   */
+  private Optional<String> whyUnlinked(Tenant tenant) {
+    if (fleet == null || clock.nanos() - startedNanos > LINKING_NANOS) {
+      return Optional.empty();
+    }
+    return tenant.slot().relayed().stream()
+        .findFirst()
+        .map(
+            it ->
+                "this host has just started, and reaches host %d only through another; a name may be cached"
+                    .formatted(ReplicaIds.hostOf(it)));
   }
 
   long granted() {

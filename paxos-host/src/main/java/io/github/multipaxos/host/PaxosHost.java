@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs several replicated state machines in one process, with one id, member list, port,
- * certificate and data directory, on a fixed number of threads. Thread-safe.
+ * certificate and data directory, on shared pools of threads. Thread-safe.
  *
  * <pre>{@code
  * PaxosHost host = PaxosHost.builder().cluster("shop").self(1).members(members).data(dir).start();
@@ -473,7 +473,7 @@ public final class PaxosHost implements AutoCloseable {
       NodeId id =
           settings
               .get("id", it -> NodeId.of(ReplicaIds.requireHost(Values.integer(it))))
-              .orElseGet(() -> required(self, "self(…) or the setting id"));
+              .orElseGet(() -> required(self, "self(…) or the setting " + settings.nameOf("id")));
       Optional<Members> alone =
           settings.get("join-as", it -> Members.of(List.of(Member.parse(id, it))));
       boolean joins = settings.get("join", Values::bool).orElse(isJoining || alone.isPresent());
@@ -485,7 +485,14 @@ public final class PaxosHost implements AutoCloseable {
       Members all =
           alone
               .or(() -> settings.get("members", Members::parse))
-              .orElseGet(() -> required(members, "members(…), or the setting members or join-as"));
+              .orElseGet(
+                  () ->
+                      required(
+                          members,
+                          "members(…), or the setting "
+                              + settings.nameOf("members")
+                              + " or "
+                              + settings.nameOf("join-as")));
       HostOptions.requireHosts(all);
       boolean mayFound = settings.get("bootstrap", Values::bool).orElse(true);
       return options(
@@ -508,7 +515,9 @@ public final class PaxosHost implements AutoCloseable {
           all,
           joins,
           exists,
-          settings.path("data").orElseGet(() -> required(data, "data(…) or the setting data")),
+          settings
+              .path("data")
+              .orElseGet(() -> required(data, "data(…) or the setting " + settings.nameOf("data"))),
           config,
           log,
           transport.with(settings),

@@ -5,6 +5,7 @@ import io.github.multipaxos.log.DirectoryLock;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredReplica;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
 
 /** Proves the data directories of a fleet (rule F9), and clears logs out of them (F3, F6). */
 final class Volumes {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
 
   static final String MARK = ".volume";
   static final String RETIRED = ".retired";
@@ -103,9 +107,12 @@ final class Volumes {
     return path;
   }
 
-  /** Moves a closed log into a hidden subdirectory, and returns that. */
-  static Path retire(Path directory, Identity replica) throws IOException {
-    return move(directory, "replica-" + replica.node());
+  /** Moves a closed log into a hidden subdirectory. */
+  static void retire(Path directory, Identity replica) throws IOException {
+    Path aside = move(directory, "replica-" + replica.node());
+    LOG.warn(
+        "has set aside a replica that is no member; delete it when this host is ready directory={}",
+        aside);
   }
 
   /** Deletes a closed log that is empty. */

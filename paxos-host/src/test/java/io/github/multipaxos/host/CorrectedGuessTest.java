@@ -148,7 +148,12 @@ class CorrectedGuessTest {
       hosts.start(4, "main a");
       hosts.driver.advance(Duration.ofSeconds(20));
 
-      hosts.change(1, to -> to.replace(2, 4, hosts.address(4)));
+      var change = hosts.host(1).changeMembers(to -> to.replace(2, 4, hosts.address(4)));
+      if (listsMembers) { // it has called them, and its state machine has applied their log
+        hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));
+        hosts.start(4, "main a");
+      }
+      change.join();
 
       assertThat(hosts.voters(1, "main")).containsExactly(1, 3, 4);
       assertThat(hosts.voters(1, "a")).containsExactly(1, 10_003, 10_004);

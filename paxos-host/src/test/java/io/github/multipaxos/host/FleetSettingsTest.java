@@ -51,11 +51,10 @@ class FleetSettingsTest {
   @CsvSource({
     "fleet.address, '', a fleet needs fleet.address",
     "fleet.address, kv-0.kv:7001, with {} for the ordinal",
-    "fleet.address, kv-{}.$(NAMESPACE):7001, without variables",
     "fleet.address, kv-{}.kv, fleet.address: ",
     "fleet.self, '', a fleet needs fleet.self",
     "fleet.self, kv-7d9f8b6c5-x2x4z, the name of a pod of a stateful set",
-    "fleet.self, $(POD_NAME), the name of a pod of a stateful set",
+    "fleet.self, $(POD_NAME), unresolved placeholder",
     "fleet.self, other-2, does not fit the address",
     "fleet.size, '', or set fleet.size-file",
     "fleet.size, 0, fleet.size: ",

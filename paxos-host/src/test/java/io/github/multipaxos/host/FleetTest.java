@@ -269,6 +269,21 @@ class FleetTest {
   }
 
   @Test
+  void isNotReadyForAMinuteAfterItsStartWhileItNeedsARelay() throws IOException {
+    found(3, "main");
+    fleet.pass(ofMinutes(1));
+    fleet.stop(3);
+    fleet.unlinked.addAll(List.of(NodeId.of(2), NodeId.of(3)));
+    fleet.startAll().pass(ofSeconds(30));
+
+    assertThat(fleet.node(3, "main").whenReady()).isCompleted();
+    assertThat(fleet.pods()).filteredOn(fleet::isReady).containsExactly(1, 2);
+    assertThat(fleet.reasons(3)).contains("reaches host 2 only through another");
+    fleet.pass(ofSeconds(31));
+    assertThat(fleet.isReady(3)).isTrue();
+  }
+
+  @Test
   void givesAHigherIdToAHostThatIsLostAgainWhileItJoins() throws IOException {
     found(3, "main");
     loseAndKillWhileJoining();

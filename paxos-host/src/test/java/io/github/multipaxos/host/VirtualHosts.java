@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -26,6 +29,9 @@ class VirtualHosts extends TestHosts implements HostClock {
 
   final Site site;
   final Driver driver;
+
+  /** The hosts that cannot reach each other. */
+  final Set<NodeId> unlinked = new HashSet<>();
 
   private final Map<String, HostNetwork> networks = new HashMap<>();
   private final Map<Integer, VirtualPlatform> platforms = new HashMap<>();
@@ -40,7 +46,8 @@ class VirtualHosts extends TestHosts implements HostClock {
         new Site(random, DELAY_NANOS) {
           @Override
           public boolean isCut(NodeId from, NodeId to) { // a host is cut off with all its replicas
-            return super.isCut(hostOf(from), hostOf(to));
+            return super.isCut(hostOf(from), hostOf(to))
+                || unlinked.containsAll(List.of(hostOf(from), hostOf(to)));
           }
         };
     this.driver = site.driver();

@@ -18,6 +18,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.group.LeaderTerms;
@@ -192,6 +193,12 @@ public final class NodeSlot<C, R> {
     boolean isSame =
         status.ballot().epoch() == status.members().epoch() && now.group.terms().token() == term;
     return isSame ? Optional.of(status.members()) : Optional.empty();
+  }
+
+  /** Returns the members that the replica reaches only through another (rule K1). */
+  public List<NodeId> relayed() {
+    RunningNode<C, R> now = node;
+    return now == null ? List.of() : now.host.resources().links().relays().relayed();
   }
 
   /** Stops a node that has no replica. One that is opening or closing stops when it is done. */

@@ -13,6 +13,7 @@ import io.github.multipaxos.node.identity.KnownPeers;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -145,6 +146,11 @@ public final class RelayTransport extends ForwardingTransport {
   /** Returns the members to which no route leads. */
   public SortedSet<NodeId> unreachable() {
     return routes.unreachable();
+  }
+
+  /** Returns the members that are reached only through another. Called by any thread. */
+  public List<NodeId> relayed() {
+    return routes.relayed();
   }
 
   /** Returns the members that are unsuitable as leader; see {@link Routes#isolated}. */

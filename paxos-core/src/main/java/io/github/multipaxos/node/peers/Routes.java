@@ -4,6 +4,8 @@ import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -209,6 +211,14 @@ final class Routes {
    */
   SortedSet<NodeId> isolated() {
     return isolated;
+  }
+
+  /** Returns the members to which the route leads through another. */
+  List<NodeId> relayed() {
+    return routes.entrySet().stream()
+        .filter(it -> !it.getValue().isDirect())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns the members without a route; none until a first member has made contact. */

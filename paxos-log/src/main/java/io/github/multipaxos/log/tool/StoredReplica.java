@@ -8,6 +8,7 @@ import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
@@ -78,8 +79,10 @@ public record StoredReplica(
     if (!node.damage().isEmpty()) {
       throw new IOException(directory + " is damaged; see 'paxos log check'");
     }
-    // The no-op in slot 1 is no state (rule N12).
-    return node.hasBeenMember() || node.state().chosenThrough() > 1
+    // Neither the no-op in slot 1 nor a vote for the first upgrade is state (rules N12, M12).
+    return node.state().chosenThrough() > 1
+            || node.votesAfter(0).values().stream()
+                .anyMatch(it -> it.decree() instanceof Decree.CommandBatch)
         ? OptionalLong.of(node.members().clusterId())
         : OptionalLong.empty();
   }
