@@ -106,15 +106,47 @@ class RestoredHostTest {
             "restore /backups/%1$s.backup --group %1$s --host 1 --to /host-1 --cluster shop-2"
                 .formatted(group));
     String name = "groups." + group + ".cluster=shop-2" + (group.equals("main") ? "" : ".orders");
-    String generation = "groups." + group + ".generation=2";
+    String join = "groups." + group + ".join=true";
+    String note = "host/" + group + ".group";
+    hosts.lose(2, note);
     hosts.start(1, GROUPS, name, "existing=true");
-    hosts.start(2, GROUPS, name, generation, "existing=true");
+    hosts.start(2, GROUPS, name, join, "existing=true");
     hosts.node(1, group).whenReady().join();
-    hosts.node(1, group).changeMembers(to -> to.add(20_002, hosts.address(2))).join();
+    hosts.host(1).changeMembers(to -> to.add(2, hosts.address(2))).join();
 
-    assertThat(advice).contains(name, generation);
+    assertThat(advice).contains(name, join, note).doesNotContain("generation");
     assertThat(hosts.plus(2, group, 0)).isEqualTo(saved);
     assertThat(hosts.plus(2, other, 0)).isEqualTo(kept);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders", "main"})
+  void continuesWithOneGroupBesideTheOthersInAFleet(String group) throws IOException {
+    VirtualFleet fleet = new VirtualFleet(root, 3, "main", "orders");
+    hosts = fleet;
+    fleet.startAll().complete().plus(1, group, 7);
+    backUp();
+    String other = group.equals("main") ? "orders" : "main";
+    fleet.plus(1, other, 100);
+    fleet.stop(1, 2, 3);
+    for (int id : fleet.pods()) {
+      removeFiles(id, group);
+    }
+
+    paxos(
+        "restore /backups/%1$s.backup --group %1$s --host 1 --to /host-1 --cluster shop-2"
+            .formatted(group));
+    fleet.close();
+    fleet = new VirtualFleet(root, 3, "main", "orders"); // it accepts the new id of the cluster
+    hosts = fleet;
+    fleet.settings.add(
+        "groups." + group + ".cluster=shop-2" + (group.equals("main") ? "" : ".orders"));
+    fleet.startAll();
+    // Not complete(), which checks ids meanwhile: a joining replica first has that of the backup.
+    fleet.driver.await(fleet::isComplete);
+
+    assertThat(fleet.plus(3, group, 0)).isEqualTo(7);
+    assertThat(fleet.plus(3, other, 0)).isEqualTo(100);
   }
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ final class HostOptions {
       paramLabel = "ID",
       description =
           "Writes for the host with this id. --to and --cluster are then the host's directory and"
-              + " cluster name, and the replica gets an id of the next generation.")
+              + " cluster name.")
   private @Nullable Integer host;
 
   @Option(

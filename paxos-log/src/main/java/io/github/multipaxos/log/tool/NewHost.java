@@ -136,23 +136,24 @@ record NewHost(CommandSpec spec, int host, String cluster, Path target, boolean 
 
   private String nextSteps(List<NewCluster> created) {
     NewCluster first = created.get(0);
-    int generation = first.node().value() / HOSTS;
     String alone =
         String.format(
             "start host %1$s of cluster %2$s with this directory and itself as the only member (--id"
                 + " %1$s --cluster %2$s --members %1$s=HOST:PORT --existing). Then start new hosts"
-                + " with higher ids, --join-as and the setting generation=%3$s, and add them. A"
-                + " group that was not written begins empty only with groups.NAME.new-in=%2$s",
-            host, cluster, generation);
+                + " with higher ids and --join-as, and add them. In a fleet, only give all hosts"
+                + " the cluster name %2$s, and the others empty volumes. A group that was not"
+                + " written begins empty only with groups.NAME.new-in=%2$s",
+            host, cluster);
     String name = first.cluster().name();
     String group = name.equals(cluster) ? HostDirectory.MAIN : name.substring(cluster.length() + 1);
     String beside =
         String.format(
             "if the host's other groups go on, restart host %1$s with the setting"
-                + " groups.%2$s.cluster=%3$s. Restart each other host with it too, with"
-                + " groups.%2$s.generation=%4$s, and without the old files of this group. Then add"
-                + " its replica to this group, with the id %5$s plus that of the host. Otherwise, ",
-            host, group, name, generation + 1, (generation + 1) * HOSTS);
+                + " groups.%2$s.cluster=%3$s. Restart each other host with it too, and without the"
+                + " old files of this group. Outside a fleet, also delete host/%2$s.group there,"
+                + " set groups.%2$s.join=true, and add the host with 'paxos members --all add'."
+                + " If no other group goes on, ",
+            host, group, name);
     return String.format(
         "wrote %s as node %s in %s; see %s%nfirst: %s%nnext: %s%n",
         isAll ? TextFormat.count(created.size(), "group") : "the group " + group,

@@ -91,7 +91,9 @@ class HostCommandsTest {
     SharedLogs.requireFinished(target);
     assertThat(owner("new")).isEqualTo("new 20001");
     assertThat(owner("new/groups/orders")).isEqualTo("new.orders 20001");
-    assertThat(output.toString()).contains("--id 1 --cluster new", "generation=2");
+    assertThat(output.toString())
+        .contains("--id 1 --cluster new", "In a fleet")
+        .doesNotContain("generation");
   }
 
   @Test
@@ -104,7 +106,9 @@ class HostCommandsTest {
     assertThat(owner("old/groups/orders")).isEqualTo("new.orders 20001");
     assertThat(owner("old/groups/orders.unfinished")).isEqualTo("shop.orders.unfinished 1");
     assertThat(owner("old")).isEqualTo("shop 1");
-    assertThat(output.toString()).contains("groups.orders.cluster=new.orders");
+    assertThat(output.toString())
+        .contains("groups.orders.cluster=new.orders", "groups.orders.join=true")
+        .doesNotContain("generation");
   }
 
   @Test
