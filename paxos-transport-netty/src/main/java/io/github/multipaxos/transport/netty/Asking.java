@@ -75,12 +75,12 @@ final class Asking extends InquiryEnd {
 
   private void timeOut() {
     boolean isMute = stage == Stage.PREFACE || stage == Stage.VERDICT;
-    fail(isMute ? "it accepts the connection, but does not answer in time" : stage.failure);
+    giveUp(isMute ? "it accepts the connection, but does not answer in time" : stage.failure);
   }
 
   private void resolved(InetAddress @Nullable [] addresses) {
     if (addresses == null) {
-      fail(stage.failure);
+      giveUp(stage.failure);
       return;
     }
     stage = Stage.SOCKET;
@@ -91,7 +91,7 @@ final class Asking extends InquiryEnd {
 
   private void connect(List<InetAddress> left) {
     if (left.isEmpty() || isOver()) {
-      fail(stage.failure);
+      giveUp(stage.failure);
       return;
     }
     int millis = (int) port.options().connectTimeout().toMillis();
@@ -124,7 +124,7 @@ final class Asking extends InquiryEnd {
     if (stage != Stage.PREFACE) {
       super.read(socket, bytes);
     } else if (isOver() || !Preface.mayBegin(unread.writeBytes(bytes))) {
-      fail(stage.failure);
+      giveUp(stage.failure);
     } else {
       Preface reply = Preface.read(unread);
       if (reply != null) {
@@ -136,11 +136,11 @@ final class Asking extends InquiryEnd {
   private void replied(Channel socket, Preface reply) throws MalformedFrameException {
     TlsSockets tls = port.tls();
     if (reply.kind() == Preface.UNKNOWN_VERSION) {
-      fail("it runs an older release, which answers no inquiries");
+      giveUp("it runs an older release, which answers no inquiries");
     } else if (reply.kind() == Preface.UNKNOWN_GROUP) {
-      fail("it is starting");
+      giveUp("it is starting");
     } else if (reply.equals(Preface.inquiry(Preface.ACCEPTED, tls == null))) {
-      fail("only one of the two hosts uses TLS; start all with TLS, or none");
+      giveUp("only one of the two hosts uses TLS; start all with TLS, or none");
     } else if (!reply.equals(Preface.inquiry(Preface.ACCEPTED, tls != null))
         || unread.isReadable()) {
       throw new MalformedFrameException("an answer that does not fit the call");
@@ -170,10 +170,10 @@ final class Asking extends InquiryEnd {
     HostNames names = port.names();
     X509Certificate certificate = certificateOn(socket);
     if (certificate != null && isExpired(certificate)) {
-      fail("its certificate has expired; replace it, or check the clocks");
+      giveUp("its certificate has expired; replace it, or check the clocks");
     } else if (certificate != null
         && !names.isNamedBy(certificate, host.id(), Optional.of(host.host()))) {
-      fail(
+      giveUp(
           "its certificate does not belong to host %s of cluster '%s', it names %s"
               .formatted(host.id(), port.cluster(), CertificateNames.describe(certificate)));
     } else {
@@ -200,7 +200,7 @@ final class Asking extends InquiryEnd {
       reader.limit(SharedPort.MAX_INQUIRY_BYTES);
       socket.writeAndFlush(Inquiry.frame(question));
     } else {
-      fail(verdict.reason());
+      giveUp(verdict.reason());
     }
   }
 
@@ -211,7 +211,7 @@ final class Asking extends InquiryEnd {
 
   @Override
   void broken(CloseReason reason) {
-    fail(
+    giveUp(
         switch (reason.kind()) {
           case MALFORMED -> "it sends something else than an answer; check the address";
           // The rest of the text quotes the JDK.
@@ -221,7 +221,7 @@ final class Asking extends InquiryEnd {
         });
   }
 
-  private void fail(String reason) {
+  private void giveUp(String reason) {
     if (!isOver()) {
       answer.completeExceptionally(new IOException(reason));
     }
