@@ -505,3 +505,20 @@ tests:
               summary: "Node 1 of cluster a has not been compared with a majority for 6 hours"
               runbook: docs/operate/runbook.md#paxosnotcompared
       - {alertname: PaxosNotCompared, eval_time: 364m, exp_alerts: []}
+
+  - name: two leaders of a fleet grant an id each, and another fleet granted one long ago
+    interval: 1m
+    input_series:
+      - {series: 'paxos_fleet_grants_total{cluster="a",node="1"}', values: '0x4 1x70'}
+      - {series: 'paxos_fleet_grants_total{cluster="a",node="2"}', values: '0x4 1x70'}
+      - {series: 'paxos_fleet_grants_total{cluster="b",node="1"}', values: '1x75'}
+    alert_rule_test:
+      - {alertname: PaxosIdGranted, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosIdGranted
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Fleet a has added or replaced a member in the last hour"
+              runbook: docs/operate/runbook.md#paxosidgranted
+      - {alertname: PaxosIdGranted, eval_time: 70m, exp_alerts: []}

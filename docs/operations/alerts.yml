@@ -123,6 +123,15 @@ groups:
           summary: "Cluster {{ $labels.cluster }} stops if one more voter fails"
           runbook: docs/operate/runbook.md#paxosnosparevoter
 
+      # A restart of the leader resets its count, so this is a notice and no record; the log has every grant.
+      - alert: PaxosIdGranted
+        expr: sum by (cluster) (increase(paxos_fleet_grants_total[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Fleet {{ $labels.cluster }} has added or replaced a member in the last hour"
+          runbook: docs/operate/runbook.md#paxosidgranted
+
       - alert: PaxosLeaderChangesOften
         expr: >-
           max by (cluster) (

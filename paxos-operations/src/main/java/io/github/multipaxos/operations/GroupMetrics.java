@@ -1,6 +1,7 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.PaxosNode;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,6 +42,11 @@ final class GroupMetrics implements AutoCloseable {
                 "groups that process events",
                 it -> it.status().health().isLive()),
             count("paxos.groups.ready", "groups that are ready", NodeMetrics::isReady),
+            FunctionCounter.builder("paxos.fleet.grants", host, HostView::grants)
+                .description(
+                    "ids that this host, as a leader, has granted to hosts without a replica")
+                .tags(tags)
+                .register(registry),
             gauge(
                 NodeMetrics.CERTIFICATE,
                 NodeMetrics.CERTIFICATE_MEANING,

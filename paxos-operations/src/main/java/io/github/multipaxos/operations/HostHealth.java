@@ -11,7 +11,8 @@ import io.github.multipaxos.host.PaxosHost;
  *
  * <p>A host is <b>ready</b> if its main group is, or any group if it has no main group, and each
  * running group has been ready once. A new group beside older ones does not count: it needs all
- * hosts, so a rolling restart that adds it must not wait for it.
+ * hosts, so a rolling restart that adds it must not wait for it. In a fleet, a host is also not
+ * ready until it votes in every group that the fleet has founded.
  *
  * @since 0.1.0
  */

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Role;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Decides whether a host is live and ready, by the rules of {@link HostHealth}. Thread-safe. */
 final class HostProbes implements AutoCloseable {
@@ -18,24 +20,68 @@ final class HostProbes implements AutoCloseable {
   private static final int MAX_REASONS = 10;
   private static final int MAX_NAMES = 5;
 
+  /** Begins the warning of a group that no host of a fleet has yet. */
+  private static final String UNFOUNDED = "waits to found";
+
   private final HostView host;
   private final PerGroup<Replica> replicas;
   private volatile boolean wasReady;
 
-  /** A replica, and whether its directory was still unconfirmed when it was first seen. */
-  private record Replica(PaxosNode<?, ?> node, boolean isNew, CompletableFuture<Void> ready) {
+  /** The node of a group, and what has been seen of its beginning. */
+  private static final class Replica {
+    private final PaxosNode<?, ?> node;
+    private final CompletableFuture<Void> ready;
+    private boolean hasDirectory;
+    private boolean wasUnconfirmed;
+    private boolean wasUnfounded;
 
-    Seen see(String name) {
+    Replica(PaxosNode<?, ?> node) {
+      this.node = node;
+      this.ready = node.whenReady();
+      note(node.details());
+    }
+
+    /** In a fleet, a node gets its directory only when the other hosts have answered. */
+    private synchronized void note(NodeDetails details) {
+      if (!hasDirectory) {
+        hasDirectory = details.status().identity().incarnation() != 0;
+        wasUnconfirmed = !details.status().awaited().isEmpty();
+        wasUnfounded |= obstacles(details).anyMatch(it -> it.startsWith(UNFOUNDED));
+      }
+    }
+
+    synchronized Seen see(String name) {
       NodeDetails details = node.details();
+      note(details);
       NodeHealth health = details.health();
       boolean isStopped = isStopped(details);
       boolean wasReady = health.isReady() || (ready.isDone() && !ready.isCompletedExceptionally());
-      return new Seen(name, health, isStopped, isNew, !isStopped && !wasReady);
+      boolean isStarting = !isStopped && !wasReady;
+      return new Seen(
+          name,
+          health,
+          isStopped,
+          wasUnconfirmed || wasUnfounded,
+          isStarting,
+          isStarting && wasUnfounded,
+          obstacles(details).anyMatch(it -> !it.startsWith(UNFOUNDED)));
+    }
+
+    private static Stream<String> obstacles(NodeDetails details) {
+      return details.warnings().stream()
+          .filter(it -> it.code().equals(NodeWarning.NOT_JOINED))
+          .map(NodeWarning::message);
     }
   }
 
   private record Seen(
-      String name, NodeHealth health, boolean isStopped, boolean isNew, boolean isStarting) {
+      String name,
+      NodeHealth health,
+      boolean isStopped,
+      boolean isNew,
+      boolean isStarting,
+      boolean isUnfounded,
+      boolean isJoining) {
 
     boolean isMain() {
       return name.equals(HostView.MAIN);
@@ -52,11 +98,7 @@ final class HostProbes implements AutoCloseable {
 
   HostProbes(HostView host) {
     this.host = host;
-    this.replicas =
-        PerGroup.of(
-            host,
-            (name, node) -> new Replica(node, !node.status().awaited().isEmpty(), node.whenReady()),
-            replica -> {});
+    this.replicas = PerGroup.of(host, (name, node) -> new Replica(node), replica -> {});
   }
 
   static boolean isStopped(NodeDetails details) {
@@ -80,12 +122,18 @@ final class HostProbes implements AutoCloseable {
     Optional<NodeHealth> main = all.stream().filter(Seen::isMain).map(Seen::health).findAny();
     boolean isLive =
         main.map(NodeHealth::isLive).orElse(true) && all.stream().noneMatch(Seen::isBlocked);
-    boolean isServing =
-        main.map(NodeHealth::isReady).orElse(all.stream().anyMatch(it -> it.health().isReady()));
     // A new group needs all hosts, so a rolling restart that waited for it would never end.
     boolean skipsNew = wasReady || !all.stream().allMatch(Seen::isNew);
-    boolean isStarting = all.stream().anyMatch(it -> it.isStarting() && !(it.isNew() && skipsNew));
-    boolean isReady = isLive && isServing && !isStarting;
+    boolean isServing =
+        all.stream()
+            .filter(it -> it.isMain() && !(it.isUnfounded() && skipsNew))
+            .findAny()
+            .map(it -> it.health().isReady())
+            .orElse(all.stream().anyMatch(it -> it.health().isReady()));
+    boolean isStarting =
+        all.stream()
+            .anyMatch(it -> it.isStarting() && !it.isUnfounded() && !(it.isNew() && skipsNew));
+    boolean isReady = isLive && isServing && !isStarting && all.stream().noneMatch(Seen::isJoining);
     if (isReady) {
       wasReady = true;
     }

@@ -37,6 +37,9 @@ interface HostView {
 
   List<String> warnings();
 
+  /** Returns how many ids this host has granted as a leader. */
+  long grants();
+
   CompletableFuture<?> changeMembers(Consumer<MembershipEdit> change);
 
   /** Returns what a change would lead to, in the groups that do not have its result. */

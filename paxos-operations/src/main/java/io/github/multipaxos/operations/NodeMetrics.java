@@ -44,6 +44,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.COMMAND_HANGS,
           NodeWarning.DOWNLOAD_FAILED,
           NodeWarning.NOT_COMPARED,
+          NodeWarning.NOT_JOINED,
           NodeWarning.OPTIONS,
           NodeWarning.OVERLOADED,
           NodeWarning.UNSAFE_STATE,

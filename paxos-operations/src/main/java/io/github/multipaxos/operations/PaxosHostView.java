@@ -69,6 +69,11 @@ record PaxosHostView(PaxosHost host) implements HostView {
   }
 
   @Override
+  public long grants() {
+    return host.grants();
+  }
+
+  @Override
   public CompletableFuture<?> changeMembers(Consumer<MembershipEdit> change) {
     return host.changeMembers(change);
   }

@@ -141,6 +141,11 @@ public final class MemoryHost implements HostView, AutoCloseable {
   }
 
   @Override
+  public long grants() {
+    return 0;
+  }
+
+  @Override
   public CompletableFuture<?> changeMembers(Consumer<MembershipEdit> change) {
     throw new AssertionError("only a real host changes all groups");
   }

@@ -1,0 +1,80 @@
+package io.github.multipaxos.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The readiness of the only running host of a fleet. */
+class FleetProbesTest {
+
+  private final String template = Loopback.fleetAddress(3);
+  @TempDir private Path data;
+
+  private PaxosHost host(int size) throws IOException {
+    Map<String, Object> fleet = Map.of("address", template, "self", 0, "size", size);
+    return PaxosHost.builder()
+        .data(data)
+        .settings(
+            Settings.of(
+                Map.of(
+                    "fleet",
+                    fleet,
+                    "bootstrap",
+                    true,
+                    "segment-bytes",
+                    "1m",
+                    "max-reconnect",
+                    "50ms")))
+        .start();
+  }
+
+  private static PaxosNode<?, ?> start(PaxosHost host, String group) throws IOException {
+    PaxosNode.Builder<Long, Long> node = PaxosNode.builder(new MemoryHost.Fragile(), Codec.longs());
+    host.group(group).accept(node);
+    return node.start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"main, orders", "orders, main"})
+  void doesNotWaitForAGroupThatNeedsTheOtherHosts(String old, String added) throws IOException {
+    Files.createFile(data.resolve(".volume"));
+    try (PaxosHost host = host(1)) {
+      start(host, old).whenReady().join();
+    }
+
+    try (PaxosHost host = host(3)) {
+      HostHealth health = HostHealth.of(host);
+      SimpleMeterRegistry registry = new SimpleMeterRegistry();
+      HostMetrics.bind(host, registry);
+      start(host, added);
+      assertThat(health.health().isLive()).isTrue();
+      assertThat(health.health().isReady()).isFalse();
+
+      start(host, old);
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> health.health().isReady());
+      assertThat(health.health().reasons()).anyMatch(it -> it.contains(added + ": waits to found"));
+      assertThat(
+              registry
+                  .get("paxos.warning")
+                  .tags("group", added, "code", "NOT_JOINED")
+                  .gauge()
+                  .value())
+          .isOne();
+    }
+  }
+}
