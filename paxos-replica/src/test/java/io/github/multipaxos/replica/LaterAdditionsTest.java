@@ -12,6 +12,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.watch.Update;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -152,6 +153,17 @@ class LaterAdditionsTest {
           .hasCauseInstanceOf(RefusedException.class);
       assertThat(client.exec(2L, Duration.ofMinutes(1)).get()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void aFleetDoesNotStartWithoutTheProbesThatItAsksFor() throws Exception {
+    Files.createFile(directory.resolve(".volume"));
+    Map<String, Object> fleet = Map.of("address", Loopback.fleetAddress(1), "self", 0, "size", 1);
+    Settings settings =
+        Settings.of(Map.of("fleet", fleet, "data", directory, "status.listen", "127.0.0.1:0"));
+
+    assertThatThrownBy(() -> Replica.start(new First(), settings))
+        .hasMessageContainingAll("status.listen", "paxos-operations; add that dependency");
   }
 
   @Test
