@@ -8,6 +8,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -113,7 +114,11 @@ record Answers(
 
   /** Returns the members of the latest leader that has answered. */
   Optional<ClusterConfiguration> led() {
-    return others.values().stream()
+    return ledBy(others.values());
+  }
+
+  private static Optional<ClusterConfiguration> ledBy(Collection<Entry> entries) {
+    return entries.stream()
         .flatMap(it -> it.led().stream())
         .reduce((one, other) -> one.epoch() >= other.epoch() ? one : other);
   }
@@ -152,22 +157,32 @@ record Answers(
    * @param replica with the peers that it has met
    * @param clusterId that of its state; empty if it has none
    */
-  Optional<String> obstacleToRetiring(StoredReplica replica, OptionalLong clusterId) {
+  static Optional<String> obstacleToRetiring(
+      StoredReplica replica, OptionalLong clusterId, Collection<Entry> entries) {
     if (replica.isEmpty()) {
       return Optional.empty();
     } else if (replica.isRejected()) {
       return Optional.of("a peer has refused it as a copy");
-    } else if (clusterId.isPresent() && !isSameCluster(replica, clusterId.getAsLong())) {
+    } else if (clusterId.isPresent()
+        && !isSameCluster(
+            replica, clusterId.getAsLong(), ledBy(entries).orElse(ClusterConfiguration.UNKNOWN))) {
       return Optional.of("it belongs to another cluster of this name");
     }
-    return hostsWith(
-        it -> it.isStarted() && it.replica().filter(peer -> isCopy(peer, replica)).isPresent(),
-        "run on older copies of their directories, so it may have commands that they lack");
+    return entries.stream()
+        .filter(Entry::isStarted)
+        .flatMap(it -> it.replica().stream())
+        .filter(it -> isCopy(it, replica))
+        .findFirst()
+        .map(
+            it ->
+                "member "
+                    + it.identity().node()
+                    + " runs on an older copy of its directory, and may lack commands");
   }
 
   /** A cluster has no id while a member that was lost holds up its upgrade (rules M11, N9). */
-  private boolean isSameCluster(StoredReplica replica, long clusterId) {
-    ClusterConfiguration now = led().orElse(ClusterConfiguration.UNKNOWN);
+  private static boolean isSameCluster(
+      StoredReplica replica, long clusterId, ClusterConfiguration now) {
     return clusterId != 0
         ? clusterId == now.clusterId()
         : replica.peers().values().stream()
@@ -199,7 +214,7 @@ record Answers(
         + ". If this lasts, start the missing hosts with their volumes. If a majority of the volumes"
         + " is lost, see 'paxos recover'"
         + (withData.isEmpty() && absent.isEmpty()
-            ? " or 'paxos restore'. Only if the group is to begin anew, delete "
+            ? " or 'paxos restore'. Only if the group is to begin anew, stop all hosts and delete "
                 + note
                 + " on every host"
             : "");

@@ -28,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -139,16 +138,22 @@ final class Founding {
 
   /** Clears away a log that the last run could not exchange. Returns the next id, or else 0. */
   private int startAnew(String group) throws IOException {
-    OptionalInt next = directory.takeAnew(group);
     Path path = options.directoryOf(group);
-    if (next.isEmpty() || !HostDirectory.hasLog(path) || discardIfEmpty(group)) {
-      return next.orElse(0);
+    Volumes.finish(path);
+    HostDirectory.Anew anew = directory.anewOf(group).orElse(null);
+    if (anew == null) {
+      return 0;
     }
-    Identity old = StoredReplica.in(path, false).identity();
-    if (old.node().value() < next.getAsInt()) { // so it can never be a member again (rule M8)
-      Volumes.retire(path, old);
+    directory.clearAnew(group);
+    if (HostDirectory.hasLog(path)) {
+      Identity old = StoredReplica.in(path, false).identity();
+      if (anew.isOf(old) && !anew.isRemoved()) {
+        var unused = discardIfEmpty(group);
+      } else if (anew.isOf(old) && options.fleet().isEmpty()) {
+        Volumes.retire(path, old);
+      }
     }
-    return next.getAsInt();
+    return anew.next();
   }
 
   /** Discards the note and then the log of a closed replica, unless that has content (rule F3). */

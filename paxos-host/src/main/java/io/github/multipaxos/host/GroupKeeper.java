@@ -3,18 +3,21 @@ package io.github.multipaxos.host;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.GroupNote.Origin;
+import io.github.multipaxos.host.HostDirectory.Anew;
 import io.github.multipaxos.host.Report.Entry;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,6 +73,7 @@ final class GroupKeeper {
   private OptionalLong stuckSince = OptionalLong.empty();
   private boolean isVacating;
   private boolean isPaused;
+  private boolean hasLeader;
   private Optional<String> restart = Optional.empty();
   private final AtomicLong granted = new AtomicLong();
   private volatile boolean isQuiet;
@@ -124,6 +128,11 @@ final class GroupKeeper {
     return restart;
   }
 
+  /** Returns whether the group takes a share of the host's joining, which fetches snapshots. */
+  boolean isJoining() {
+    return hasLeader && (ticket != 0 || (wait.isEmpty() && directory.isElsewhere(group)));
+  }
+
   // Any thread may call the next five
 
   /** Returns how many ids this leader has granted. */
@@ -150,8 +159,12 @@ final class GroupKeeper {
     wake.run();
   }
 
-  /** Does what needs no answer, and returns the hosts to ask about the group. */
-  SortedSet<Integer> survey(List<Integer> founders, long now) throws IOException {
+  /**
+   * Does what needs no answer, and returns the hosts to ask about the group.
+   *
+   * @param mayJoin whether few enough other groups are joining
+   */
+  SortedSet<Integer> survey(List<Integer> founders, boolean mayJoin, long now) throws IOException {
     isQuiet = fleet == null; // before the status is read, so that no call of stir() is lost
     NodeStatus status = tenant.node().status();
     SortedSet<Integer> hosts = new TreeSet<>();
@@ -163,7 +176,7 @@ final class GroupKeeper {
       return hosts;
     } else if (Tenant.isWaiting(status)) {
       if (status.failure().isEmpty()) {
-        prepare();
+        prepare(mayJoin);
         hosts.addAll(founders.isEmpty() ? options.hosts() : founders);
       }
       return hosts;
@@ -175,6 +188,7 @@ final class GroupKeeper {
       LOG.warn("has granted an id group={} host={} id={}", group, ReplicaIds.hostOf(id), id);
     }
     noteIfJoined(status);
+    hasLeader = status.leader().isPresent();
     if (fleet != null && status.leader().isEmpty()) {
       hosts.addAll(founders);
       status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
@@ -284,7 +298,7 @@ final class GroupKeeper {
   }
 
   /** Draws a ticket once nothing shows that a new replica would fail (rules F6 and F9). */
-  private void prepare() {
+  private void prepare(boolean mayJoin) {
     if (!mustJoin() || (fleet == null && directory.noteOf(group).isEmpty())) {
       ticket = 0;
     } else if (directory.retirementsOf(group) >= MAX_RETIREMENTS) {
@@ -295,8 +309,12 @@ final class GroupKeeper {
                   .formatted(MAX_RETIREMENTS, directory.elsewhereFileOf(group)));
     } else if (ticket == 0) {
       try {
-        Volumes.prepare(path(), tenant.slot().storeDirectory());
+        directory.syncElsewhere();
         unprepared = Optional.empty();
+        if (!hasLeader || !mayJoin) {
+          return;
+        }
+        Volumes.prepare(path(), tenant.slot().storeDirectory());
         ticket = TICKETS.nextLong() | 1;
       } catch (IOException e) {
         unprepared = Optional.of("it cannot hold a replica; check the disk and the volume: " + e);
@@ -309,7 +327,7 @@ final class GroupKeeper {
   }
 
   /** Takes what another host has said, in a question or in an answer. */
-  void onEntry(Entry theirs) {
+  void onEntry(Entry theirs) throws IOException {
     NodeStatus status = tenant.node().status();
     if (isVacating || status.failure().isPresent()) {
       return;
@@ -318,10 +336,7 @@ final class GroupKeeper {
     if (id != null && ReplicaIds.hostOf(id) == options.id()) {
       open(founding.join(id, originOfJoined()));
     } else if (fleet == null && ticket == 0) {
-      theirs
-          .led()
-          .filter(it -> Tenant.isEmpty(status) || it.clusterId() == status.members().clusterId())
-          .ifPresent(it -> takeIdFrom(it, status));
+      takeIdFrom(theirs, status);
     }
   }
 
@@ -337,21 +352,27 @@ final class GroupKeeper {
   }
 
   /** An operator adds a host, and each leader chooses the id of its replica (rule G3). */
-  private void takeIdFrom(ClusterConfiguration members, NodeStatus status) {
-    boolean isWaiting = Tenant.isWaiting(status);
-    if (isWaiting
-        ? directory.noteOf(group).isPresent()
-        : members.members().containsKey(status.identity().node())) {
+  private void takeIdFrom(Entry leader, NodeStatus status) throws IOException {
+    ClusterConfiguration members = leader.led().orElse(ClusterConfiguration.UNKNOWN);
+    NodeId own = status.identity().node();
+    NodeId id =
+        members.members().keySet().stream()
+            .filter(it -> ReplicaIds.hostOf(it) == options.id() && !members.isVoter(it))
+            .findFirst()
+            .orElse(null);
+    if (id == null) {
       return;
     }
-    for (NodeId id : members.members().keySet()) {
-      if (ReplicaIds.hostOf(id) == options.id() && !members.isVoter(id)) {
-        if (isWaiting) {
-          open(founding.join(id, originOfJoined()));
-        } else {
-          startOver(Optional.of(id), "the leader has added this host as " + id);
-        }
-        return;
+    String why = "the leader has added this host as " + id;
+    if (Tenant.isWaiting(status)) {
+      if (directory.noteOf(group).isEmpty()) {
+        open(founding.join(id, originOfJoined()));
+      }
+    } else if (!members.members().containsKey(own)) {
+      if (Tenant.isEmpty(status)) {
+        startOver(Optional.of(id), why);
+      } else if (own.value() <= members.lastId()) {
+        retire(status, List.of(leader), Optional.empty(), id.value());
       }
     }
   }
@@ -373,9 +394,13 @@ final class GroupKeeper {
       answers.led().ifPresent(this::pauseUnlessPlain);
     }
     if (Tenant.isWaiting(status)) {
+      if (!hasLeader && answers.led().isPresent()) {
+        wake.run();
+      }
+      hasLeader = answers.led().isPresent();
       foundOrWait(answers, veto);
     } else if (fleet != null && answers.isRemoved()) {
-      retire(answers, status, kept);
+      retire(status, answers.others().values(), kept, 0);
     } else if (answers.mustStartOver() && founding.isGuessed(group)) {
       stuckSince = OptionalLong.of(stuckSince.orElse(now));
       if (now - stuckSince.getAsLong() >= STUCK_NANOS) {
@@ -454,25 +479,24 @@ final class GroupKeeper {
     wake.run();
   }
 
-  /** Exchanges a replica that is no member: for one that joins with an id, or else for none. */
-  private void startOver(Optional<NodeId> next, String why) {
+  /** Exchanges a replica whose log is empty: for one that joins with an id, or else for none. */
+  private void startOver(Optional<NodeId> next, String why) throws IOException {
     stuckSince = OptionalLong.empty();
     Origin origin = directory.noteOf(group).map(GroupNote::origin).orElse(Origin.ADDED);
-    isVacating =
-        Tenant.isEmpty(tenant.node().status())
-            && tenant.vacate(() -> thread.execute(() -> onVacated(next, origin)));
+    Identity old = tenant.node().status().identity();
+    isVacating = tenant.vacate(() -> thread.execute(() -> onVacated(next, origin)));
     if (isVacating) {
       LOG.info("discards the empty log of group={} cause={}", group, why);
       waitBecause("it starts over, because " + why);
-      return;
+    } else {
+      directory.noteAnew(group, new Anew(old, false, next.map(NodeId::value).orElse(0)));
+      restartBecause("the group '" + group + "' starts over, because " + why);
     }
-    try {
-      directory.noteAnew(group, next);
-      restart = Optional.of("the group '" + group + "' starts over, because " + why);
-      warning = restart.map(it -> "restart this host: " + it).filter(it -> fleet == null);
-    } catch (IOException e) {
-      LOG.warn("cannot write a note of group={} cause={}", group, e.toString());
-    }
+  }
+
+  private void restartBecause(String why) {
+    restart = Optional.of(why);
+    warning = Optional.of("restart this host: " + why).filter(it -> fleet == null);
   }
 
   private void onVacated(Optional<NodeId> next, Origin origin) {
@@ -490,21 +514,28 @@ final class GroupKeeper {
   }
 
   /** The state machine has the state of the old replica, so only a restart can retire that. */
-  private void retire(Answers answers, NodeStatus status, Optional<String> kept)
+  private void retire(NodeStatus status, Collection<Entry> entries, Optional<String> kept, int next)
       throws IOException {
-    StoredReplica own = answers.own().replica().orElseThrow();
-    StoredReplica replica = own.isEmpty() ? own : StoredReplica.in(path(), true);
-    boolean hasState = status.chosenSlot() > 1;
     OptionalLong cluster =
-        hasState ? OptionalLong.of(status.members().clusterId()) : OptionalLong.empty();
+        status.chosenSlot() > 1
+            ? OptionalLong.of(status.members().clusterId())
+            : OptionalLong.empty();
+    Optional<String> obstacle = kept;
+    if (kept.isEmpty() && !Tenant.isEmpty(status)) {
+      obstacle = Answers.obstacleToRetiring(StoredReplica.in(path(), true), cluster, entries);
+    }
     String removed =
-        "the replica %s is no member of the group '%s'".formatted(own.identity().node(), group);
-    warning =
-        kept.or(() -> answers.obstacleToRetiring(replica, cluster))
-            .map(
-                why ->
-                    "%s, but stays in %s, because %s. If its data is not needed, empty that volume"
-                        .formatted(removed, path(), why));
-    restart = Optional.of(removed + " any more").filter(it -> warning.isEmpty());
+        "the replica %s is no member of the group '%s'".formatted(status.identity().node(), group);
+    if (obstacle.isEmpty()) { // the next start may find no leader to repeat the proof
+      directory.noteAnew(group, new Anew(status.identity(), true, next));
+      restartBecause(removed);
+    } else {
+      directory.clearAnew(group);
+      restart = Optional.empty();
+      warning =
+          Optional.of(
+              "%s, but stays in %s, because %s. If its data is not needed, empty that volume"
+                  .formatted(removed, path(), obstacle.get()));
+    }
   }
 }

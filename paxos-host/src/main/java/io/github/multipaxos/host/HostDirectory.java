@@ -5,7 +5,7 @@ import io.github.multipaxos.log.DirectoryLock;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.shared.SharedLogs;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,8 +14,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,9 @@ final class HostDirectory implements Closeable {
 
   /** The groups that have data which this host lacks, with its futile retirements (F2, F6). */
   private final SortedMap<String, Integer> elsewhere = new ConcurrentSkipListMap<>();
+
+  /** Those of them whose notes the disk has not taken yet. */
+  private final Set<String> unwritten = ConcurrentHashMap.newKeySet();
 
   private HostDirectory(Path directory, DirectoryLock lock) {
     this.directory = directory;
@@ -135,16 +139,14 @@ final class HostDirectory implements Closeable {
       }
     }
     if (!options.neverFounds() && options.fleet().isEmpty()) {
-      requireNotRefused(false);
+      requireNotRefused();
     }
   }
 
-  /** Throws if rule G1 has stopped the host, unless rule F6 has retired the mistaken replicas. */
-  void requireNotRefused(boolean hasRetired) throws IOException {
+  /** Throws if rule G1 has stopped the host. */
+  void requireNotRefused() throws IOException {
     Path refused = directory.resolve(REFUSED);
-    if (hasRetired) {
-      delete(refused);
-    } else if (Files.exists(refused)) {
+    if (Files.exists(refused)) {
       throw new IOException(
           "this host was stopped after an earlier start: " + TextFile.read(refused));
     }
@@ -228,6 +230,7 @@ final class HostDirectory implements Closeable {
   /** Returns whether a group has data that this host has yet to join. An operator may say no. */
   boolean isElsewhere(String group) {
     if (elsewhere.containsKey(group)
+        && !unwritten.contains(group)
         && Files.notExists(elsewhereFileOf(group))
         && Files.exists(directory.resolve("lock"))) {
       elsewhere.remove(group);
@@ -239,18 +242,28 @@ final class HostDirectory implements Closeable {
     return elsewhere.keySet().stream().filter(this::isElsewhere).toList();
   }
 
-  void noteElsewhere(String group) throws IOException {
-    noteElsewhere(group, 0);
+  /** Remembers that a group has data. That is durable only after {@link #syncElsewhere}. */
+  void addElsewhere(String group) {
+    unwritten.add(group);
+    elsewhere.put(group, 0);
+  }
+
+  void syncElsewhere() throws IOException {
+    for (String group : unwritten) {
+      noteElsewhere(group, 0);
+    }
   }
 
   private void noteElsewhere(String group, int retirements) throws IOException {
     write(elsewhereFileOf(group), "format=1\nretirements=" + retirements + "\n");
     elsewhere.put(group, retirements);
+    unwritten.remove(group);
   }
 
   /** A replica that has voted starts the count anew, because it has deleted the note. */
   void noteRetirement(String group) throws IOException {
     noteElsewhere(group, isElsewhere(group) ? retirementsOf(group) + 1 : 0);
+    delete(directory.resolve(REFUSED)); // a leader has shown which cluster is the real one
   }
 
   int retirementsOf(String group) {
@@ -259,27 +272,55 @@ final class HostDirectory implements Closeable {
 
   void clearElsewhere(String group) throws IOException {
     delete(elsewhereFileOf(group));
+    unwritten.remove(group);
     elsewhere.remove(group);
   }
 
-  /** Has the next start clear away a group's log, and join with an id if one is given. */
-  void noteAnew(String group, Optional<NodeId> replica) throws IOException {
-    String text = "format=1\n" + replica.map(it -> "replica=" + it + "\n").orElse("");
-    Path file = directory.resolve(group + ANEW);
-    if (!Files.exists(file) || !TextFile.read(file).equals(text)) {
-      write(file, text);
+  /**
+   * What a run has decided about a replica, and could not do while that was open.
+   *
+   * @param directory the lower 28 bits of the incarnation that is meant
+   * @param isRemoved whether it may be set aside although its log is not empty (rule F6)
+   * @param next the id with which the host joins then; 0 if it has none yet
+   */
+  record Anew(int directory, boolean isRemoved, int next) {
+    Anew(Identity replica, boolean isRemoved, int next) {
+      this(digitsOf(replica), isRemoved, next);
+    }
+
+    private static int digitsOf(Identity replica) {
+      return (int) (replica.incarnation() & 0xFFF_FFFF);
+    }
+
+    boolean isOf(Identity replica) {
+      return directory == digitsOf(replica);
     }
   }
 
-  /** Deletes that note, and returns its id, or 0; empty if there is none. */
-  OptionalInt takeAnew(String group) throws IOException {
-    Path file = directory.resolve(group + ANEW);
-    if (!Files.exists(file)) {
-      return OptionalInt.empty();
+  void noteAnew(String group, Anew anew) throws IOException {
+    if (!anewOf(group).equals(Optional.of(anew))) {
+      write(
+          directory.resolve(group + ANEW),
+          "format=1\ndirectory="
+              + anew.directory()
+              + ("\nremoved=" + (anew.isRemoved() ? 1 : 0))
+              + ("\nnext=" + anew.next() + "\n"));
     }
-    int replica = numberIn(file, "replica");
-    delete(file);
-    return OptionalInt.of(replica);
+  }
+
+  Optional<Anew> anewOf(String group) throws IOException {
+    Path file = directory.resolve(group + ANEW);
+    return Files.exists(file)
+        ? Optional.of(
+            new Anew(
+                numberIn(file, "directory"),
+                numberIn(file, "removed") == 1,
+                numberIn(file, "next")))
+        : Optional.empty();
+  }
+
+  void clearAnew(String group) throws IOException {
+    delete(directory.resolve(group + ANEW));
   }
 
   private void delete(Path file) throws IOException {

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,8 @@ final class Inquiries {
 
   private static final long LINKING_NANOS = Duration.ofMinutes(1).toNanos();
   private static final long TELLING_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private static final int JOINING_AT_ONCE = 4;
 
   private interface Work {
     void run() throws IOException;
@@ -99,6 +102,7 @@ final class Inquiries {
 
   private final AtomicBoolean isAsking = new AtomicBoolean();
   private final long startedNanos;
+  private boolean isRestarting;
   private long sizeNanos;
   private volatile long roundNanos;
   private volatile boolean isDue;
@@ -136,7 +140,7 @@ final class Inquiries {
       CompletableFuture<?> asked =
           CompletableFuture.supplyAsync(() -> askAboutStored(hosts), thread)
               .thenCompose(this::ask)
-              .thenAcceptAsync(it -> unchecked(() -> retireRemoved(it)), thread);
+              .thenAcceptAsync(it -> unchecked(() -> retireRemoved(it, hosts)), thread);
       while (!asked.isDone()) {
         clock.pause(1_000_000);
       }
@@ -166,7 +170,11 @@ final class Inquiries {
           .ifPresent(
               entry -> {
                 round.own.put(group, entry);
-                for (int host : hosts.hosts()) {
+                Set<Integer> asked = new TreeSet<>(hosts.hosts());
+                entry.replica().orElseThrow().peers().keySet().stream()
+                    .map(ReplicaIds::hostOf)
+                    .forEach(asked::add); // the leader may be above the size
+                for (int host : asked) {
                   options
                       .addressOf(host)
                       .filter(it -> host != options.id())
@@ -177,40 +185,45 @@ final class Inquiries {
     return round;
   }
 
-  private void retireRemoved(Round round) throws IOException {
-    boolean hasRetired = false;
+  private void retireRemoved(Round round, Fleet hosts) throws IOException {
     for (var own : round.own.entrySet()) {
-      Answers answers = round.about(own.getKey(), own.getValue(), options.id());
-      hasRetired |= answers.isRemoved() && retire(own.getKey(), answers);
+      retireIfRemoved(own.getKey(), round.about(own.getKey(), own.getValue(), options.id()));
     }
-    directory.requireNotRefused(hasRetired);
-    for (Report answer : round.answers.values()) {
-      noteHistories(answer);
+    if (!hosts.neverBootstraps()) {
+      directory.requireNotRefused();
     }
+    round.answers.values().forEach(this::noteHistories);
     checkJoined();
   }
 
-  private boolean retire(String group, Answers answers) throws IOException {
+  private void retireIfRemoved(String group, Answers answers) throws IOException {
     Path path = options.directoryOf(group);
     StoredReplica replica = answers.own().replica().orElseThrow();
-    Optional<String> obstacle;
+    boolean wasProved =
+        directory
+            .anewOf(group)
+            .filter(it -> it.isRemoved() && it.isOf(replica.identity()))
+            .isPresent();
+    if (!wasProved && !answers.isRemoved()) {
+      return;
+    }
+    OptionalLong cluster;
     try {
-      OptionalLong cluster = StoredReplica.clusterIdIn(path);
-      obstacle = answers.obstacleToRetiring(replica, cluster);
-      if (obstacle.isPresent() && cluster.equals(OptionalLong.of(0))) {
-        return false; // once it runs, it may learn its cluster's id or meet its members
-      }
+      cluster = StoredReplica.clusterIdIn(path);
     } catch (IOException e) {
-      obstacle = Optional.of(String.valueOf(e.getMessage()));
+      kept.put(group, String.valueOf(e.getMessage()));
+      return;
     }
-    if (obstacle.isPresent()) {
+    Optional<String> obstacle =
+        Answers.obstacleToRetiring(
+            replica, wasProved ? OptionalLong.empty() : cluster, answers.others().values());
+    if (obstacle.isEmpty()) {
+      directory.noteRetirement(group);
+      Volumes.retire(path, replica.identity());
+      reports.forget(group);
+    } else if (!cluster.equals(OptionalLong.of(0))) { // else it may yet learn its cluster's id
       kept.put(group, obstacle.get());
-      return false;
     }
-    directory.noteRetirement(group);
-    Volumes.retire(path, replica.identity());
-    reports.forget(group);
-    return true;
   }
 
   // What the host calls, on any thread
@@ -218,6 +231,7 @@ final class Inquiries {
   void add(Tenant tenant) {
     GroupKeeper keeper =
         new GroupKeeper(tenant, options, directory, founding, thread, () -> isDue = true);
+    reports.forget(tenant.group());
     keepers.put(tenant.group(), keeper);
     tenant.node().addListener(event -> onEvent(keeper, event));
     isDue = true;
@@ -239,7 +253,8 @@ final class Inquiries {
   }
 
   void remove(Tenant tenant) {
-    keepers.values().removeIf(it -> it.tenant().equals(tenant));
+    keepers.computeIfPresent(tenant.group(), (group, it) -> it.tenant().equals(tenant) ? null : it);
+    reports.forget(tenant.group());
   }
 
   /** Ends the rounds, and stops the nodes that wait for a replica. */
@@ -280,7 +295,7 @@ final class Inquiries {
     return Stream.of(
             options.fleet().flatMap(Fleet::problem).stream(),
             keepers.values().stream().flatMap(it -> it.waiting().or(it::warning).stream()),
-            unjoined.filter(it -> !keepers.keySet().containsAll(directory.elsewhere())).stream(),
+            unjoined.stream(),
             restart.map(it -> "this host restarts when no group needs its vote: " + it).stream())
         .flatMap(it -> it)
         .distinct()
@@ -294,9 +309,7 @@ final class Inquiries {
     for (GroupKeeper keeper : keepers.values()) {
       if (!keeper.isQuiet()) {
         isNeeded = true;
-        if (keeper.tenant().slot().holdsOperations()) {
-          platform.callbacks().execute(keeper.tenant().slot()::failOverdue);
-        }
+        keeper.tenant().slot().failOverdue();
       }
     }
     if (isNeeded
@@ -327,12 +340,15 @@ final class Inquiries {
     }
     Round round = new Round();
     List<Integer> founders = reports.founders();
-    keepers.forEach(
-        (group, keeper) -> {
-          if (!keeper.isQuiet() && !isClosed) {
-            attempt(group, () -> addQuestions(round, keeper, founders, now));
-          }
-        });
+    long joining = keepers.values().stream().filter(GroupKeeper::isJoining).count();
+    for (GroupKeeper keeper : keepers.values()) {
+      if (!keeper.isQuiet() && !isClosed) {
+        boolean mayJoin = joining < JOINING_AT_ONCE;
+        joining -= keeper.isJoining() ? 1 : 0;
+        attempt(keeper.tenant().group(), () -> addQuestions(round, keeper, founders, mayJoin, now));
+        joining += keeper.isJoining() ? 1 : 0;
+      }
+    }
     newcomers.values().removeIf(it -> now - it.sinceNanos() > TELLING_NANOS);
     newcomers.forEach((host, it) -> round.questionTo(host, it.address()));
     silentSince.values().removeIf(it -> fleet != null || now - it >= SILENCE_NANOS);
@@ -340,10 +356,11 @@ final class Inquiries {
     return round;
   }
 
-  private void addQuestions(Round round, GroupKeeper keeper, List<Integer> founders, long now)
+  private void addQuestions(
+      Round round, GroupKeeper keeper, List<Integer> founders, boolean mayJoin, long now)
       throws IOException {
     String group = keeper.tenant().group();
-    SortedSet<Integer> hosts = keeper.survey(founders, now);
+    SortedSet<Integer> hosts = keeper.survey(founders, mayJoin, now);
     Entry entry =
         hosts.isEmpty() ? null : reports.entryOf(group, keepers, founders, false).orElse(null);
     if (entry != null) {
@@ -408,11 +425,11 @@ final class Inquiries {
   private byte[] reportOf(SortedMap<String, Entry> entries, boolean isTelling) {
     SortedSet<String> withData =
         fleet != null || isTelling ? reports.withData(keepers) : new TreeSet<>();
-    if (isTelling) {
+    if (fleet != null || isTelling) {
       withData.addAll(directory.elsewhere());
     }
     try {
-      return ReportFormat.encode(new Report(isRestored, restart.isPresent(), withData, entries));
+      return ReportFormat.encode(new Report(isRestored, isRestarting, withData, entries));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -422,7 +439,7 @@ final class Inquiries {
     if (isClosed) {
       return;
     }
-    round.answers.forEach((host, answer) -> unchecked(() -> take(answer)));
+    round.answers.values().forEach(this::take);
     long now = clock.nanos();
     round.own.forEach(
         (group, asked) -> {
@@ -488,16 +505,18 @@ final class Inquiries {
 
   /** Of several hosts that must restart, the lowest goes first. */
   private void restartIfSpared(Round round) {
-    boolean wasDue = restart.isPresent(); // so that the other hosts have been told
+    boolean hasTold = isRestarting;
     restart = keepers.values().stream().flatMap(it -> it.restart().stream()).findFirst();
-    if (wasDue
-        && restart.isPresent()
-        && round.answers.headMap(options.id()).values().stream().noneMatch(Report::mustRestart)
-        && keepers.values().stream()
-            .noneMatch(it -> votes(it) && it.tenant().node().status().spareVoters() < 1)) {
+    isRestarting =
+        restart.isPresent()
+            && keepers.values().stream()
+                .noneMatch(it -> votes(it) && it.tenant().node().status().spareVoters() < 1);
+    if (hasTold
+        && isRestarting
+        && round.answers.headMap(options.id()).values().stream().noneMatch(Report::mustRestart)) {
       platform.fail(
           "this host must restart, because "
-              + restart.get()
+              + restart.orElseThrow()
               + ". Its next start sets the old directory aside; nothing else is needed");
     }
   }
@@ -538,29 +557,49 @@ final class Inquiries {
     }
   }
 
-  /** The notes are durable before a replica opens, so that no group can be forgotten. */
-  private void take(Report report) throws IOException {
+  private void take(Report report) {
     noteHistories(report);
     report
         .entries()
         .forEach(
-            (group, entry) ->
-                Optional.ofNullable(keepers.get(group)).ifPresent(it -> it.onEntry(entry)));
+            (group, entry) -> {
+              GroupKeeper keeper = keepers.get(group);
+              if (keeper != null) {
+                attempt(group, () -> keeper.onEntry(entry));
+              }
+            });
   }
 
-  private void noteHistories(Report report) throws IOException {
-    Set<String> groups = new TreeSet<>(report.withData());
-    groups.removeAll(directory.elsewhere());
-    groups.removeIf(
-        it ->
-            Optional.ofNullable(keepers.get(it))
-                .filter(keeper -> keeper.waiting().isEmpty())
-                .isPresent());
+  /**
+   * A host of a fleet that is a member already notes only what it can join. Otherwise one forgotten
+   * directory of a removed group would make all hosts unready (rule F8).
+   */
+  private void noteHistories(Report report) {
+    boolean isNew = fleet == null || directory.elsewhere().containsAll(reports.withData(keepers));
+    SortedSet<String> groups = new TreeSet<>(isNew ? report.withData() : Set.<String>of());
+    report
+        .entries()
+        .forEach(
+            (group, entry) -> {
+              boolean canJoin = keepers.containsKey(group) && entry.led().isPresent();
+              if (fleet != null && entry.state().isHistory() && (isNew || canJoin)) {
+                groups.add(group);
+              }
+            });
     for (String group : groups.stream().limit(PaxosHost.MAX_GROUPS).toList()) {
-      if (!HostDirectory.hasLog(options.directoryOf(group))) {
-        directory.noteElsewhere(group);
+      GroupKeeper keeper = keepers.get(group);
+      if (!directory.isElsewhere(group)
+          && (keeper == null
+              ? !Files.exists(founding.identityOf(group))
+              : keeper.waiting().isPresent())) {
+        directory.addElsewhere(group);
         isDue = true;
       }
+    }
+    try {
+      directory.syncElsewhere();
+    } catch (IOException e) { // no ticket is drawn before it succeeds, and the status says so
+      LOG.debug("cannot write a note", e);
     }
     if (fleet != null) {
       checkJoined();

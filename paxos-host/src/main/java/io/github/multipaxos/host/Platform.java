@@ -31,7 +31,7 @@ interface Platform extends AutoCloseable {
   /** Returns the executor for changes of the members. It runs one task at a time, in order. */
   Executor changes();
 
-  /** Returns the executor that completes the futures of nodes without a replica. */
+  /** Returns the executor for the callbacks of nodes without a replica. They may block. */
   Executor callbacks();
 
   /** Asks another host; fails within a few seconds if that does not answer (rule F2). */

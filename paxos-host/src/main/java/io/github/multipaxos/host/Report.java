@@ -14,8 +14,8 @@ import java.util.SortedSet;
  * The answer has an entry for each group of the question, unless that group is just opening.
  *
  * @param isRestored whether it has a group that was restored or recovered (rule G2)
- * @param mustRestart whether it waits to restart (rule F6)
- * @param withData the groups of which it has data
+ * @param mustRestart whether it is about to restart (rule F6)
+ * @param withData the groups of which it has data, or has noted that others have
  */
 record Report(
     boolean isRestored,

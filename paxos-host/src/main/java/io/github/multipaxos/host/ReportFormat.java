@@ -120,7 +120,10 @@ final class ReportFormat {
     out.writeInt(identity.node().value());
     out.writeLong(identity.incarnation());
     out.writeLong(identity.boot());
-    writeList(out, identity.boots().bootIds(), DataOutputStream::writeLong);
+    out.writeShort(identity.boots().bootIds().size()); // no list: 1,024 groups must fit a report
+    for (long bootId : identity.boots().bootIds()) {
+      out.writeLong(bootId);
+    }
     out.writeLong(identity.opened().ballot().counter());
     out.writeInt(identity.opened().ballot().node().value());
     out.writeLong(identity.opened().slot());
@@ -143,7 +146,7 @@ final class ReportFormat {
             new ClusterId(in.readUTF()),
             readId(in),
             in.readLong(),
-            new Boots(in.readLong(), readList(in, DataInputStream::readLong)),
+            readBoots(in),
             new LogPosition(new Ballot(in.readLong(), readId(in)), in.readLong())),
         new TreeSet<>(readList(in, ReportFormat::readId)),
         readMap(
@@ -155,6 +158,15 @@ final class ReportFormat {
         in.readBoolean(),
         in.readBoolean(),
         in.readBoolean());
+  }
+
+  private static Boots readBoots(DataInputStream in) throws IOException {
+    long boot = in.readLong();
+    List<Long> ids = new ArrayList<>();
+    for (int left = in.readUnsignedShort(); left > 0; left--) {
+      ids.add(in.readLong());
+    }
+    return new Boots(boot, ids);
   }
 
   private static NodeId readId(DataInputStream in) throws IOException {

@@ -8,7 +8,6 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells what a host has of each group, from its replicas and its disk (rule F2). Used by one thread
@@ -29,7 +29,7 @@ final class Reports {
   private final Founding founding;
 
   /** The groups that were found with data. A log never becomes empty again. */
-  private final Set<String> used = new HashSet<>();
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
 
   Reports(HostOptions options, HostDirectory directory, Replicas replicas, Founding founding) {
     this.options = options;
@@ -64,7 +64,7 @@ final class Reports {
     return new TreeSet<>(used);
   }
 
-  /** Notes that a group's log was moved away. */
+  /** Notes that a group's log may have gone. Called by any thread. */
   void forget(String group) {
     used.remove(group);
   }

@@ -279,6 +279,7 @@ final class RunningHost implements Tenant.Landlord {
       }
       inquiries.close(failure());
       platform.closeNodes();
+      inquiries.close(failure()); // a node may have given up its replica meanwhile
       String reason = failure().orElse(null);
       if (reason != null && FoundingGuard.isRefusal(reason)) {
         directory.noteRefusal(reason);

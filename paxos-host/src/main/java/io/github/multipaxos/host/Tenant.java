@@ -9,11 +9,14 @@ import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the node of one group from its start to its end, and gives it its replicas. */
@@ -123,8 +126,9 @@ final class Tenant implements Guest<PaxosNode<?, ?>> {
   void open(Founding.Start next) throws IOException {
     builder.settings(Settings.of(Map.of("join", false)));
     configure(next);
-    slot().open();
-    directory.note(group, next.note());
+    if (slot().open()) {
+      directory.note(group, next.note());
+    }
   }
 
   /** Stops a node whose replica could not start, or could not be noted. */
@@ -175,6 +179,16 @@ final class Tenant implements Guest<PaxosNode<?, ?>> {
   @Override
   public long nanos() {
     return clock.nanos();
+  }
+
+  @Override
+  public Executor callbacks() {
+    return platform.callbacks();
+  }
+
+  @Override
+  public void opening(Supplier<Optional<Path>> store) throws IOException {
+    Volumes.setStoreAside(options.directoryOf(group), store);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.concurrent.SharedPool;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.model.Member;
@@ -17,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -47,7 +49,15 @@ final class ThreadedPlatform implements Platform {
         new SharedThreads(name, options.config().with(options.settings()), why -> onFatal.run());
     this.logs = new SharedLogs(threads::pool, threads.timer());
     this.changes = threads.pool("members", 1).lane("");
-    this.callbacks = threads.pool("waiting", 1).lane("");
+    SharedPool waiting = threads.eagerPool("waiting", 1);
+    this.callbacks =
+        task -> {
+          try {
+            waiting.lane("").execute(task);
+          } catch (RejectedExecutionException e) { // the host has closed meanwhile
+            task.run();
+          }
+        };
   }
 
   @Override

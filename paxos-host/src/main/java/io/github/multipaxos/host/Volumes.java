@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Proves the data directories of a fleet (rule F9), and clears logs out of them (F3, F6). */
@@ -72,10 +74,15 @@ final class Volumes {
     if (HostDirectory.hasLog(directory)) {
       throw new IOException(directory + " still has files of a log");
     }
-    if (store.isPresent() && FileTrees.anyDataIn(store.get()).isPresent()) {
-      setAside(store.get(), directory);
+    setStoreAside(directory, () -> store);
+    if (hasData(store)) {
+      throw new IOException(
+          "the store on disk in "
+              + store.orElseThrow()
+              + " has files, but its log is gone; move them away");
     }
     new DiskDirectory(directory).create();
+    StoredReplica.requireNoForeignFiles(directory);
     Path test = directory.resolve(".test");
     try {
       Files.write(test, new byte[TEST_BYTES]);
@@ -85,18 +92,22 @@ final class Volumes {
     }
   }
 
-  /** A restore erases the store's directory with all that is in it, so it moves as a whole. */
-  private static void setAside(Path store, Path directory) throws IOException {
-    if (!hasRetired(directory)) {
-      throw new IOException(
-          "the store on disk in " + store + " has files, but its log is gone; move them away");
+  private static boolean hasData(Optional<Path> store) throws IOException {
+    return store.isPresent() && FileTrees.anyDataIn(store.get()).isPresent();
+  }
+
+  /**
+   * Moves the store of a log that was cleared away, because the next log would refuse its files. A
+   * restore erases the store's directory with all that is in it, so that moves as a whole.
+   */
+  static void setStoreAside(Path directory, Supplier<Optional<Path>> store) throws IOException {
+    if (hasRetired(directory) && !HostDirectory.hasLog(directory) && hasData(store.get())) {
+      Path whole = store.get().orElseThrow().toAbsolutePath();
+      Path aside = unused(whole.resolveSibling("." + whole.getFileName() + RETIRED));
+      Files.move(whole, aside, StandardCopyOption.ATOMIC_MOVE);
+      FileTrees.syncNames(Objects.requireNonNull(aside.getParent()));
+      LOG.warn("has set aside the store of an earlier replica directory={}", aside);
     }
-    Path whole = store.toAbsolutePath();
-    Files.move(
-        whole,
-        unused(whole.resolveSibling("." + whole.getFileName() + RETIRED)),
-        StandardCopyOption.ATOMIC_MOVE);
-    new DiskDirectory(whole).create();
   }
 
   private static Path unused(Path wanted) {

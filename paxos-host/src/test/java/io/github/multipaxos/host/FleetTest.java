@@ -104,6 +104,7 @@ class FleetTest {
     CompletableFuture<Long> write = node.propose(1L);
 
     fleet.stop(1);
+    fleet.driver.settle();
 
     assertThat(node.awaitStop()).isEmpty();
     assertThat(events).singleElement().isInstanceOf(NodeEvent.Stopped.class);

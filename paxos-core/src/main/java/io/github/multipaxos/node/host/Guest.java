@@ -1,7 +1,10 @@
 package io.github.multipaxos.node.host;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Tells a host what becomes of one of its nodes.
@@ -52,6 +55,18 @@ public interface Guest<N> {
   default long nanos() {
     return System.nanoTime();
   }
+
+  /** Returns where the application is called while the node has no replica, and so no threads. */
+  default Executor callbacks() {
+    return Runnable::run;
+  }
+
+  /**
+   * Called before each replica starts. May refuse that by throwing.
+   *
+   * @param store the directory of the application's store on disk, if it has named one
+   */
+  default void opening(Supplier<Optional<Path>> store) throws IOException {}
 
   /** Called before {@link #started}, with the place of the node's replica. */
   default void placed(NodeSlot<?, ?> slot) {}

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -53,11 +54,13 @@ final class HeldOperations<N> {
 
   private final int limit;
   private final LongSupplier nanos;
+  private final Executor callbacks;
   private final List<Operation<N, ?>> waiting = new ArrayList<>();
   private boolean isHolding = true;
   private @Nullable Supplier<RejectedException> refusal;
 
-  HeldOperations(int limit, LongSupplier nanos) {
+  HeldOperations(int limit, LongSupplier nanos, Executor callbacks) {
+    this.callbacks = callbacks;
     this.limit = limit;
     this.nanos = nanos;
   }
@@ -154,6 +157,9 @@ final class HeldOperations<N> {
   }
 
   private void fail(List<Operation<N, ?>> operations, Supplier<RejectedException> why) {
-    operations.forEach(it -> it.result().completeExceptionally(why.get()));
+    for (Operation<N, ?> operation : operations) { // each apart, because a callback may block
+      RejectedException failure = why.get();
+      callbacks.execute(() -> operation.result().completeExceptionally(failure));
+    }
   }
 }

@@ -77,13 +77,16 @@ public final class NodeSlot<C, R> {
     this.tenancy = tenancy;
     this.guest = tenancy == null ? new Guest<>() {} : tenancy.guest();
     this.first = options.get();
-    this.held = new HeldOperations<>(first.config().maxPendingOperations(), guest::nanos);
+    this.held =
+        new HeldOperations<>(
+            first.config().maxPendingOperations(), guest::nanos, guest.callbacks());
     if (tenancy != null) {
       tenancy.listeners().add(EventPublisher.withOnEvent(first.listener()));
     }
     if (guest.isDeferred()) {
       first.attachments().feeds().forEach(it -> it.driver().onRestore(new Moment(0, 0)));
     } else {
+      guest.opening(this::storeDirectory);
       node = launcher.get().start(first, tenancy);
       isSettled = !guest.mayStartOver();
     }
@@ -92,11 +95,14 @@ public final class NodeSlot<C, R> {
 
   // What the host calls, on one thread at a time
 
-  /** Starts a replica in the empty slot. If that throws, the caller must call {@link #fail}. */
-  public void open() throws IOException {
+  /**
+   * Starts a replica in the empty slot, and returns false if the node is closed. If it throws, the
+   * caller must call {@link #fail}.
+   */
+  public boolean open() throws IOException {
     synchronized (this) {
       if (isClosed) {
-        return;
+        return false;
       }
       isBusy = true;
     }
@@ -105,6 +111,7 @@ public final class NodeSlot<C, R> {
     RunningNode<C, R> started;
     try {
       thread.setContextClassLoader(loader); // for the threads of the replica
+      guest.opening(this::storeDirectory);
       started =
           Objects.requireNonNull(tenancy).admit(() -> launcher.get().start(options.get(), tenancy));
     } catch (IOException | RuntimeException | Error e) {
@@ -116,6 +123,7 @@ public final class NodeSlot<C, R> {
       thread.setContextClassLoader(before);
     }
     held.release(started, this::attempt, () -> install(started));
+    return true;
   }
 
   private synchronized void install(RunningNode<C, R> started) {
@@ -219,11 +227,6 @@ public final class NodeSlot<C, R> {
     held.close(() -> new RejectedException(RejectionReason.STOPPED, why));
     first.attachments().feeds().forEach(it -> it.driver().onStop(why));
     Objects.requireNonNull(tenancy).onEnded(last);
-  }
-
-  /** Returns whether operations wait for a replica, so that {@link #failOverdue} is needed. */
-  public boolean holdsOperations() {
-    return held.size() > 0;
   }
 
   /** Rejects the operations that have waited for a replica until their timeout. */

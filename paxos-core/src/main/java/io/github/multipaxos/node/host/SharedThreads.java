@@ -84,7 +84,8 @@ public final class SharedThreads implements AutoCloseable {
     return timer;
   }
 
-  private SharedPool eagerPool(String threadRole, int threads) {
+  /** Like {@link #pool}, for the application's code. */
+  public SharedPool eagerPool(String threadRole, int threads) {
     return watched(SharedPool.forApplicationCode(name + threadRole, threads));
   }
 

@@ -127,7 +127,7 @@ public final class Tenancy<N> {
     LogContext.run(group, () -> EventLogger.write(last));
     onStopped(last);
     EventPublisher publisher = new EventPublisher(listeners, newFailStop());
-    publisher.deliverOn(Runnable::run);
+    publisher.deliverOn(guest.callbacks());
     publisher.close(last);
   }
 

@@ -87,6 +87,11 @@ public record StoredReplica(
         : OptionalLong.empty();
   }
 
+  /** Throws if a new log would refuse a directory because of other files in it. */
+  public static void requireNoForeignFiles(Path directory) throws IOException {
+    DataDirectoryFiles.refuseForeignFiles(new ReadOnlyDirectory(directory));
+  }
+
   /** Returns the names in a directory that belong to its log, without the lock. */
   public static List<String> filesIn(Path directory) throws IOException {
     return new ReadOnlyDirectory(directory)
