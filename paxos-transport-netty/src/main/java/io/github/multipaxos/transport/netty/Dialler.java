@@ -68,6 +68,7 @@ final class Dialler implements ConnectionEvents {
   private long attemptNanos; // when the latest one began
   private Member dialled;
   private @Nullable InetAddress reached; // by the latest connection, while its member is valid
+  private boolean wasConnected;
   private boolean isRedialDue;
   private boolean isRedial; // the latest attempt, until it ends
   private long nextRedialNanos = System.nanoTime();
@@ -255,15 +256,14 @@ final class Dialler implements ConnectionEvents {
     }
     String others = String.join(",", parked.subList(0, Math.min(parked.size(), NAMED_GROUPS)));
     declinedKind = declined.topic() + " " + unreachable;
+    // A host opens its port before it starts its groups, so only a lasting lack needs advice.
+    boolean mayBeStarting =
+        declined.isAbsent() && declined.isAnswered() && !log.isRepeated(declinedKind);
     log.infoThenWarn(
         declinedKind,
-        "cannot call a group peer="
-            + member.id()
-            + " address="
-            + address()
-            + " reason=\""
-            + declined.getMessage()
-            + "\""
+        (mayBeStarting
+                ? "waits for peer=" + member.id() + " to start the group"
+                : "cannot call a group " + detailsOf(declined.getMessage()))
             + (parked.isEmpty() ? "" : " also_waiting=" + others)
             + (parked.size() > NAMED_GROUPS ? ",+" + (parked.size() - NAMED_GROUPS) : ""));
   }
@@ -276,18 +276,17 @@ final class Dialler implements ConnectionEvents {
       log.postpone(unreachable); // the other groups may be about to lose the host too
       return;
     }
-    log.infoThenWarn(
-        unreachable,
-        "cannot reach peer="
-            + member.id()
-            + " address="
-            + address()
-            + " reason=\""
-            + reason
-            + "\"; retries, "
-            + (log.isRepeated(unreachable)
-                ? "check that the node is running and that its address is correct"
-                : "which is normal while that node starts"));
+    String line = "cannot reach " + detailsOf(reason) + "; retries";
+    if (log.isRepeated(unreachable)) {
+      line += ", check that the node is running and that its address is correct";
+    } else if (!wasConnected) {
+      line = "waits for " + detailsOf(reason);
+    }
+    log.infoThenWarn(unreachable, line);
+  }
+
+  private String detailsOf(@Nullable String reason) {
+    return "peer=" + member.id() + " address=" + address() + " reason=\"" + reason + "\"";
   }
 
   private String address() {
@@ -366,6 +365,7 @@ final class Dialler implements ConnectionEvents {
       return;
     }
     opening = null;
+    wasConnected = true;
     isRedial = false;
     isRedialDue = false;
     isChoiceSpent = false;

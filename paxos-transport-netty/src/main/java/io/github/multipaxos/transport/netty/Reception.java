@@ -153,10 +153,13 @@ final class Reception {
       }
       log.infoThenWarn(
           "no main",
-          "closes a connection peer=unknown remote="
-              + context.channel().remoteAddress()
-              + " reason=\"it is for the main group, which does not run on this host\"; unless"
-              + " that group is starting, start it on all hosts or on none");
+          log.isRepeated("no main")
+              ? "closes a connection peer=unknown remote="
+                  + context.channel().remoteAddress()
+                  + " reason=\"it is for the main group, which does not run on this host\"; start"
+                  + " that group on all hosts or on none"
+              : "a peer waits for the main group, which does not run here remote="
+                  + context.channel().remoteAddress());
       context.close();
     }
 

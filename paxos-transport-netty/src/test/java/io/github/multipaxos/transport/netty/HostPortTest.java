@@ -140,7 +140,8 @@ class HostPortTest {
       assertThat(problem.kind()).isEqualTo(ConnectionProblem.Kind.REFUSED_BY_PEER);
       assertThat(problem.reason()).contains("host 2", "'g" + number + "'", "start the group");
     }
-    assertThat(log.lines("does not run")).hasSize(1);
+    assertThat(log.lines("INFO waits for peer=2 to start the group")).hasSize(1);
+    assertThat(log.lines("does not run")).isEmpty();
 
     for (int number : List.of(13, 7)) { // which do not know host 1, and so cannot call first
       TestNode late = hosts.group(two, "g" + number, hosts.replicas(2), 2);

@@ -227,6 +227,21 @@ class NettyTransportTest {
   }
 
   @Test
+  void waitsForAPeerThatHasNotStartedAndReportsOneThatIsLost() throws Exception {
+    Members members = Loopback.members(2);
+    try (LogCapture log = LogCapture.begin()) {
+      TestNode one = start(members, 1);
+      await().until(() -> !log.lines("INFO waits for peer=2").isEmpty());
+      try (TestNode two = TestNode.start(members, NettyOptions.builder().build(), 2, 1)) {
+        awaitConnected(one, two);
+        assertThat(log.lines("INFO cannot reach")).isEmpty();
+      }
+
+      await().until(() -> !log.lines("INFO cannot reach peer=2").isEmpty());
+    }
+  }
+
+  @Test
   void keepsForAPeerAsManyBytesAsAreSetAndDropsTheRest() throws Exception {
     Members members = Loopback.members(2);
     NettyOptions options =
