@@ -60,7 +60,7 @@ class LockStatusTest {
       status.addTo(page).bindTo(registry, "node", "7");
       Gauge held = registry.get("paxos.locks.held").tag("node", "7").gauge();
 
-      coordination.lock("billing").acquire(MAX_WAIT).join().orElseThrow();
+      assertThat(coordination.lock("billing").acquire(MAX_WAIT).join()).isPresent();
 
       eventually(() -> assertThat(get("status.txt")).containsPattern("billing +holds"));
       eventually(
