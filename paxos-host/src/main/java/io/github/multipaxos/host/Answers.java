@@ -207,6 +207,9 @@ record Answers(
           : "it must be added by hand, because " + Grants.NOT_PLAIN;
     }
     List<Integer> withData = hostsWith(it -> it.state() == State.DATA);
+    if (2 * withData.size() > own.founders().size()) {
+      return "the hosts " + withData + " have no leader yet; if this lasts, see their status";
+    }
     List<Integer> absent = List.copyOf(silent.keySet());
     return "the group has had data, and no leader answers. The hosts with data are "
         + withData

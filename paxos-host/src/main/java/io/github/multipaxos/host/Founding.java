@@ -581,7 +581,8 @@ final class Founding {
   SortedSet<String> unstarted() {
     Set<String> running = replicas.all().keySet();
     SortedSet<String> groups = knownExcept(running);
-    directory.elsewhere().stream().filter(it -> !running.contains(it)).forEach(groups::add);
+    groups.addAll(directory.elsewhere());
+    groups.removeAll(running);
     return groups;
   }
 

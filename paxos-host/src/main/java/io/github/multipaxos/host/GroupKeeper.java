@@ -467,6 +467,7 @@ final class GroupKeeper {
 
   private void open(Founding.Start start) {
     ticket = 0;
+    waitBecause("it opens its replica");
     try {
       LOG.info(
           "{} group={} id={}", start.joins() ? "joins" : "founds", group, start.note().replica());

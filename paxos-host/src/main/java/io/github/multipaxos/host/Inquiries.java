@@ -10,7 +10,6 @@ import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -61,28 +59,6 @@ final class Inquiries {
   /** A host that is joining, and must learn which groups have data (rule G2). */
   private record Newcomer(String address, long sinceNanos) {}
 
-  /** The questions of one round, and its answers. */
-  private static final class Round {
-    final SortedMap<Integer, String> addresses = new TreeMap<>();
-    final SortedMap<Integer, SortedMap<String, Entry>> questions = new TreeMap<>();
-    final SortedMap<String, Entry> own = new TreeMap<>();
-    final SortedMap<Integer, Report> answers = new TreeMap<>();
-    final SortedMap<Integer, String> silent = new TreeMap<>();
-
-    SortedMap<String, Entry> questionTo(int host, String address) {
-      addresses.putIfAbsent(host, address);
-      return questions.computeIfAbsent(host, it -> new TreeMap<>());
-    }
-
-    Answers about(String group, Entry asked, int self) {
-      SortedMap<Integer, Entry> others = new TreeMap<>();
-      answers.forEach(
-          (host, it) ->
-              Optional.ofNullable(it.entries().get(group)).ifPresent(e -> others.put(host, e)));
-      return new Answers(self, asked, others, silent);
-    }
-  }
-
   private final HostOptions options;
   private final @Nullable Fleet fleet;
   private final HostDirectory directory;
@@ -91,14 +67,12 @@ final class Inquiries {
   private final HostClock clock;
   private final Executor thread;
   private final Reports reports;
+  private final StartCheck startCheck;
   private final boolean isRestored;
   private final SortedMap<String, GroupKeeper> keepers = new ConcurrentSkipListMap<>();
   private final SortedMap<Integer, Newcomer> newcomers = new ConcurrentSkipListMap<>();
   private final Map<Integer, Long> silentSince = new HashMap<>();
   private final Map<Integer, List<?>> lastHeard = new HashMap<>();
-
-  /** Why the start has not retired a removed replica, by group. */
-  private final Map<String, String> kept = new HashMap<>();
 
   private final AtomicBoolean isAsking = new AtomicBoolean();
   private final long startedNanos;
@@ -125,6 +99,7 @@ final class Inquiries {
     this.clock = clock;
     this.thread = platform.changes();
     this.reports = new Reports(options, directory, replicas, founding);
+    this.startCheck = new StartCheck(options, directory, founding, reports);
     this.isRestored = fleet != null && founding.hasRestoredGroup();
     this.startedNanos = clock.nanos();
     this.sizeNanos = clock.nanos();
@@ -138,9 +113,9 @@ final class Inquiries {
     Fleet hosts = fleet;
     if (hosts != null) {
       CompletableFuture<?> asked =
-          CompletableFuture.supplyAsync(() -> askAboutStored(hosts), thread)
+          CompletableFuture.supplyAsync(() -> startCheck.questions(hosts), thread)
               .thenCompose(this::ask)
-              .thenAcceptAsync(it -> unchecked(() -> retireRemoved(it, hosts)), thread);
+              .thenAcceptAsync(it -> onStartAnswers(it, hosts), thread);
       while (!asked.isDone()) {
         clock.pause(1_000_000);
       }
@@ -153,77 +128,14 @@ final class Inquiries {
     platform.repeat(TICK, this::tick);
   }
 
-  private static void unchecked(Work work) {
+  private void onStartAnswers(Round round, Fleet hosts) {
     try {
-      work.run();
+      startCheck.conclude(round, hosts);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private Round askAboutStored(Fleet hosts) {
-    Round round = new Round();
-    for (String group : founding.stored()) {
-      reports
-          .entryOf(group, keepers, hosts.hosts(), true)
-          .filter(it -> it.replica().isPresent())
-          .ifPresent(
-              entry -> {
-                round.own.put(group, entry);
-                Set<Integer> asked = new TreeSet<>(hosts.hosts());
-                entry.replica().orElseThrow().peers().keySet().stream()
-                    .map(ReplicaIds::hostOf)
-                    .forEach(asked::add); // the leader may be above the size
-                for (int host : asked) {
-                  options
-                      .addressOf(host)
-                      .filter(it -> host != options.id())
-                      .ifPresent(it -> round.questionTo(host, it).put(group, entry));
-                }
-              });
-    }
-    return round;
-  }
-
-  private void retireRemoved(Round round, Fleet hosts) throws IOException {
-    for (var own : round.own.entrySet()) {
-      retireIfRemoved(own.getKey(), round.about(own.getKey(), own.getValue(), options.id()));
-    }
-    if (!hosts.neverBootstraps()) {
-      directory.requireNotRefused();
-    }
     round.answers.values().forEach(this::noteHistories);
     checkJoined();
-  }
-
-  private void retireIfRemoved(String group, Answers answers) throws IOException {
-    Path path = options.directoryOf(group);
-    StoredReplica replica = answers.own().replica().orElseThrow();
-    boolean wasProved =
-        directory
-            .anewOf(group)
-            .filter(it -> it.isRemoved() && it.isOf(replica.identity()))
-            .isPresent();
-    if (!wasProved && !answers.isRemoved()) {
-      return;
-    }
-    OptionalLong cluster;
-    try {
-      cluster = StoredReplica.clusterIdIn(path);
-    } catch (IOException e) {
-      kept.put(group, String.valueOf(e.getMessage()));
-      return;
-    }
-    Optional<String> obstacle =
-        Answers.obstacleToRetiring(
-            replica, wasProved ? OptionalLong.empty() : cluster, answers.others().values());
-    if (obstacle.isEmpty()) {
-      directory.noteRetirement(group);
-      Volumes.retire(path, replica.identity());
-      reports.forget(group);
-    } else if (!cluster.equals(OptionalLong.of(0))) { // else it may yet learn its cluster's id
-      kept.put(group, obstacle.get());
-    }
   }
 
   // What the host calls, on any thread
@@ -448,7 +360,7 @@ final class Inquiries {
             Answers answers = round.about(group, asked, options.id());
             Optional<String> veto =
                 keeper.waiting().flatMap(it -> vetoOf(group, round.answers.values()));
-            Optional<String> why = Optional.ofNullable(kept.get(group));
+            Optional<String> why = startCheck.whyKept(group);
             attempt(group, () -> keeper.onAnswers(answers, veto, why, now));
           }
         });

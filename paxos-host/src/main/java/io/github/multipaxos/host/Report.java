@@ -23,7 +23,7 @@ record Report(
     SortedSet<String> withData,
     SortedMap<String, Entry> entries) {
 
-  /** What a host has of a group. The order is part of the format. */
+  /** What a host has of a group. */
   enum State {
     /** Neither a directory nor a note. */
     BLANK,

@@ -35,6 +35,9 @@ final class ReportFormat {
 
   private static final int VERSION = 1;
 
+  private static final List<State> STATES =
+      List.of(State.BLANK, State.EMPTY, State.NOTED, State.DATA);
+
   private interface Writer<T> {
     void write(DataOutputStream out, T value) throws IOException;
   }
@@ -88,7 +91,7 @@ final class ReportFormat {
   }
 
   private static void writeEntry(DataOutputStream out, Entry entry) throws IOException {
-    out.writeByte(entry.state().ordinal());
+    out.writeByte(STATES.indexOf(entry.state()));
     out.writeBoolean(entry.isStarted());
     writeList(out, entry.founders(), DataOutputStream::writeInt);
     out.writeLong(entry.ticket());
@@ -105,7 +108,7 @@ final class ReportFormat {
 
   private static Entry readEntry(DataInputStream in) throws IOException {
     return new Entry(
-        State.values()[in.readUnsignedByte()],
+        STATES.get(in.readUnsignedByte()),
         in.readBoolean(),
         readList(in, DataInputStream::readInt),
         in.readLong(),

@@ -109,6 +109,7 @@ class FleetSimulationTest {
           proceed();
         }
         heal();
+        assertThat(fleet.restarts).as("restarts").hasSizeLessThan(10);
         assertThat(directoriesOnDisk()).as("the directories that had data").containsAll(used);
       } catch (IOException | RuntimeException | AssertionError e) {
         throw new AssertionError(
@@ -232,7 +233,9 @@ class FleetSimulationTest {
       if (leaving.isEmpty() || isSpare(leaving)) {
         fleet.site.tell("the size is " + size);
         fleet.size = size;
-        leaving.forEach(fleet::stop);
+        if (random.chance(0.6)) { // else they linger, and one of them may lead
+          leaving.forEach(fleet::stop);
+        }
         for (int id = 1; id <= VirtualFleet.MAX_HOSTS; id++) {
           if (fleet.host(id) == null || random.chance(0.7)) {
             fleet.tellSize(id, size);
@@ -263,8 +266,8 @@ class FleetSimulationTest {
       fleet.site.tell("the faults end");
       fleet.site.isolated().clear();
       fleet.slowestInquiry = Duration.ofMillis(1);
-      fleet.resize(fleet.size);
-      fleet.startAll();
+      fleet.pass(Duration.ofSeconds(5));
+      fleet.scale(fleet.size);
       if (isReckless && !fleet.holdsWithin(Duration.ofSeconds(60), fleet::isComplete)) {
         return;
       }

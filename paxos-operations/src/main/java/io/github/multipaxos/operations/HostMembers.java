@@ -62,7 +62,13 @@ final class HostMembers {
 
   CompletableFuture<String> change(Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
     return host.changeMembers(edit)
-        .thenApply(done -> byText(groups.all(), it -> "the hosts are " + hosts(it.details())));
+        .thenApply(done -> byText(groups.all(), it -> resultIn(it.details())));
+  }
+
+  private String resultIn(NodeDetails group) {
+    return group.status().chosenSlot() == 0
+        ? "not formed yet; it takes the hosts of the other groups"
+        : "the hosts are " + hosts(group);
   }
 
   String preview(Consumer<MembershipEdit> edit) {
