@@ -42,6 +42,8 @@ final class Upkeep {
   /** For how many rounds a warning must hold before it is logged. */
   private static final int PATIENCE = 5;
 
+  private static final int LONG_PATIENCE = 30;
+
   /** How many slots a host may lack and still take over a group. */
   private static final long MAX_BEHIND = 256;
 
@@ -191,8 +193,12 @@ final class Upkeep {
   private void report(List<String> warnings) {
     warned.keySet().retainAll(warnings);
     for (String warning : warnings) {
-      if (warned.merge(warning, 1, Integer::sum) == PATIENCE) {
+      int rounds = warned.merge(warning, 1, Integer::sum);
+      boolean isWait = warning.startsWith("waits to "); // as on the first pod of a healthy fleet
+      if (rounds == (isWait ? LONG_PATIENCE : PATIENCE)) {
         LOG.warn("{}", warning);
+      } else if (isWait && rounds == 2) {
+        LOG.info("{}", warning);
       }
     }
   }

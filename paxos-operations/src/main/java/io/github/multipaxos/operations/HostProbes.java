@@ -158,7 +158,7 @@ final class HostProbes implements AutoCloseable {
     if (all.isEmpty()) {
       reasons.add("no group has been started");
     }
-    reasons.addAll(host.warnings());
+    host.warnings().stream().filter(it -> !groups.containsKey(it)).forEach(reasons::add);
     return reasons;
   }
 

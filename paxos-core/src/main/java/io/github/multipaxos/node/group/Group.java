@@ -434,8 +434,12 @@ public final class Group<C, R> {
 
   /** Answers the callers that wait for the group to be ready, if it is. */
   public void answerIfReady() {
-    readinessLog.check();
     ready.check();
+  }
+
+  /** Logs that the group is ready, the first time that it is. */
+  public void logIfReady() {
+    readinessLog.check();
   }
 
   /** Verifies a little more of the files in snapshots, in the background; false if it cannot. */

@@ -67,6 +67,12 @@ final class HostThreads {
     checks.add(userCodeWatch::check);
     checks.add(group::checkForHang);
     checks.add(group::failOverdue);
+    checks.add(
+        () -> {
+          if (tenancy == null || tenancy.guest().obstacle().isEmpty()) {
+            group.logIfReady();
+          }
+        });
     checks.add(group::answerIfReady);
     checks.add(
         () ->

@@ -195,6 +195,7 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
 
   /** Completes the futures of {@link #whenReady} if the node is ready, as the watchdog does. */
   public void answerIfReady() {
+    group.logIfReady();
     group.answerIfReady();
   }
 

@@ -24,7 +24,7 @@ class ThreeTerminalsIT {
 
     try (QuickStart nodes = new QuickStart(directory)) {
       nodes.start(arguments);
-      nodes.awaitOutput(1, "cannot reach peer=2");
+      nodes.awaitOutput(1, "waits for peer=2");
       await().during(LONGER_THAN_A_PROPOSAL_WAITS).until(() -> nodes.isRunning(1));
       nodes.start(arguments);
       nodes.start(arguments);

@@ -151,6 +151,10 @@ final class Reception {
         move(context, main);
         return;
       }
+      if (port.names().isFleet()) { // whose hosts wait for their replicas, and say so themselves
+        context.close();
+        return;
+      }
       log.infoThenWarn(
           "no main",
           log.isRepeated("no main")
