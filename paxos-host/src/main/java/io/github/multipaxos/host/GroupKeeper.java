@@ -314,7 +314,8 @@ final class GroupKeeper {
         if (!hasLeader || !mayJoin) {
           return;
         }
-        Volumes.prepare(path(), tenant.slot().storeDirectory());
+        Volumes.prepare(
+            path(), tenant.slot().storeDirectory(), options.logOf(group).segmentBytes());
         ticket = TICKETS.nextLong() | 1;
       } catch (IOException e) {
         unprepared = Optional.of("it cannot hold a replica; check the disk and the volume: " + e);

@@ -70,7 +70,7 @@ final class Volumes {
    *
    * @param store the directory of the application's store on disk
    */
-  static void prepare(Path directory, Optional<Path> store) throws IOException {
+  static void prepare(Path directory, Optional<Path> store, long segmentBytes) throws IOException {
     if (HostDirectory.hasLog(directory)) {
       throw new IOException(directory + " still has files of a log");
     }
@@ -83,6 +83,9 @@ final class Volumes {
     }
     new DiskDirectory(directory).create();
     StoredReplica.requireNoForeignFiles(directory);
+    if (Files.getFileStore(directory).getUsableSpace() < segmentBytes) {
+      throw new IOException(directory + " has no room for a segment of " + segmentBytes + " bytes");
+    }
     Path test = directory.resolve(".test");
     try {
       Files.write(test, new byte[TEST_BYTES]);
