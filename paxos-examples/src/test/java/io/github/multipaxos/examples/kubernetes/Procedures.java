@@ -48,7 +48,8 @@ abstract class Procedures extends OnControlPlane {
       Waits.until("time to do wrong", () -> release.pod(0).age().toSeconds() > 60);
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         int asked = ordinal;
-        Waits.until("a reason", () -> text(release.status(asked), "/reasons").contains("quorum"));
+        String reason = ordinal < 2 ? "paxos recover" : "no quorum";
+        Waits.until(reason, () -> text(release.status(asked), "/reasons").contains(reason));
         System.out.println(text(release.status(ordinal), "/reasons"));
         assertThat(release.pod(ordinal).isReady()).isFalse();
       }
@@ -74,10 +75,20 @@ abstract class Procedures extends OnControlPlane {
 
   final void upgrade(Load load, String values) {
     List<Pod> before = pods(3);
-    release.upgrade(values).orFail();
+    set(values);
     load.check(3);
     release.run("kubectl rollout status statefulset/kv").orFail();
     assertThat(pods(3)).doesNotContainAnyElementsOf(before);
+  }
+
+  /** Waits as the refusal says, because an election makes a pod unready for a moment. */
+  private void set(String values) {
+    Waits.until(
+        "an upgrade",
+        () -> {
+          Programs.Result result = release.upgrade(values);
+          return !result.output().contains("Not ready:") && result.orFail().contains("deployed");
+        });
   }
 
   final void drain(Load load) {
@@ -90,7 +101,7 @@ abstract class Procedures extends OnControlPlane {
 
   final void scale(Load load, int replicas) {
     List<Pod> staying = pods(3);
-    release.upgrade("replicas=" + replicas).orFail();
+    set("replicas=" + replicas);
     load.check(replicas);
     assertThat(pods(3)).isEqualTo(staying);
   }
