@@ -103,6 +103,7 @@ final class Sandbox {
   private Map<String, String> variables(JSONObject container, Map<String, Path> mounts) {
     Map<String, String> variables = Images.variables(container.getString("image"));
     variables.put("PAXOS_LISTEN", address); // the default is every interface
+    variables.put("PAXOS_HANDSHAKE_TIMEOUT", "30s"); // all pods share the cores of one machine
     variables.put("PAXOS_ENDPOINT", address + ":" + Ports.free(8081)); // for localhost:8081
     for (JSONObject variable : objects(container, "/env")) {
       String value = local(text(variable, "/value"), mounts);
