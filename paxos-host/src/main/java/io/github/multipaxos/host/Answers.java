@@ -215,7 +215,7 @@ record Answers(
         + withData
         + (absent.isEmpty() ? "" : ", and " + absent + " do not answer" + whySilent(absent.get(0)))
         + ". If this lasts, start the missing hosts with their volumes. If a majority of the volumes"
-        + " is lost, see 'paxos recover'"
+        + " is lost, see 'paxos recover --all'"
         + (withData.isEmpty() && absent.isEmpty()
             ? " or 'paxos restore'. Only if the group is to begin anew, stop all hosts and delete "
                 + note

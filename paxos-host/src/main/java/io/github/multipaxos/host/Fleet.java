@@ -25,7 +25,7 @@ final class Fleet {
 
   private static final int MAX_FILE_BYTES = 256;
   private static final String ORDINAL = "{}";
-  private static final Pattern SELF = Pattern.compile("(?:([^.]*)-)?([0-9]{1,4})(?:\\..*)?");
+  private static final Pattern SELF = Pattern.compile("([^.]*?)([0-9]{1,4})(?:\\..*)?");
 
   private final String template;
   private final int self;
@@ -94,12 +94,13 @@ final class Fleet {
     Matcher name = SELF.matcher(text);
     if (!name.matches() || Integer.parseInt(name.group(2)) >= PaxosHost.MAX_ID) {
       throw new IllegalArgumentException(
-          "expected the name of a pod of a stateful set, such as kv-2, or its ordinal, such as 2");
+          "expected the name of a pod of a stateful set, such as kv-2, or its ordinal from 0, such as 2");
     }
     String label = template.replaceFirst("[.:].*", "");
-    if (name.group(1) != null
-        && label.endsWith("-" + ORDINAL)
-        && !label.equalsIgnoreCase(name.group(1) + "-" + ORDINAL)) {
+    String prefix = name.group(1);
+    boolean fits =
+        label.endsWith(ORDINAL) ? label.equalsIgnoreCase(prefix + ORDINAL) : prefix.endsWith("-");
+    if (!prefix.isEmpty() && !fits) {
       throw new IllegalArgumentException(
           "the name does not fit the address "
               + template

@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Acts on what the inquiries show about one started group: gives a waiting node its replica,
@@ -185,7 +186,8 @@ final class GroupKeeper {
     }
     for (NodeId id : grants.observe(status, now)) {
       granted.incrementAndGet();
-      LOG.warn("has granted an id group={} host={} id={}", group, ReplicaIds.hostOf(id), id);
+      LOG.atLevel(status.members().all(Kind.LEAVING).isEmpty() ? Level.INFO : Level.WARN)
+          .log("has granted an id group={} host={} id={}", group, ReplicaIds.hostOf(id), id);
     }
     noteIfJoined(status);
     hasLeader = status.leader().isPresent();
@@ -442,7 +444,7 @@ final class GroupKeeper {
     if (fleet != null && options.id() > fleet.size()) {
       why =
           Optional.of(
-              "it is host %d, but %s gives the fleet %d hosts; raise the size, or stop this host"
+              "it is host %d, but %s gives the fleet %d hosts; raise the size, or stop this host. Ordinals count from 0, and hosts from 1"
                   .formatted(options.id(), fleet.sizeName(), fleet.size()));
     } else if (mustJoin()) {
       why = unprepared.or(() -> Optional.of(answers.obstacleToJoining(directory.notesOf(group))));

@@ -330,7 +330,14 @@ final class Inquiries {
     } catch (IOException e) {
       why = e;
     }
-    round.silent.put(host, "host " + host + ": " + (why == null ? "" : why.getMessage()));
+    round.silent.put(
+        host,
+        "host "
+            + host
+            + " at "
+            + round.addresses.get(host)
+            + ": "
+            + (why == null ? "" : why.getMessage()));
     silentSince.put(host, clock.nanos());
   }
 

@@ -39,6 +39,7 @@ class FleetSettingsTest {
     "kv-{}.kv:7001, kv-2, 3=kv-2.kv:7001",
     "kv-{}.kv:7001, KV-2.kv.shop.svc, 3=kv-2.kv:7001",
     "a-1-{}.kv:7001, a-1-10, 11=a-1-10.kv:7001",
+    "bank{}.example:7001, bank1, 2=bank1.example:7001",
     "127.0.0.1:700{}, 0, 1=127.0.0.1:7000",
     "127.0.0.1:700{}, any-1, 2=127.0.0.1:7001"
   })
@@ -55,6 +56,7 @@ class FleetSettingsTest {
     "fleet.self, '', a fleet needs fleet.self",
     "fleet.self, kv-7d9f8b6c5-x2x4z, the name of a pod of a stateful set",
     "fleet.self, $(POD_NAME), unresolved placeholder",
+    "fleet.self, kv-7d9f8b6c5-x2x44, does not fit the address",
     "fleet.self, other-2, does not fit the address",
     "fleet.size, '', or set fleet.size-file",
     "fleet.size, 0, fleet.size: ",

@@ -17,7 +17,7 @@ final class FleetMembers {
   /** The size may grow while the server runs, so this many hosts are assumed. */
   private static final int ASSUMED = 100;
 
-  private static final Pattern SELF = Pattern.compile("(?:[^.]*-)?([0-9]+)(?:\\..*)?");
+  private static final Pattern SELF = Pattern.compile("[^.]*?([0-9]+)(?:\\..*)?");
 
   private FleetMembers() {}
 

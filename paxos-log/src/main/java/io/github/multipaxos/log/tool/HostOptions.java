@@ -163,6 +163,12 @@ final class HostOptions {
         throw new ParameterException(
             spec.commandLine(),
             directory.describe() + "; add --all, or --group with one of them or main");
+      } else if (group == null && Files.exists(root.resolve(".volume"))) {
+        throw new ParameterException(
+            spec.commandLine(),
+            root
+                + " is the directory of a host of a fleet; add --all, and to write, --host with the"
+                + " ordinal of the host that is to continue, plus one");
       } else {
         found.computeIfAbsent(group(), it -> new ArrayList<>()).add(directoryOfGroup(directory));
       }

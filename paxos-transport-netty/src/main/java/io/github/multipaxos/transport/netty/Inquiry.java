@@ -31,7 +31,8 @@ record Inquiry(ClusterId cluster, int from, Member to, boolean isFleet, int ques
   /** Whether the question may follow. The ordinal is sent. */
   enum Verdict {
     PROCEED(""),
-    OTHER_CLUSTER("it belongs to a cluster with another name; check the address"),
+    OTHER_CLUSTER(
+        "it belongs to a cluster with another name; check the setting cluster, and the address"),
     WRONG_CERTIFICATE("it refuses the certificate of this host; see its log"),
     OTHER_HOST("another host has that address; check the address"),
     OTHER_ADDRESS("the host that is reached has another address in its settings; see its log"),
