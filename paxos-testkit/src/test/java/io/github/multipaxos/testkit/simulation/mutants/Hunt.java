@@ -70,6 +70,7 @@ final class Hunt {
       case STORE -> StoreSearch.run(seed).failure().map(Throwable::getMessage);
       case "sessions" -> SessionSearch.run(seed);
       case COORDINATION -> coordination().apply(seed);
+      case HostTests.PROFILE -> HostTests.run(expected);
       case "" -> expected.equals("I25") ? countWork(seed) : run(simulation(expected, tier, seed));
       default -> run(Suite.of(Suite.PROFILES.get(profile).apply(seed)));
     };

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param name its number and a few words
  * @param patch where the patch is
  * @param what what is wrong with it
- * @param expected which invariant is expected to notice
+ * @param expected which invariant or test is expected to notice
  * @param tier on which tier it can be noticed
  * @param mustBeCaught whether a run of all mutants fails if it is not
  * @param profile the profile of the simulator that notices it soonest; empty for a mix of them
@@ -66,6 +66,11 @@ record Mutant(
         Tier.valueOf(header.get("Tier").toUpperCase(Locale.ROOT)),
         header.get("Must be caught").equals("yes"),
         header.getOrDefault("Profile", ""));
+  }
+
+  /** Returns whether a test of paxos-host must notice it, which has no seeds. */
+  boolean namesTest() {
+    return profile.equals(HostTests.PROFILE);
   }
 
   /** Returns its profile, or else its tier. */

@@ -43,6 +43,17 @@ class MutantTest {
   }
 
   @Test
+  void namesTestsThatAreThere() throws IOException {
+    Path tests = ROOT.resolve("paxos-host/src/test/java/io/github/multipaxos/host");
+    for (Mutant mutant : mutants().filter(Mutant::namesTest).toList()) {
+      String[] name = mutant.expected().split("#", 2);
+      assertThat(Files.readString(tests.resolve(name[0] + ".java")))
+          .as(mutant.name())
+          .contains("void " + name[1] + "()");
+    }
+  }
+
+  @Test
   void saysWhatAHeaderLacks(@TempDir Path directory) throws IOException {
     Path patch = directory.resolve("X-nothing.patch");
     Files.writeString(patch, "What: nothing\n\ndiff");

@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
  * those to run, with commas between, or {@code required} for those that must be caught (all);
  * {@code seeds}, how many each may take (2000); {@code seconds}, how long (60), unless it must be
- * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination.
+ * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination
+ * and paxos-host.
  */
 final class Mutants {
 
@@ -84,7 +85,9 @@ final class Mutants {
       List<Future<Boolean>> hunts = new ArrayList<>();
       Map<String, Mutant> kinds = new TreeMap<>();
       mutants.forEach(it -> kinds.putIfAbsent(it.kindOfRun(), it));
-      kinds.values().forEach(example -> hunts.add(hunters.submit(() -> showControl(example))));
+      kinds
+          .values()
+          .forEach(example -> hunts.add(hunters.submit(() -> showControl(example, mutants))));
       for (Mutant mutant : mutants) {
         hunts.add(hunters.submit(() -> show(mutant)));
       }
@@ -100,10 +103,13 @@ final class Mutants {
   }
 
   /** In the product as it is, the runs that look for this mutant find nothing. */
-  private boolean showControl(Mutant example) throws InterruptedException {
+  private boolean showControl(Mutant example, List<Mutant> all) throws InterruptedException {
+    List<String> tests =
+        all.stream().filter(Mutant::namesTest).map(Mutant::expected).distinct().toList();
+    String expected = example.namesTest() ? String.join(",", tests) : "-";
     String name = "none, " + example.kindOfRun();
     try {
-      Catch came = hunt(example, "-", seconds, System.getProperty("java.class.path"));
+      Catch came = hunt(example, expected, seconds, System.getProperty("java.class.path"));
       row(name, came.isCaught ? "FOUND" : "good", came, "");
       return !came.isCaught;
     } catch (IOException e) {
@@ -153,6 +159,7 @@ final class Mutants {
 
   private Catch hunt(Mutant mutant, String expected, int limit, String classPath)
       throws IOException, InterruptedException {
+    int most = mutant.namesTest() ? 1 : seeds;
     Catch came = Catch.NOTHING;
     do {
       boolean isFirst = came.seeds == 0;
@@ -167,12 +174,12 @@ final class Mutants {
               Hunt.class.getName(),
               mutant.tier().name(),
               String.valueOf(first + came.seeds),
-              String.valueOf(isFirst ? Math.min(seeds, FEW_SEEDS) : seeds - came.seeds),
+              String.valueOf(isFirst ? Math.min(most, FEW_SEEDS) : most - came.seeds),
               String.valueOf(limit - (int) came.seconds),
               expected,
               mutant.profile());
       came = add(came, lastLineOf(jvm));
-    } while (!came.isCaught && came.seeds < seeds && came.seconds < limit);
+    } while (!came.isCaught && came.seeds < most && came.seconds < limit);
     return came;
   }
 

@@ -1,0 +1,130 @@
+package io.github.multipaxos.host;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.host.HostDirectory.Anew;
+import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guards of a fleet that matter only when two things happen at once. */
+class FleetGuardsTest {
+
+  @TempDir private Path root;
+
+  private VirtualFleet found(int size, String... groups) throws IOException {
+    return new VirtualFleet(root, size, groups).startAll().complete();
+  }
+
+  @Test
+  void learnsOfAGroupThatNoHostHasStarted() throws IOException {
+    try (VirtualFleet fleet = found(3, "main", "orders")) {
+      fleet.detach(3);
+      fleet.stop(1, 2);
+
+      fleet.groups.remove("orders");
+      fleet.startAll().pass(ofSeconds(10));
+
+      assertThat(fleet.host(3).unstartedGroups()).containsExactly("orders");
+      assertThat(fleet.isReady(3)).isFalse();
+    }
+  }
+
+  @Test
+  void takesALogThatItCannotReadForAHistory() throws IOException {
+    try (VirtualFleet fleet = found(3, "main", "orders")) {
+      fleet.detach(2);
+      fleet.detach(3);
+      fleet.stop(1);
+      fleet.startPod(1, List.of("main"));
+      Files.writeString(fleet.data(1).resolve("groups/orders/identity"), "damaged");
+
+      fleet.startPod(3, List.of("orders"));
+      fleet.pass(ofSeconds(5));
+
+      assertThat(fleet.reasons(3)).contains("group 'orders'", "The hosts with data are [1]");
+    }
+  }
+
+  @Test
+  void keepsALogThatWasFilledAfterItHadDecidedToStartOver() throws IOException {
+    try (VirtualFleet fleet = found(3, "main")) {
+      Identity replica = fleet.node(3, "main").status().identity();
+      fleet.stop(3);
+      Files.writeString(
+          fleet.data(3).resolve("host/main.anew"),
+          "format=1\nremoved=0\nnext=0\ndirectory="
+              + new Anew(replica, false, 0).directory()
+              + "\n");
+
+      fleet.startAll();
+
+      assertThat(fleet.data(3).resolve("host/main.anew")).doesNotExist();
+      assertThat(fleet.node(3, "main").status().identity().incarnation())
+          .isEqualTo(replica.incarnation());
+    }
+  }
+
+  @Test
+  void restartsOnlyWhenItsOtherGroupsHaveASpareVoter() throws IOException {
+    try (VirtualFleet fleet = found(5, "main", "orders")) {
+      fleet.site.isolated().add(NodeId.of(3));
+      fleet.stop(4);
+      fleet.pass(ofSeconds(5));
+      fleet.node(1, "orders").changeMembers(to -> to.remove(3).remove(4)).join();
+      fleet.stop(5);
+
+      fleet.site.isolated().clear();
+      fleet.pass(ofSeconds(20));
+
+      assertThat(fleet.restarts).isEmpty();
+      assertThat(fleet.reasons(3)).contains("restarts when no group needs its vote");
+      fleet.startAll().complete();
+      assertThat(fleet.restarts).singleElement().asString().contains("must restart");
+    }
+  }
+
+  @Test
+  void isReadyInNoGroupWhileItWaitsForItsVoteInOne() throws IOException {
+    try (VirtualFleet fleet = found(5, "main", "orders")) {
+      fleet.detach(3);
+      fleet.startPod(3, List.of("orders"));
+      fleet.driver.await(() -> !Tenant.isWaiting(fleet.node(3, "orders").status()));
+      fleet.crash(3);
+
+      fleet.detach(5);
+      fleet.startPod(5, fleet.groups);
+      fleet.pass(ofSeconds(20));
+
+      assertThat(fleet.node(5, "orders").status().members().all(Kind.JOINING)).hasSize(2);
+      assertThat(fleet.node(5, "main").whenReady()).isCompleted();
+      assertThat(fleet.node(5, "main").details().health().isReady()).isFalse();
+    }
+  }
+
+  @Test
+  void hasNotJoinedUntilAReadShowsThatItsEpochServes() throws IOException {
+    try (VirtualFleet fleet = found(3, "main")) {
+      fleet.detach(3);
+      fleet.startAll();
+      fleet.driver.await(() -> votes(fleet.node(3, "main").status()));
+
+      fleet.site.isolated().add(NodeId.of(3));
+      fleet.pass(ofSeconds(5));
+
+      assertThat(fleet.reasons(3)).contains("catches up to join the group 'main'");
+    }
+  }
+
+  private static boolean votes(NodeStatus status) {
+    return status.leader().isPresent() && status.members().isVoter(status.identity().node());
+  }
+}
