@@ -229,13 +229,13 @@ final class Inquiries {
         && (isDue || clock.nanos() - roundNanos >= ROUND_NANOS)
         && isAsking.compareAndSet(false, true)) {
       isDue = false;
-      roundNanos = clock.nanos();
       var unused =
           CompletableFuture.supplyAsync(this::survey, thread)
               .thenCompose(this::ask)
               .thenAcceptAsync(this::conclude, thread)
               .whenComplete(
                   (done, failure) -> {
+                    roundNanos = clock.nanos(); // a pause, also for hosts too slow to answer
                     isAsking.set(false);
                     if (failure != null && !isClosed) {
                       LOG.warn("could not look after the members", failure);

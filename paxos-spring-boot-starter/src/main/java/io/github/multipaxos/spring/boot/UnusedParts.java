@@ -21,7 +21,13 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
 
   @Override
   public void afterSingletonsInstantiated() {
-    connection.host().ifPresent(host -> host.warnings().forEach(UnusedParts::warn));
+    connection
+        .host()
+        .ifPresent(
+            host ->
+                host.warnings().stream()
+                    .filter(it -> !it.startsWith("waits to ")) // the host logs a wait that lasts
+                    .forEach(UnusedParts::warn));
     if (connection.isMember()) {
       Declared.candidates(RecordMachine.class, beans).forEach(this::warnOfService);
     }

@@ -51,7 +51,8 @@ public interface SharedPort extends AutoCloseable {
       // A public constructor there would be part of the API for applications.
       Constructor<?> constructor =
           Class.forName("io.github.multipaxos.transport.netty.HostPort")
-              .getDeclaredConstructor(ClusterId.class, Member.class, NettyOptions.class, boolean.class);
+              .getDeclaredConstructor(
+                  ClusterId.class, Member.class, NettyOptions.class, boolean.class);
       constructor.setAccessible(true); // allowed within the module
       return (SharedPort) constructor.newInstance(cluster, self, options, isFleet);
     } catch (InvocationTargetException e) {
