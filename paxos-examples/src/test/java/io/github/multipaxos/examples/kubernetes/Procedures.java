@@ -41,10 +41,12 @@ abstract class Procedures extends OnControlPlane {
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         replaceClaim(load, ordinal);
       }
+    }
+    // A recovery keeps only what the survivor has.
+    Waits.until("a last command", () -> client.write(release.pod(2)));
 
-      release.deleteClaims(0, 1);
-      Waits.until("the last replies", () -> release.pod(0).age().compareTo(NAME_CACHE) > 0);
-      long acknowledged = load.acknowledged();
+    release.deleteClaims(0, 1);
+    try (Load load = new Load(release, client)) {
       Waits.until("time to do wrong", () -> release.pod(0).age().toSeconds() > 60);
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         int asked = ordinal;
@@ -53,7 +55,7 @@ abstract class Procedures extends OnControlPlane {
         System.out.println(text(release.status(ordinal), "/reasons"));
         assertThat(release.pod(ordinal).isReady()).isFalse();
       }
-      assertThat(load.acknowledged()).isEqualTo(acknowledged);
+      assertThat(load.acknowledged()).isZero();
 
       recoverFromTheLastPod(data, values);
       load.check(3);

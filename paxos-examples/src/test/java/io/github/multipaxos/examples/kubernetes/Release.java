@@ -74,7 +74,7 @@ final class Release implements AutoCloseable {
   }
 
   void uninstall() {
-    run("helm uninstall kv --cascade=foreground --wait").orFail();
+    run("helm uninstall kv").orFail();
     Waits.until("no pods", () -> pods().isEmpty());
   }
 
