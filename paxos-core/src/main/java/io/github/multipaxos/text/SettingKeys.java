@@ -226,8 +226,12 @@ final class SettingKeys {
     if (address.matches()) {
       return address.group(1) + ".listen";
     }
+    String letters = Values.letters(name);
     return keys.stream()
-        .max(Comparator.comparingDouble(key -> likeness(Values.letters(name), Values.letters(key))))
+        .max(
+            Comparator.comparing(
+                    (String key) -> Values.letters(key.split("-", 2)[0]).equals(letters))
+                .thenComparingDouble(key -> likeness(letters, Values.letters(key))))
         .orElseThrow();
   }
 

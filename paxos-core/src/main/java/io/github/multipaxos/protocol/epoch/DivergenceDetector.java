@@ -202,7 +202,8 @@ public final class DivergenceDetector {
    */
   private boolean lacksSample(StateHash hash) {
     return (isSampled || !HashPart.DIGEST.isIn(newest))
-        && disputed.equals(EnumSet.of(HashPart.DIGEST))
+        && disputed.size() == 1
+        && disputed.contains(HashPart.DIGEST)
         && undecided.values().stream().allMatch(other -> differing(hash, other).isEmpty());
   }
 
