@@ -109,7 +109,7 @@ class PlaygroundPageIT {
 
     assertThat(document)
         .contains("step 3 of 3")
-        .contains("title=\"x=red\">x=red<b class=\"chosen\">")
+        .contains("title=\"x=red\"><span class=\"red\">x=red</span><b class=\"chosen\">")
         .containsPattern("applied by.*1 2 3.*1 2 3");
   }
 
@@ -122,7 +122,7 @@ class PlaygroundPageIT {
 
     assertThat(document)
         .contains(
-            "Agreement is violated: in slot 2, node 1 has applied [x=red] and node 3 applies"
-                + " [noop].");
+            "Agreement is violated: in slot 2, node 1 has applied [<span class=\"red\">x=red</span>]"
+                + " and node 3 applies [noop].");
   }
 }
