@@ -207,7 +207,12 @@ record Answers(
           : "it must be added by hand, because " + Grants.NOT_PLAIN;
     }
     List<Integer> withData = hostsWith(it -> it.state() == State.DATA);
-    if (2 * withData.size() > own.founders().size()) {
+    List<Integer> voters =
+        hostsWith(
+            it ->
+                it.state() == State.DATA
+                    && it.replica().filter(StoredReplica::isAdmitted).isPresent());
+    if (2 * voters.size() > own.founders().size()) {
       return "the hosts " + withData + " have no leader yet; if this lasts, see their status";
     }
     List<Integer> absent = List.copyOf(silent.keySet());

@@ -78,6 +78,7 @@ final class GroupKeeper {
   private Optional<String> restart = Optional.empty();
   private final AtomicLong granted = new AtomicLong();
   private volatile boolean isQuiet;
+  private volatile boolean isUnconfirmed;
   private volatile Optional<String> wait = Optional.empty();
   private volatile Optional<String> warning = Optional.empty();
 
@@ -134,7 +135,7 @@ final class GroupKeeper {
     return hasLeader && (ticket != 0 || (wait.isEmpty() && directory.isElsewhere(group)));
   }
 
-  // Any thread may call the next five
+  // Any thread may call the next six
 
   /** Returns how many ids this leader has granted. */
   long granted() {
@@ -144,6 +145,11 @@ final class GroupKeeper {
   /** Returns why the node has no replica. */
   Optional<String> waiting() {
     return wait;
+  }
+
+  /** Returns whether the group serves, although this first member cannot vote yet (rule N4). */
+  boolean isUnconfirmed() {
+    return isUnconfirmed;
   }
 
   Optional<String> warning() {
@@ -191,6 +197,7 @@ final class GroupKeeper {
     }
     noteIfJoined(status);
     hasLeader = status.leader().isPresent();
+    isUnconfirmed = fleet != null && hasLeader && !status.awaited().isEmpty();
     if (fleet != null && status.leader().isEmpty()) {
       hosts.addAll(founders);
       status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));

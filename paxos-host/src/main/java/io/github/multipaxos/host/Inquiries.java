@@ -177,9 +177,13 @@ final class Inquiries {
 
   /** Returns why a node is not ready although its replica may be (rules F1 and F8). */
   Optional<String> obstacleOf(Tenant tenant) {
-    return Optional.ofNullable(keepers.get(tenant.group()))
+    Optional<GroupKeeper> keeper = Optional.ofNullable(keepers.get(tenant.group()));
+    return keeper
         .flatMap(GroupKeeper::waiting)
         .or(() -> unjoined)
+        .or(
+            () ->
+                keeper.filter(GroupKeeper::isUnconfirmed).map(it -> "this host does not vote yet"))
         .or(() -> whyUnlinked(tenant));
   }
 

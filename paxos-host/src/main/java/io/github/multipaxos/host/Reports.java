@@ -115,7 +115,12 @@ final class Reports {
     boolean isEmpty = Tenant.isEmpty(status);
     if (!isEmpty && !withPeers) {
       return new StoredReplica(
-          status.identity(), new TreeSet<>(), new TreeMap<>(), true, false, false);
+          status.identity(),
+          new TreeSet<>(),
+          new TreeMap<>(),
+          status.awaited().isEmpty(),
+          false,
+          false);
     }
     StoredReplica stored = StoredReplica.in(path, true);
     return new StoredReplica(

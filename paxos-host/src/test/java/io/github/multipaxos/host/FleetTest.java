@@ -189,6 +189,21 @@ class FleetTest {
     assertThat(fleet.restarts).isEmpty();
   }
 
+  @Test
+  void isNotReadyAsAFirstMemberThatCannotVoteYet() throws IOException {
+    fleet = new VirtualFleet(root, 5, "main").startAll();
+    fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
+    fleet.unlinked.addAll(List.of(NodeId.of(4), NodeId.of(5)));
+    assertThat(fleet.node(5, "main").status().awaited()).contains(NodeId.of(4));
+    fleet.pass(ofSeconds(70));
+
+    assertThat(fleet.plus(1, "main", 7)).isEqualTo(7);
+    assertThat(fleet.pods()).filteredOn(fleet::isReady).containsExactly(1, 2, 3);
+    assertThat(fleet.reasons(5)).contains("does not vote yet");
+    fleet.unlinked.clear();
+    assertIntact();
+  }
+
   private boolean hasReplica(int host, String group) {
     return !Tenant.isWaiting(fleet.node(host, group).status());
   }
