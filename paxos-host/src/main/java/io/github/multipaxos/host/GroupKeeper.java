@@ -75,6 +75,7 @@ final class GroupKeeper {
   private boolean isVacating;
   private boolean isPaused;
   private boolean hasLeader;
+  private boolean hasHeardLeader; // also one above the size, which this host does not ask
   private Optional<String> restart = Optional.empty();
   private final AtomicLong granted = new AtomicLong();
   private volatile boolean isQuiet;
@@ -132,7 +133,9 @@ final class GroupKeeper {
 
   /** Returns whether the group takes a share of the host's joining, which fetches snapshots. */
   boolean isJoining() {
-    return hasLeader && (ticket != 0 || (wait.isEmpty() && directory.isElsewhere(group)));
+    return hasLeader
+        && !isPaused
+        && (ticket != 0 || (wait.isEmpty() && directory.isElsewhere(group)));
   }
 
   // Any thread may call the next six
@@ -338,6 +341,7 @@ final class GroupKeeper {
 
   /** Takes what another host has said, in a question or in an answer. */
   void onEntry(Entry theirs) throws IOException {
+    hasHeardLeader |= theirs.led().isPresent();
     NodeStatus status = tenant.node().status();
     if (isVacating || status.failure().isPresent()) {
       return;
@@ -404,10 +408,11 @@ final class GroupKeeper {
       answers.led().ifPresent(this::pauseUnlessPlain);
     }
     if (Tenant.isWaiting(status)) {
-      if (!hasLeader && answers.led().isPresent()) {
+      if (!hasLeader && hasHeardLeader) {
         wake.run();
       }
-      hasLeader = answers.led().isPresent();
+      hasLeader = hasHeardLeader;
+      hasHeardLeader = false;
       foundOrWait(answers, veto);
     } else if (fleet != null && answers.isRemoved()) {
       retire(status, answers.others().values(), kept, 0);

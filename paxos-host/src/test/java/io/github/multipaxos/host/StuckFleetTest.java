@@ -128,6 +128,29 @@ class StuckFleetTest {
     fleet.startAll().pass(ofSeconds(40));
 
     assertThat(fleet.restarts.size()).isLessThanOrEqualTo(1);
+    assertThat(fleet.isReady(3)).as(fleet.describe()).isTrue();
+  }
+
+  @Test
+  void joinsAGroupBehindFourThatArePaused() throws IOException {
+    List<String> paused = List.of("a", "b", "c", "d");
+    found(3, "main", "a", "b", "c", "d");
+    paused.forEach(it -> fleet.node(1, it).changeMembers(to -> to.quorums(3, 2)).join());
+    fleet.pass(ofSeconds(3));
+    fleet.until(
+        () -> paused.stream().allMatch(it -> fleet.node(1, it).status().leader().isPresent()));
+    for (String group : paused) {
+      NodeId leader = fleet.node(1, group).status().leader().orElseThrow();
+      if (leader.value() == 3) {
+        fleet.node(3, group).transferLeadership(NodeId.of(1)).join();
+      }
+    }
+    fleet.detach(3);
+    fleet.startAll();
+
+    assertThat(fleet.holdsWithin(ofSeconds(30), () -> fleet.voters(1, "main").contains(10_003)))
+        .isTrue();
+    assertThat(fleet.reasons(3)).contains("must be added by hand");
   }
 
   @Test
