@@ -8,6 +8,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one round of inquiries has shown about one group, and what follows for the host that asked.
@@ -86,30 +87,88 @@ record Answers(
 
   private boolean isGone(KnownPeer met) {
     int host = ReplicaIds.hostOf(met.node());
-    Entry there = host == self ? own : others.get(host);
+    Entry there = entryOf(host);
     return own.founders().contains(host)
         && there != null
         && there.replica().filter(it -> it.identity().incarnation() == met.incarnation()).isEmpty();
   }
 
+  private @Nullable Entry entryOf(int host) {
+    return host == self ? own : others.get(host);
+  }
+
+  /**
+   * Returns why a replica with an empty log must not vote yet; empty if it may (rule F3). A first
+   * member that is not admitted needs all other directories (N4), so the loss of one would cost the
+   * group two voters.
+   */
+  Optional<String> obstacleToVoting() {
+    StoredReplica replica = own.replica().orElseThrow();
+    if (replica.firstMembers().size() <= 1 || own.state().isHistory() || hasHistory()) {
+      return Optional.empty();
+    }
+    List<Integer> awaited = new ArrayList<>(hostsOf(replica));
+    awaited.removeIf(this::isAdmitted);
+    if (hasAdmittedMajority()) {
+      replica.peers().values().stream()
+          .filter(this::isGone)
+          .forEach(it -> awaited.remove((Integer) ReplicaIds.hostOf(it.node())));
+    }
+    return awaited.isEmpty()
+        ? Optional.empty()
+        : missing().or(() -> Optional.of("the hosts " + awaited + " have yet to meet all others"));
+  }
+
+  private boolean hasHistory() {
+    return !hostsWith(it -> it.state().isHistory()).isEmpty();
+  }
+
+  private boolean isAdmitted(int host) {
+    return Optional.ofNullable(entryOf(host))
+        .flatMap(Entry::replica)
+        .filter(it -> it.isAdmitted() && isSameFounding(it, own.replica().orElseThrow()))
+        .isPresent();
+  }
+
+  private boolean hasAdmittedMajority() {
+    List<Integer> first = hostsOf(own.replica().orElseThrow());
+    return 2 * first.stream().filter(this::isAdmitted).count() > first.size();
+  }
+
   /**
    * Returns whether the host must discard its empty log, because that founding cannot end (rule
    * F3). One that has a quorum of admitted replicas can: they are about to elect a leader.
+   *
+   * @param isHeld whether the replica has always had an {@link #obstacleToVoting}
    */
-  boolean mustStartOver() {
-    if (!own.founders().contains(self)
-        || !isUnfinished(own)
-        || missing().isPresent()
-        || !hostsWith(it -> it.state().isHistory()).isEmpty()) {
-      return false;
-    }
-    var first = own.replica().orElseThrow().firstMembers();
-    long admitted =
-        Stream.concat(Stream.of(own), others.values().stream())
-            .flatMap(it -> it.replica().stream())
-            .filter(it -> it.isAdmitted() && it.firstMembers().equals(first))
-            .count();
-    return 2 * admitted <= first.size();
+  boolean mustStartOver(boolean isHeld) {
+    return (own.founders().contains(self) ? !(isHeld && hasEmptyLogAboveTheSize()) : isHeld)
+        && isUnfinished(own)
+        && missing().isEmpty()
+        && !hasHistory()
+        && (isHeld || !hasAdmittedMajority());
+  }
+
+  /** Such a replica goes first, or its call would stop the next founding (rule N13). */
+  private boolean hasEmptyLogAboveTheSize() {
+    return !own.founders().containsAll(hostsWith(it -> it.state() == State.EMPTY));
+  }
+
+  /** Returns whether most first members of the host's empty log have given up that founding. */
+  boolean isAbandoned() {
+    StoredReplica replica = own.replica().orElseThrow();
+    List<Integer> without =
+        hostsWith(
+            it ->
+                it.state() == State.BLANK
+                    || (it.state() == State.EMPTY
+                        && it.replica().filter(each -> isSameFounding(replica, each)).isEmpty()));
+    long count = hostsOf(replica).stream().filter(without::contains).count();
+    return own.state() == State.EMPTY && 2 * count > replica.firstMembers().size();
+  }
+
+  private static boolean isSameFounding(StoredReplica one, StoredReplica other) {
+    return one.firstMembers().equals(other.firstMembers());
   }
 
   /** Returns the members of the latest leader that has answered. */

@@ -73,13 +73,14 @@ final class GroupKeeper {
   private Optional<String> unprepared = Optional.empty();
   private OptionalLong stuckSince = OptionalLong.empty();
   private boolean isVacating;
+  private boolean isHeld; // in a fleet, until the present replica may vote (rule F3)
   private boolean isPaused;
   private boolean hasLeader;
   private boolean hasHeardLeader; // also one above the size, which this host does not ask
   private Optional<String> restart = Optional.empty();
   private final AtomicLong granted = new AtomicLong();
   private volatile boolean isQuiet;
-  private volatile boolean isUnconfirmed;
+  private volatile Optional<String> voteless = Optional.empty();
   private volatile Optional<String> wait = Optional.empty();
   private volatile Optional<String> warning = Optional.empty();
 
@@ -100,6 +101,7 @@ final class GroupKeeper {
     this.wake = wake;
     this.grants = new Grants(options.configOf(group).electionTimeout());
     this.startedNanos = tenant.nanos();
+    this.isHeld = fleet != null;
     if (tenant.isDeferred()) {
       waitBecause("it asks the other hosts");
     }
@@ -150,9 +152,9 @@ final class GroupKeeper {
     return wait;
   }
 
-  /** Returns whether the group serves, although this first member cannot vote yet (rule N4). */
-  boolean isUnconfirmed() {
-    return isUnconfirmed;
+  /** Returns why this first member of a fleet does not vote yet (rules F3 and F8). */
+  Optional<String> voteless() {
+    return voteless;
   }
 
   Optional<String> warning() {
@@ -200,7 +202,11 @@ final class GroupKeeper {
     }
     noteIfJoined(status);
     hasLeader = status.leader().isPresent();
-    isUnconfirmed = fleet != null && hasLeader && !status.awaited().isEmpty();
+    if (fleet != null && (hasLeader || !isEmpty)) {
+      allowVoting();
+      boolean isUnconfirmed = hasLeader && !status.awaited().isEmpty();
+      voteless = Optional.of("this host does not vote yet").filter(it -> isUnconfirmed);
+    }
     if (fleet != null && status.leader().isEmpty()) {
       hosts.addAll(founders);
       status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
@@ -225,6 +231,11 @@ final class GroupKeeper {
       leading().flatMap(it -> grants.remove(it, size, now)).ifPresent(this::request);
     }
     return hosts;
+  }
+
+  private void allowVoting() {
+    isHeld = false;
+    tenant.slot().allowVoting();
   }
 
   private void pauseUnlessPlain(ClusterConfiguration members) {
@@ -407,6 +418,12 @@ final class GroupKeeper {
     if (fleet != null) {
       answers.led().ifPresent(this::pauseUnlessPlain);
     }
+    if (isHeld && !Tenant.isWaiting(status)) {
+      voteless = answers.obstacleToVoting().map(it -> waitsTo("found", it));
+      if (voteless.isEmpty()) {
+        allowVoting();
+      }
+    }
     if (Tenant.isWaiting(status)) {
       if (!hasLeader && hasHeardLeader) {
         wake.run();
@@ -416,7 +433,7 @@ final class GroupKeeper {
       foundOrWait(answers, veto);
     } else if (fleet != null && answers.isRemoved()) {
       retire(status, answers.others().values(), kept, 0);
-    } else if (answers.mustStartOver() && founding.isGuessed(group)) {
+    } else if (answers.mustStartOver(isHeld) && founding.isGuessed(group)) {
       stuckSince = OptionalLong.of(stuckSince.orElse(now));
       if (now - stuckSince.getAsLong() >= STUCK_NANOS) {
         startOver(Optional.empty(), "its first hosts have changed, or one has lost its directory");
@@ -475,13 +492,17 @@ final class GroupKeeper {
   }
 
   private void waitBecause(String why) {
-    wait =
-        Optional.of(
-            "waits to %s the group '%s': %s".formatted(mustJoin() ? "join" : "found", group, why));
+    wait = Optional.of(waitsTo(mustJoin() ? "join" : "found", why));
+    voteless = Optional.empty();
+  }
+
+  private String waitsTo(String verb, String why) {
+    return "waits to %s the group '%s': %s".formatted(verb, group, why);
   }
 
   private void open(Founding.Start start) {
     ticket = 0;
+    isHeld = fleet != null;
     waitBecause("it opens its replica");
     try {
       LOG.info(

@@ -181,9 +181,7 @@ final class Inquiries {
     return keeper
         .flatMap(GroupKeeper::waiting)
         .or(() -> unjoined)
-        .or(
-            () ->
-                keeper.filter(GroupKeeper::isUnconfirmed).map(it -> "this host does not vote yet"))
+        .or(() -> keeper.flatMap(GroupKeeper::voteless))
         .or(() -> whyUnlinked(tenant));
   }
 
@@ -210,7 +208,8 @@ final class Inquiries {
   List<String> warnings() {
     return Stream.of(
             options.fleet().flatMap(Fleet::problem).stream(),
-            keepers.values().stream().flatMap(it -> it.waiting().or(it::warning).stream()),
+            keepers.values().stream()
+                .flatMap(it -> it.waiting().or(it::warning).or(it::voteless).stream()),
             unjoined.stream(),
             restart.map(it -> "this host restarts when no group needs its vote: " + it).stream())
         .flatMap(it -> it)

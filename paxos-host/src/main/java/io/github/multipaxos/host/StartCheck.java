@@ -59,7 +59,13 @@ final class StartCheck {
   /** Acts on the answers. Throws if the host must not start. */
   void conclude(Round round, Fleet hosts) throws IOException {
     for (var own : round.own.entrySet()) {
-      retireIfRemoved(own.getKey(), round.about(own.getKey(), own.getValue(), options.id()));
+      String group = own.getKey();
+      Answers answers = round.about(group, own.getValue(), options.id());
+      if (answers.isAbandoned()) { // its call would stop the next founding (rule N13)
+        founding.discardIfEmpty(group);
+      } else {
+        retireIfRemoved(group, answers);
+      }
     }
     if (!hosts.neverBootstraps()) {
       directory.requireNotRefused();

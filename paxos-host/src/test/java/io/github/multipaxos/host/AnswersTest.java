@@ -93,9 +93,23 @@ class AnswersTest {
   void startsOverUnlessAMajorityIsAdmittedOrAHostHasAHistory() {
     Entry history = entry(State.DATA, true, Optional.of(used(2, false)));
 
-    assertThat(answers(BLANK, founder(2, false), founder(3, true)).mustStartOver()).isTrue();
-    assertThat(answers(BLANK, founder(2, true), founder(3, true)).mustStartOver()).isFalse();
-    assertThat(answers(BLANK, history, founder(3, false)).mustStartOver()).isFalse();
+    assertThat(answers(BLANK, founder(2, false), founder(3, true)).mustStartOver(false)).isTrue();
+    assertThat(answers(BLANK, founder(2, true), founder(3, true)).mustStartOver(false)).isFalse();
+    assertThat(answers(BLANK, founder(2, true), founder(3, true)).mustStartOver(true)).isTrue();
+    assertThat(answers(BLANK, history, founder(3, false)).mustStartOver(true)).isFalse();
+  }
+
+  @Test
+  void votesOnlyIfEveryFirstMemberIsAdmittedOrLostOrAHostHasAHistory() {
+    Entry own = founder(3, true);
+    Entry history = entry(State.DATA, true, Optional.of(used(2, false)));
+
+    assertThat(answers(founder(1, true), founder(2, true), own).obstacleToVoting()).isEmpty();
+    assertThat(answers(BLANK, founder(2, true), own).obstacleToVoting()).isEmpty();
+    assertThat(answers(founder(1, false), history, own).obstacleToVoting()).isEmpty();
+    assertThat(answers(founder(1, false), founder(2, true), own).obstacleToVoting())
+        .hasValue("the hosts [1] have yet to meet all others");
+    assertThat(answers(BLANK, BLANK, own).obstacleToVoting()).isPresent();
   }
 
   @Test

@@ -64,7 +64,7 @@ class FleetSimulationTest {
     /** The epochs since the last that is known to have served. */
     final TreeMap<Long, ClusterConfiguration> epochs = new TreeMap<>();
 
-    /** The volume on which each replica was last seen with the right to vote (rule N4). */
+    /** The volume on which each replica was last seen. */
     final Map<NodeId, Integer> volumes = new HashMap<>();
   }
 
@@ -173,7 +173,7 @@ class FleetSimulationTest {
 
     private void observe(int id, String group, NodeStatus status) {
       History history = groups.get(group);
-      if (!Tenant.isWaiting(status) && status.awaited().isEmpty()) {
+      if (!Tenant.isWaiting(status)) {
         history.volumes.put(status.identity().node(), mounted.get(id));
       }
       if (status.chosenSlot() > 0) {

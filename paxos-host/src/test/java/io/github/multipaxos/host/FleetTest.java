@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules F1 to F9, each with the cases that it is for. */
 class FleetTest {
@@ -190,14 +192,122 @@ class FleetTest {
   }
 
   @Test
-  void isNotReadyAsAFirstMemberThatCannotVoteYet() throws IOException {
+  void outlivesALostVolumeAfterAFirstMemberHasCrashedJustBeforeItsAdmission() throws IOException {
+    fleet = new VirtualFleet(root, 3, "main").startAll();
+    fleet.driver.await(() -> unadmitted().size() == 1);
+    int last = unadmitted().get(0);
+    int kept = last % 3 + 1;
+    fleet.crash(last);
+    assertThat(StoredReplica.in(fleet.data(last), false).isAdmitted()).isFalse();
+    CompletableFuture<Long> write = fleet.node(kept, "main").propose(7L, ofMinutes(5));
+    fleet.pass(ofSeconds(30));
+    String reasons = fleet.reasons(kept);
+
+    fleet.detach(kept % 3 + 1);
+    fleet.startAll();
+
+    assertIntact();
+    assertThat(write).isCompletedWithValue(7L);
+    assertThat(reasons).contains("the hosts [" + last + "] do not answer");
+  }
+
+  @Test
+  void startsOverIfAnAdmittedMajorityHasLostADirectoryThatAnotherMemberAwaits() throws IOException {
+    fleet = new VirtualFleet(root, 5, "main").startAll();
+    fleet.driver.await(() -> unadmitted().size() == 1);
+    int last = unadmitted().get(0);
+    fleet.crash(last);
+    fleet.pass(ofSeconds(10));
+
+    fleet.detach(last % 5 + 1);
+    fleet.startAll().complete().plus(1, "main", 7);
+
+    assertIntact();
+    assertThat(fleet.voters(1, "main")).containsExactly(1, 2, 3, 4, 5);
+  }
+
+  @Test
+  void hasNobodyToMeetAsASoleMember() throws IOException {
+    fleet = new VirtualFleet(root, 1, "main");
+    fleet.settings.add("bootstrap=true");
+
+    fleet.startAll().until(() -> fleet.isReady(1) || fleet.reasons(1).contains("yet to meet"));
+
+    assertThat(fleet.reasons(1)).isEmpty();
+  }
+
+  private List<Integer> unadmitted() {
+    return fleet.pods().stream()
+        .filter(
+            it -> !hasReplica(it, "main") || !fleet.node(it, "main").status().awaited().isEmpty())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void isNotStoppedByAHostAboveTheSizeThatHasTheLogOfAnEarlierFounding(boolean lingers)
+      throws IOException {
     fleet = new VirtualFleet(root, 5, "main").startAll();
     fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
     fleet.unlinked.addAll(List.of(NodeId.of(4), NodeId.of(5)));
-    assertThat(fleet.node(5, "main").status().awaited()).contains(NodeId.of(4));
-    fleet.pass(ofSeconds(70));
+    fleet.pass(ofSeconds(5));
+    long first = fleet.node(1, "main").status().identity().incarnation();
+    fleet.stop(5);
+    if (!lingers) {
+      fleet.stop(4);
+    }
 
-    assertThat(fleet.plus(1, "main", 7)).isEqualTo(7);
+    fleet.resize(3);
+    fleet.until(
+        () ->
+            hasReplica(1, "main")
+                && fleet.node(1, "main").status().identity().incarnation() != first);
+    fleet.startPod(4, fleet.groups);
+    fleet.complete().plus(1, "main", 7);
+
+    assertIntact();
+    assertThat(fleet.restarts).isEmpty();
+  }
+
+  @Test
+  void foundsASmallerGroupIfTheSizeFallsWhileTwoFirstMembersCannotMeet() throws IOException {
+    fleet = new VirtualFleet(root, 5, "main").startAll();
+    fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
+    fleet.unlinked.addAll(List.of(NodeId.of(4), NodeId.of(5)));
+    fleet.pass(ofSeconds(70));
+    assertThat(fleet.pods()).noneMatch(fleet::isReady);
+    assertThat(fleet.reasons(1)).contains("the hosts [4, 5] have yet to meet all others");
+
+    fleet.scale(3);
+    fleet.until(() -> fleet.isReady(1));
+    fleet.plus(1, "main", 7);
+    fleet.detach(2);
+    fleet.startAll();
+
+    assertIntact();
+  }
+
+  @Test
+  void isNotReadyAsAnAdoptedFirstMemberThatCannotVoteYet() throws IOException {
+    List<NodeId> apart = List.of(NodeId.of(4), NodeId.of(5));
+    try (VirtualHosts hosts =
+        new VirtualHosts(root, 5) {
+          @Override
+          String address(int id) {
+            return "kv-" + (id - 1) + ":7001";
+          }
+        }) {
+      hosts.unlinked.addAll(apart);
+      for (int id = 1; id <= 5; id++) {
+        hosts.start(id, "main");
+      }
+      hosts.until(() -> hosts.node(5, "main").status().leader().isPresent());
+      hosts.plus(1, "main", 7);
+    }
+    fleet = new VirtualFleet(root, 5, "main");
+    fleet.unlinked.addAll(apart);
+    fleet.startAll().pass(ofSeconds(70));
+
     assertThat(fleet.pods()).filteredOn(fleet::isReady).containsExactly(1, 2, 3);
     assertThat(fleet.reasons(5)).contains("does not vote yet");
     fleet.unlinked.clear();

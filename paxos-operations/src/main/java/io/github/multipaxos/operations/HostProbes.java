@@ -46,8 +46,8 @@ final class HostProbes implements AutoCloseable {
       if (!hasDirectory) {
         hasDirectory = details.status().identity().incarnation() != 0;
         wasUnconfirmed = !details.status().awaited().isEmpty();
-        wasUnfounded |= obstacles(details).anyMatch(it -> it.startsWith(UNFOUNDED));
       }
+      wasUnfounded |= obstacles(details).anyMatch(it -> it.startsWith(UNFOUNDED));
     }
 
     synchronized Seen see(String name) {

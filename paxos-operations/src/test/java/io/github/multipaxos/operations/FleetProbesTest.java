@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -14,6 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +82,32 @@ class FleetProbesTest {
                   .gauge()
                   .value())
           .isOne();
+    }
+  }
+
+  @Test
+  void doesNotWaitAfterARestartForAGroupWhoseFirstMembersHaveYetToVote() throws IOException {
+    Files.createFile(data.resolve(".volume"));
+    Path orders;
+    try (PaxosHost host = host(1)) {
+      start(host, "main").whenReady().join();
+      orders = host.directoryOf("orders");
+    }
+    try (FileLog log = FileLog.in(orders, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20))) {
+      Set<NodeId> first = Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
+      log.open(new ClusterId("default.orders"), NodeId.of(1), first, it -> {}, (why, e) -> {});
+      CompletableFuture<Void> admitted = new CompletableFuture<>();
+      log.peers().admit(() -> admitted.complete(null));
+      admitted.join();
+    }
+
+    try (PaxosHost host = host(3)) {
+      HostHealth health = HostHealth.of(host);
+      start(host, "main");
+      assertThat(start(host, "orders").status().awaited()).isEmpty();
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> health.health().isReady());
+      assertThat(health.health().reasons()).anyMatch(it -> it.contains("orders: waits to found"));
     }
   }
 }

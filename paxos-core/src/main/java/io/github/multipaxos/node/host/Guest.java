@@ -13,6 +13,9 @@ import java.util.function.Supplier;
  */
 public interface Guest<N> {
 
+  /** The guest of a node without a host. */
+  Guest<?> NONE = new Guest<>() {};
+
   /** Called before the builder's options are read. May refuse the start by throwing. */
   default void starting() throws IOException {}
 
@@ -36,7 +39,10 @@ public interface Guest<N> {
     return false;
   }
 
-  /** Returns whether the host asks its peers before it founds a group, whatever its options are. */
+  /**
+   * Returns whether the host asks its peers before it founds a group, whatever its options are, and
+   * again before it calls {@link NodeSlot#allowVoting}.
+   */
   default boolean guardsFounding() {
     return false;
   }

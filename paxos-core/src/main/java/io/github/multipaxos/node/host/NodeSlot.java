@@ -75,7 +75,7 @@ public final class NodeSlot<C, R> {
     this.options = options;
     this.launcher = launcher;
     this.tenancy = tenancy;
-    this.guest = tenancy == null ? new Guest<>() {} : tenancy.guest();
+    this.guest = tenancy == null ? Guest.NONE : tenancy.guest();
     this.first = options.get();
     this.held =
         new HeldOperations<>(
@@ -177,6 +177,14 @@ public final class NodeSlot<C, R> {
     if (node != null) {
       isSettled = true;
       attached.clear();
+    }
+  }
+
+  /** Lets a first member vote whose host {@linkplain Guest#guardsFounding guards its founding}. */
+  public void allowVoting() {
+    RunningNode<C, R> now = node;
+    if (now != null) {
+      now.host.resources().links().founding().release();
     }
   }
 

@@ -67,7 +67,7 @@ final class Replica<C, R> implements StepLoop.Steps {
    *
    * @param events receives the events of the node, on several threads
    * @param observer is called after each step of the protocol core
-   * @param mayBeNew see {@link Guest#mayBeNew}
+   * @param guest what the host, if there is one, says about the founding
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    * @throws IllegalStateException if the state machine was already used to start a node
    */
@@ -78,8 +78,9 @@ final class Replica<C, R> implements StepLoop.Steps {
       Scheduler scheduler,
       Consumer<NodeEvent> events,
       StepObserver observer,
-      boolean mayBeNew)
+      Guest<?> guest)
       throws IOException {
+    boolean mayBeNew = guest.mayBeNew();
     StartedMachines.add(settings.machine());
     try {
       if (!mayBeNew) {
@@ -98,7 +99,7 @@ final class Replica<C, R> implements StepLoop.Steps {
         }
         Replica<C, R> host =
             new Replica<>(
-                settings, identity, found, failStop, userCode, scheduler, events, observer);
+                settings, identity, found, failStop, userCode, scheduler, events, observer, guest);
         host.start(alarm);
         return host;
       } catch (IOException | RuntimeException e) {
@@ -119,14 +120,21 @@ final class Replica<C, R> implements StepLoop.Steps {
       UserCode userCode,
       Scheduler scheduler,
       Consumer<NodeEvent> events,
-      StepObserver observer)
+      StepObserver observer,
+      Guest<?> guest)
       throws IOException {
     this.settings = settings;
     this.log = settings.log();
     Ticks ticks = new Ticks(settings.config().tick(), settings.time());
     ProtocolConfig protocol = settings.protocolConfig(identity, ticks);
     FoundingGuard founding =
-        new FoundingGuard(settings, identity, found.position()::get, failStop, this::deliver);
+        new FoundingGuard(
+            settings,
+            guest.guardsFounding(),
+            identity,
+            found.position()::get,
+            failStop,
+            this::deliver);
     links = PeerLinks.of(settings, identity, protocol.timing(), founding, found.noops().areAll());
     if (!links.admission().isAdmitted()) {
       found.state().awaitAdmission();

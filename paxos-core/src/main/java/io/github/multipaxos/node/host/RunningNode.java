@@ -117,9 +117,9 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
         };
     StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
     try {
-      boolean mayBeNew = tenancy != null && tenancy.mayBeNew();
+      Guest<?> guest = tenancy == null ? Guest.NONE : tenancy.guest();
       return Replica.open(
-          settings, failStop, userCode, scheduler, events, around.apply(observer), mayBeNew);
+          settings, failStop, userCode, scheduler, events, around.apply(observer), guest);
     } catch (IOException | RuntimeException e) {
       AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
       throw e;

@@ -112,7 +112,13 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
     NodeListener listener = settings.listener();
     Replica<C, R> host =
         Replica.open(
-            settings, failStop, new UserCode(settings), driver, listener::onEvent, observer, false);
+            settings,
+            failStop,
+            new UserCode(settings),
+            driver,
+            listener::onEvent,
+            observer,
+            Guest.NONE);
     return new SteppedNode<>(host, driver, new EventPublisher(listener, failStop), null);
   }
 

@@ -161,10 +161,6 @@ public final class Tenancy<N> {
     return Objects.requireNonNull(host, "a simulated host has no threads");
   }
 
-  boolean mayBeNew() {
-    return guest.mayBeNew();
-  }
-
   String group() {
     return group;
   }

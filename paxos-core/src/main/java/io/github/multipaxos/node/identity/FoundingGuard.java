@@ -46,11 +46,18 @@ public final class FoundingGuard {
   private final Consumer<Event> inbox;
   private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
   private volatile long ticksToListen;
-  private boolean isAdmissionDue; // guarded by this
+  private boolean isAdmissionDue; // this and the next are guarded by this
+  private boolean isHeld;
   private long lastTick;
 
+  /**
+   * Creates the guard of a node whose log is open.
+   *
+   * @param awaitsHost whether a first member with an empty log votes only after {@link #release}
+   */
   public FoundingGuard(
       NodeSettings<?, ?> settings,
+      boolean awaitsHost,
       Identity self,
       Supplier<LogPosition> position,
       FailStop failStop,
@@ -63,6 +70,7 @@ public final class FoundingGuard {
     this.position = position;
     this.failStop = failStop;
     this.inbox = inbox;
+    this.isHeld = awaitsHost && firstMembers.size() > 1;
   }
 
   /**
@@ -81,11 +89,24 @@ public final class FoundingGuard {
     boolean isFirstStart = isUnused() || (isAsRestored() && self.boot() <= 2);
     if ((wasStopped || isFirstStart) && redialTime.compareTo(Duration.ZERO) > 0) {
       ticksToListen = ticks.of(redialTime);
-      isAdmissionDue = recovered.isAdmitted();
-      recovered.awaitAdmission();
       LOG.debug(
           "listens for members of an existing cluster before it votes millis={}",
           redialTime.toMillis());
+    }
+    isHeld &= isUnused();
+    if (isHeld || isListening()) {
+      isAdmissionDue = recovered.isAdmitted();
+      recovered.awaitAdmission();
+    }
+  }
+
+  /** Ends the wait for the host, which has seen that all first members can vote (rule F3). */
+  public synchronized void release() {
+    if (isHeld) {
+      isHeld = false;
+      if (isAdmissionDue) {
+        put(new Event.Admitted());
+      }
     }
   }
 
@@ -124,9 +145,9 @@ public final class FoundingGuard {
         && (now.lastId() == Collections.max(firstMembers).value() || now.isChanging());
   }
 
-  /** Passes an event to the protocol, but delays the right to vote while the node listens. */
+  /** Passes an event to the protocol, but delays the right to vote while the node waits. */
   public synchronized void put(Event event) {
-    if (event instanceof Event.Admitted && isListening()) {
+    if (event instanceof Event.Admitted && (isHeld || isListening())) {
       isAdmissionDue = true;
     } else {
       inbox.accept(event);
@@ -147,7 +168,7 @@ public final class FoundingGuard {
 
   private synchronized void countTick() {
     long left = ticksToListen - 1;
-    if (left == 0 && isAdmissionDue) {
+    if (left == 0 && isAdmissionDue && !isHeld) {
       inbox.accept(new Event.Admitted());
     }
     ticksToListen = left;
