@@ -1,4 +1,4 @@
-# Three pods of kv-server in Kubernetes 1.27 or later, without Helm. ../operate/deploying.md has the procedures.
+# Three pods of kv-server in Kubernetes 1.30 or later, without Helm. ../operate/deploying.md has the procedures.
 # This is what the chart renders with chart/examples/manifest.yaml.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -14,6 +14,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: kv-size
+  labels:
+    multipaxos.github.io/guarded: "true"
 data:
   size: "3" # always the replicas of the stateful set
 ---
@@ -52,6 +54,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: "kv"
+  labels:
+    multipaxos.github.io/guarded: "true"
 spec:
   serviceName: "kv"
   replicas: 3 # always the size in the config map
@@ -230,3 +234,89 @@ spec:
         resources:
           requests:
             storage: 20Gi
+
+---
+# Refuses a change that could take the quorum, because scaling and rolling updates ignore the disruption budget.
+# Policies belong to no namespace. Give them other names in each copy of this file, or deleting one leaves the others unguarded.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kv.default.multipaxos
+spec:
+  matchConstraints:
+    objectSelector:
+      matchExpressions:
+        - {key: multipaxos.github.io/guarded, operator: Exists}
+        - {key: app.kubernetes.io/managed-by, operator: NotIn, values: [Helm]} # the chart has its own refusals
+    resourceRules:
+      - apiGroups: [apps]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [statefulsets]
+        resourceNames: ["kv"]
+  matchConditions:
+    - name: stops-pods
+      expression: object.spec.template != oldObject.spec.template || object.spec.replicas < oldObject.spec.replicas
+    - name: not-forced # each value is good for one change
+      expression: object.metadata.?annotations[?'multipaxos.github.io/force'].orValue('') != string(oldObject.metadata.generation)
+  variables:
+    - name: force
+      expression: >-
+        ' If you have changed size in the config map, set it back. To go on anyway, as to undo a failed rollout, first run: kubectl -n ' + request.namespace
+        + ' annotate --overwrite statefulset/kv multipaxos.github.io/force=' + string(oldObject.metadata.generation)
+  validations:
+    - expression: >-
+        oldObject.status.?observedGeneration.orValue(0) == oldObject.metadata.generation
+        && [oldObject.status.?replicas, oldObject.status.?readyReplicas, oldObject.status.?updatedReplicas]
+        .all(it, it.orValue(0) == oldObject.spec.replicas)
+      messageExpression: >-
+        'a pod is not ready, is stopping or is not up to date, so to stop another could take the quorum.'
+        + ' Apply this again when kubectl rollout status succeeds.' + variables.force
+    - expression: object.spec.template == oldObject.spec.template || object.spec.replicas >= oldObject.spec.replicas
+      messageExpression: >-
+        'this lowers replicas while the pods change, which stops too many at once. Do one after the other.' + variables.force
+    - expression: >-
+        object.spec.replicas >= oldObject.spec.replicas
+        || (object.spec.replicas >= 3 && 2 * object.spec.replicas > oldObject.spec.replicas)
+      messageExpression: >-
+        'so few replicas lose the quorum or leave absent voters. Keep at least three, and more than half in each step.'
+        + variables.force
+---
+# A refused apply still changes the config map. With too small a size, empty pods could found a second cluster.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: size.kv.default.multipaxos
+spec:
+  matchConstraints:
+    objectSelector:
+      matchExpressions:
+        - {key: multipaxos.github.io/guarded, operator: Exists}
+        - {key: app.kubernetes.io/managed-by, operator: NotIn, values: [Helm]}
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [configmaps]
+        resourceNames: [kv-size]
+  validations:
+    - expression: >-
+        int(object.data.size) >= int(oldObject.data.size)
+        || (int(object.data.size) >= 3 && 2 * int(object.data.size) > int(oldObject.data.size))
+      message: keep a size of at least three, and more than half in each step. To go on anyway, first delete this config map
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kv.default.multipaxos
+spec:
+  policyName: kv.default.multipaxos
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: size.kv.default.multipaxos
+spec:
+  policyName: size.kv.default.multipaxos
+  validationActions: [Deny]

@@ -62,5 +62,9 @@ pod:
 # true: the pods have their volumes and run nothing, for a recovery.
 idle: false
 
+# true: Kubernetes itself refuses unsafe changes, for tools that use helm template, in which the chart can refuse none.
+# It needs Kubernetes 1.30, and the right to create admission policies.
+admissionPolicy: false
+
 # The word that a refusal names. It overrides the refusals of that one upgrade.
 force: ""

@@ -3,3 +3,4 @@ cluster: default
 address: kv-{}.kv:7001
 tlsSecret: kv-tls
 passwordsSecret: kv-passwords
+admissionPolicy: true

@@ -5,6 +5,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-size
+  {{- if .Values.admissionPolicy }}
+  labels:
+    multipaxos.github.io/guarded: "true"
+  {{- end }}
 data:
   size: "{{ .Values.replicas }}" # always the replicas of the stateful set
   {{- if eq .Values.program "application" }}
@@ -58,6 +62,10 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ quote $name }}
+  {{- if .Values.admissionPolicy }}
+  labels:
+    multipaxos.github.io/guarded: "true"
+  {{- end }}
   annotations: {multipaxos.github.io/pods: {{ include "multipaxos.pod" . | sha256sum | quote }}}
 spec:
   serviceName: {{ quote $name }}

@@ -105,6 +105,7 @@ class ChartIT {
   @CsvSource({
     "replica=5, replica",
     "replicas=0, replicas",
+    "replicas=16, replicas",
     "replicas=1, bootstrap=true",
     "program=redis, coordination-server",
     "port=7001, choose another port",

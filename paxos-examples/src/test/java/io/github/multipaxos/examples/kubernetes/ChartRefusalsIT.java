@@ -4,7 +4,11 @@ import static io.github.multipaxos.examples.kubernetes.ControlPlane.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.examples.kubernetes.Programs.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -97,6 +101,50 @@ class ChartRefusalsIT extends OnControlPlane {
     release.upgrade("replicas=5").orFail();
     release.awaitPods(5);
     assertThat(release.kubelet().history()).hasSize(7);
+  }
+
+  @Test
+  void theManifestRefusesAChangeThatCouldTakeTheQuorum() {
+    release.addMachines(7);
+    release.run("kubectl create secret generic kv-tls --from-literal=tls.key=none").orFail();
+    apply(7, "hollow:1").orFail();
+    release.awaitPods(7);
+    Waits.until(
+        "the policy",
+        () -> apply(3, "hollow:1", "--dry-run=server").output().contains("keep a size"));
+
+    assertRefused(apply(3, "hollow:1"), "so few replicas", "keep a size of at least three");
+    assertThat(release.run("kubectl get configmap kv-size -o jsonpath={.data.size}").orFail())
+        .isEqualTo("7");
+    assertRefused(apply(5, "hollow:2"), "lowers replicas while the pods change", "set it back");
+    apply(5, "hollow:1").orFail();
+    release.awaitPods(5);
+    apply(5, "missing:1").orFail();
+    Waits.until("a pod that cannot start", () -> release.kubelet().history().size() == 8);
+
+    assertRefused(apply(3, "missing:1"), "a pod is not ready");
+    assertRefused(release.run("kubectl rollout restart statefulset/kv"), "a pod is not ready");
+    String advice = apply(5, "missing:2").output();
+    release
+        .run(advice.replaceFirst("(?s).*run: kubectl -n \\S+(.*?force=\\d+).*", "kubectl$1"))
+        .orFail();
+    apply(5, "missing:2").orFail();
+    assertRefused(apply(5, "missing:3"), "a pod is not ready");
+    apply(7, "missing:2").orFail();
+  }
+
+  private Result apply(int size, String image, Object... options) {
+    try {
+      String manifest =
+          Files.readString(Programs.OPERATIONS.resolve("kubernetes.yml"))
+              .replace("size: \"3\"", "size: \"" + size + "\"")
+              .replace("replicas: 3", "replicas: " + size)
+              .replace("kv-server:0.1.0", image);
+      Stream<Object> file = Stream.of("-f", release.write("manifest.yml", manifest));
+      return release.run("kubectl apply", Stream.concat(file, Stream.of(options)).toArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void assertRefused(Result result, String... words) {
