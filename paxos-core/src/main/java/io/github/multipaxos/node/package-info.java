@@ -4,8 +4,8 @@
  * <ul>
  *   <li>The protocol thread takes events from the inbox, calls the protocol core and carries out
  *       the effects. If the transport offers its event loop to the node, that event loop is the
- *       protocol thread. As long as the disk and the state machine are fast, the protocol thread
- *       also syncs the log and applies commands itself.
+ *       protocol thread. As long as they are fast, the protocol thread also applies commands
+ *       itself, and syncs the log of a sole voter.
  *   <li>The apply thread runs the application's state machine and queries, and completes the
  *       callers' futures.
  *   <li>The reader thread reads old decrees, votes and parts of snapshots from the disk for peers,

@@ -14,6 +14,9 @@ import java.util.TreeSet;
  * links to the rest of a quorum have stayed open. If they broke at about the same time, the cause
  * is more likely the network or a proxy, and the peer may only be the last to come back.
  * Thread-safe.
+ *
+ * <p>A hint is held for a whole tick, and the other links must have been open from a heartbeat
+ * before the loss.
  */
 final class GonePeers {
 

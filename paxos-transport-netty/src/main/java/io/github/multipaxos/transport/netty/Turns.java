@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * retry. One of them, the <em>scout</em>, does. The others are parked until it has another result.
  * A group that finds a host gone shares that with all that wait for a turn, so that the last of
  * them elects as early as the first.
+ *
+ * <p>A new revision in the answer counts as another result, and a parked group also retries when
+ * the peer calls it. The answer "unknown group" shows the peer as gone for the calling group alone.
  */
 final class Turns {
 
