@@ -301,8 +301,8 @@ spec:
         resourceNames: [kv-size]
   validations:
     - expression: >-
-        int(object.data.size) >= int(oldObject.data.size)
-        || (int(object.data.size) >= 3 && 2 * int(object.data.size) > int(oldObject.data.size))
+        int(object.data.size.trim()) >= int(oldObject.data.size.trim())
+        || (int(object.data.size.trim()) >= 3 && 2 * int(object.data.size.trim()) > int(oldObject.data.size.trim()))
       message: keep a size of at least three, and more than half in each step. To go on anyway, first delete this config map
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -124,9 +124,10 @@ record Answers(
   }
 
   private boolean isAdmitted(int host) {
+    var first = own.replica().orElseThrow().firstMembers();
     return Optional.ofNullable(entryOf(host))
         .flatMap(Entry::replica)
-        .filter(it -> it.isAdmitted() && isSameFounding(it, own.replica().orElseThrow()))
+        .filter(it -> it.isAdmitted() && it.firstMembers().equals(first))
         .isPresent();
   }
 
@@ -154,21 +155,21 @@ record Answers(
     return !own.founders().containsAll(hostsWith(it -> it.state() == State.EMPTY));
   }
 
-  /** Returns whether most first members of the host's empty log have given up that founding. */
+  /**
+   * Returns whether first members of the host's empty log have founded the group again without it,
+   * and nobody shows a history in which that log could be needed.
+   */
   boolean isAbandoned() {
-    StoredReplica replica = own.replica().orElseThrow();
     List<Integer> without =
         hostsWith(
             it ->
-                it.state() == State.BLANK
-                    || (it.state() == State.EMPTY
-                        && it.replica().filter(each -> isSameFounding(replica, each)).isEmpty()));
-    long count = hostsOf(replica).stream().filter(without::contains).count();
-    return own.state() == State.EMPTY && 2 * count > replica.firstMembers().size();
-  }
-
-  private static boolean isSameFounding(StoredReplica one, StoredReplica other) {
-    return one.firstMembers().equals(other.firstMembers());
+                it.replica()
+                    .map(Answers::hostsOf)
+                    .filter(first -> !first.isEmpty() && !first.contains(self))
+                    .isPresent());
+    return own.state() == State.EMPTY
+        && hostsOf(own.replica().orElseThrow()).stream().anyMatch(without::contains)
+        && without.containsAll(hostsWith(it -> it.state() == State.DATA));
   }
 
   /** Returns the members of the latest leader that has answered. */
@@ -195,9 +196,9 @@ record Answers(
     }
     Identity self = replica.identity();
     ConfiguredMember member = now.members().get(self.node());
-    boolean isMistaken = replica.isEmpty() && !replica.firstMembers().isEmpty();
+    boolean isFirstMember = !replica.firstMembers().isEmpty();
     if (member == null) {
-      return isMistaken || self.node().value() <= now.lastId();
+      return isFirstMember || self.node().value() <= now.lastId();
     }
     long known =
         member.incarnation() != 0
@@ -207,7 +208,7 @@ record Answers(
                 .map(it -> it.peers().get(self.node()))
                 .map(KnownPeer::incarnation)
                 .orElse(self.incarnation());
-    return isMistaken && known != self.incarnation();
+    return isFirstMember && replica.isEmpty() && known != self.incarnation();
   }
 
   /**

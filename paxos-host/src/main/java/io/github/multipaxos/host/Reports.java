@@ -114,9 +114,11 @@ final class Reports {
       throws IOException {
     boolean isEmpty = Tenant.isEmpty(status);
     if (!isEmpty && !withPeers) {
+      ClusterConfiguration now = status.members();
+      boolean isFirstMember = now.epoch() == 0 && now.isVoter(status.identity().node());
       return new StoredReplica(
           status.identity(),
-          new TreeSet<>(),
+          isFirstMember ? now.membership().voters() : new TreeSet<>(),
           new TreeMap<>(),
           status.awaited().isEmpty(),
           false,

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the last of three hosts concludes from answers that a fleet rarely gives. */
@@ -110,6 +111,31 @@ class AnswersTest {
     assertThat(answers(founder(1, false), founder(2, true), own).obstacleToVoting())
         .hasValue("the hosts [1] have yet to meet all others");
     assertThat(answers(BLANK, BLANK, own).obstacleToVoting()).isPresent();
+  }
+
+  /** Returns a replica of a founding by these hosts. */
+  private static StoredReplica first(int id, boolean isEmpty, Integer... hosts) {
+    var ids = new TreeSet<>(Stream.of(hosts).map(NodeId::of).toList());
+    return new StoredReplica(identity(id), ids, new TreeMap<>(), true, false, isEmpty);
+  }
+
+  @Test
+  void abandonsAnEmptyLogOnlyForALaterFoundingWithoutItAndNoOtherData() {
+    Entry own = founder(3, true);
+    Entry later = entry(State.EMPTY, true, Optional.of(first(1, true, 1, 2)));
+    Entry promised = entry(State.DATA, true, Optional.of(first(2, false, 1, 2)));
+    Entry served = entry(State.DATA, true, Optional.of(first(2, false, 1, 2, 3)));
+
+    assertThat(answers(later, BLANK, own).isAbandoned()).isTrue();
+    assertThat(answers(later, promised, own).isAbandoned()).isTrue();
+    assertThat(answers(later, served, own).isAbandoned()).isFalse();
+    // The group may have grown, and need this voter for its quorum.
+    assertThat(answers(BLANK, BLANK, own).isAbandoned()).isFalse();
+  }
+
+  @Test
+  void takesAFirstMemberOfAnotherFoundingForRemoved() {
+    assertThat(toOutsider(first(20_003, false, 1, 2, 20_003)).isRemoved()).isTrue();
   }
 
   @Test
