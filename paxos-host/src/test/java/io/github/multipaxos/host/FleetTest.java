@@ -21,8 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules F1 to F9, each with the cases that it is for. */
 class FleetTest {
@@ -243,10 +241,18 @@ class FleetTest {
         .toList();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void isNotStoppedByAHostAboveTheSizeThatHasTheLogOfAnEarlierFounding(boolean lingers)
+  @Test
+  void isNotStoppedByAHostThatLingersAboveTheSizeWithTheLogOfAnEarlierFounding()
       throws IOException {
+    foundAgainWithoutHostFour(true);
+  }
+
+  @Test
+  void isNotStoppedByAHostThatReturnsWithTheLogOfAnEarlierFounding() throws IOException {
+    foundAgainWithoutHostFour(false);
+  }
+
+  private void foundAgainWithoutHostFour(boolean lingers) throws IOException {
     fleet = new VirtualFleet(root, 5, "main").startAll();
     fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
     fleet.unlinked.addAll(List.of(NodeId.of(4), NodeId.of(5)));
