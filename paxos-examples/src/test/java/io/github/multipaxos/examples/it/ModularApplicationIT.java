@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -96,12 +100,52 @@ class ModularApplicationIT {
       }
       """;
 
+  private static final String RECORDS =
+      """
+      package app;
+
+      import io.github.multipaxos.Moment;
+      import io.github.multipaxos.replica.RecordMachine;
+      import io.github.multipaxos.replica.Replica;
+      import io.github.multipaxos.text.Settings;
+      import java.io.IOException;
+      import java.util.Map;
+
+      final class Main extends RecordMachine<Main.Total, Main.Add, Main.Total> {
+        record Total(long sum) {}
+        record Add(long amount) {}
+
+        Main() {
+          super(new Total(0));
+        }
+
+        @Override
+        public Total apply(Add add, Moment at) {
+          setState(new Total(state().sum() + add.amount()));
+          return state();
+        }
+
+        public static void main(String[] args) throws IOException {
+          var settings = Settings.of(Map.of("id", 1, "members", "1=127.0.0.1:" + args[0],
+              "data", args[1], "max-reconnect", "50ms", "segment-bytes", "1m"));
+          try (var replica = Replica.start(new Main(), settings)) {
+            replica.whenReady().join();
+            System.out.println(replica.propose(new Add(5)).join());
+          }
+        }
+      }
+      """;
+
   /** One class from each jar that the application needs. */
   private static final List<Class<?>> LIBRARIES =
       List.of(
           PaxosNode.class,
           FileLog.class,
           NettyTransport.class,
+          CborCodec.class,
+          PaxosClient.class,
+          PaxosHost.class,
+          Replica.class,
           Logger.class,
           ByteString.class,
           ByteBuf.class,
@@ -117,9 +161,22 @@ class ModularApplicationIT {
 
   @Test
   void compilesWithoutFurtherModulesAndRuns() throws Exception {
+    assertThat(compileAndRun(MODULE, MAIN)).contains("total 5");
+  }
+
+  @Test
+  void runsARecordMachineOrSaysWhatToOpen() throws Exception {
+    String module = "module app { requires io.github.multipaxos.replica; %s }";
+    String opens = "opens app to io.github.multipaxos.codec;";
+
+    assertThat(compileAndRun(module.formatted(""), RECORDS)).contains(opens);
+    assertThat(compileAndRun(module.formatted(opens), RECORDS)).contains("Total[sum=5]");
+  }
+
+  private String compileAndRun(String descriptor, String source) throws Exception {
     Path classes = directory.resolve("classes");
-    Path module = write("module-info.java", MODULE);
-    Path main = write("app/Main.java", MAIN);
+    Path module = write("module-info.java", descriptor);
+    Path main = write("app/Main.java", source);
 
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     int failed =
@@ -139,7 +196,7 @@ class ModularApplicationIT {
     assertThat(failed).as(errors.toString(StandardCharsets.UTF_8)).isZero();
 
     String path = modulePath() + File.pathSeparator + classes;
-    assertThat(run("--module-path", path, "--module", "app/app.Main")).contains("total 5");
+    return run("--module-path", path, "--module", "app/app.Main");
   }
 
   private Path write(String name, String text) throws IOException {
