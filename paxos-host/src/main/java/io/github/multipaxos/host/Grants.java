@@ -205,7 +205,12 @@ final class Grants {
             .sorted(Comparator.comparing(ReplicaIds::hostOf).reversed())
             .limit(Math.max(0, members.members().size() - LEAST_VOTERS))
             .toList();
-    return gone.isEmpty()
+    // The size may be outdated, and those that answer from above it may be about to stop.
+    long staying =
+        members.members().keySet().stream()
+            .filter(it -> ReplicaIds.hostOf(it) <= size && !silentSince.containsKey(it))
+            .count();
+    return gone.isEmpty() || 2 * staying <= members.members().size() - gone.size()
         ? Optional.empty()
         : Optional.of(
             change(

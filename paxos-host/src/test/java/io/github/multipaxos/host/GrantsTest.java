@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The decisions of host 1, which leads three hosts, at moments that a fleet rarely reaches. */
@@ -179,5 +180,18 @@ class GrantsTest {
     pass(ofSeconds(1));
     assertThat(grants.remove(members, 5, now).map(Grants.Change::what).orElse(""))
         .startsWith("withdraws [" + id + "]");
+  }
+
+  @Test
+  void shrinksOnlyIfTheVotersWithinItsSizeAreThenAQuorum() {
+    members = ClusterConfiguration.first(IntStream.rangeClosed(1, 5).mapToObj(NodeId::of).toList());
+    silent.addAll(List.of(2, 4));
+    pass(ofSeconds(10));
+    assertThat(grants.remove(members, 3, now)).isEmpty();
+
+    silent.remove(2);
+    pass(Duration.ZERO);
+
+    assertThat(grants.remove(members, 3, now).orElseThrow().what()).startsWith("removes [4]");
   }
 }
