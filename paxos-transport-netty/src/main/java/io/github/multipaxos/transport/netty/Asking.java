@@ -106,6 +106,7 @@ final class Asking extends InquiryEnd {
     socket.addListener(
         done -> {
           if (done.isSuccess()) {
+            port.closeAtTheEnd(socket.channel());
             stage = Stage.PREFACE;
             socket.channel().pipeline().addLast(this);
             socket.channel().writeAndFlush(Unpooled.wrappedBuffer(preface().toArray()));

@@ -5,6 +5,9 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
 import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +48,8 @@ final class HostPort implements SharedPort {
   private final Reception reception;
   private final InquiryDesk desk;
   private final Set<CompletableFuture<byte[]>> awaited = ConcurrentHashMap.newKeySet();
+  private final ChannelGroup sockets =
+      new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
   private final Map<String, Seat> seats = new HashMap<>(); // by the name in lower case
   private int revision = ThreadLocalRandom.current().nextInt(); // differs after a restart
   private boolean closed;
@@ -197,6 +202,11 @@ final class HostPort implements SharedPort {
     return loops.get(0);
   }
 
+  /** Has a socket closed with the host. A loop that ends during a task leaves its sockets open. */
+  void closeAtTheEnd(Channel socket) {
+    sockets.add(socket);
+  }
+
   /** Returns a new loop for main. */
   EventLoops openLoop(Consumer<Throwable> onError) {
     return EventLoops.open(threads + "loop", options.spin(), onError);
@@ -283,6 +293,7 @@ final class HostPort implements SharedPort {
       var unused = server.close(); // done when its loop has ended
     }
     seats().forEach(Seat::closeTransport);
+    var unusedClosing = sockets.close();
     loops.forEach(EventLoops::close);
     resolver.close();
     if (tls != null) {

@@ -47,6 +47,7 @@ final class Reception {
   /** Takes a socket that was just accepted, and closes the oldest one if there are too many. */
   void accept(ChannelPipeline pipeline) {
     Channel socket = pipeline.channel();
+    port.closeAtTheEnd(socket);
     Channel evicted = add(socket);
     if (evicted != null) {
       String reason = "more than " + MAX_UNIDENTIFIED + " connections without a handshake";

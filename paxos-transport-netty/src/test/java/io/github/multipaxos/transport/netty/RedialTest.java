@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -201,6 +203,32 @@ class RedialTest {
     two.close();
 
     groups.forEach(RedialTest::awaitHint);
+  }
+
+  /** A redial that hung on such a socket would give no hint. */
+  @Test
+  void closesTheSocketsOfAHostWhoseLoopIsInATaskWhenItEnds() throws Exception {
+    HostPort two = (HostPort) hosts.open(2);
+    EventLoops loop = two.listeningLoop();
+    try (Socket silent = new Socket(LOOPBACK, hosts.port(2));
+        Socket later = new Socket(LOOPBACK, hosts.port(2))) {
+      silent.setSoTimeout(30_000);
+      later.getOutputStream().write(Preface.call("none").toArray());
+      assertThat(later.getInputStream().readAllBytes()).isNotEmpty(); // so both are accepted
+      CountDownLatch isBusy = new CountDownLatch(1);
+      loop.execute(
+          () -> {
+            isBusy.countDown();
+            while (!loop.loop().isShuttingDown()) {
+              LockSupport.parkNanos(1_000_000);
+            }
+          });
+      isBusy.await();
+
+      two.close();
+
+      assertThat(silent.getInputStream().read()).isEqualTo(-1);
+    }
   }
 
   @Test
