@@ -98,7 +98,7 @@ final class Output {
     boolean isCharged = reserve(bytes);
     channelBytes += bytes;
     unchargedBytes += isCharged ? 0 : bytes;
-    connection.send(frame, channel.newPromise().addListener(done -> onTaken(bytes, isCharged)));
+    connection.send(frame, done -> onTaken(bytes, isCharged));
     if (isOverdrawn()) {
       connection.flush();
       if (isOverdrawn()) {

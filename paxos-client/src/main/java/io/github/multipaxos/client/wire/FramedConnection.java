@@ -1,23 +1,31 @@
 package io.github.multipaxos.client.wire;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.github.multipaxos.task.Wakeups;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a connection: cuts what arrives into frames, and flushes once for each burst of frames
- * that it sends. Used only by the event loop of its channel.
+ * One end of a connection: cuts what arrives into frames, joins small frames that it sends into
+ * runs, and flushes once for each burst. Used only by the event loop of its channel.
  *
  * @param <I> the type of the frames that arrive
  */
 public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
+
+  /** The channel does not count a run before it is written, so this is below its water marks. */
+  private static final int MAX_RUN_BYTES = 4 << 10;
 
   protected final Channel channel;
   private final Parser<I> parser;
@@ -28,6 +36,12 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
   private byte @Nullable [] arriving;
 
   private int arrivedBytes;
+
+  /** Frames that will share a buffer, because a write of Netty costs more than a small frame. */
+  private List<MessageLite> run = new ArrayList<>();
+
+  private int runBytes;
+  private @Nullable ChannelPromise runTaken;
 
   private boolean isFlushDue;
   private boolean isEnded;
@@ -97,27 +111,59 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
 
   /** Sends a frame, after the tasks that the event loop has at the moment. */
   public final void send(MessageLite frame) {
-    send(frame, channel.voidPromise());
+    send(frame, null);
   }
 
-  /** Sends a frame, and completes a promise when the socket has taken it, unless this has ended. */
-  public final void send(MessageLite frame, ChannelPromise promise) {
+  /** Sends a frame unless this has ended, and calls back when the socket has taken it or closed. */
+  public final void send(MessageLite frame, @Nullable ChannelFutureListener onTaken) {
     if (isEnded) {
       return;
     }
-    byte[] bytes = frame.toByteArray();
-    ByteBuf buffer = channel.alloc().ioBuffer(Integer.BYTES + bytes.length);
-    var unused = channel.write(buffer.writeInt(bytes.length).writeBytes(bytes), promise);
+    int bytes = Integer.BYTES + frame.getSerializedSize();
+    if (runBytes + bytes > MAX_RUN_BYTES) {
+      writeRun();
+    }
+    run.add(frame);
+    runBytes += bytes;
+    if (onTaken != null) {
+      runTaken = (runTaken == null ? channel.newPromise() : runTaken).addListener(onTaken);
+    }
+    if (runBytes >= MAX_RUN_BYTES) {
+      writeRun();
+    }
     if (!isFlushDue) {
       isFlushDue = true;
       Loops.execute(channel.eventLoop(), this::flush);
     }
   }
 
+  private void writeRun() {
+    if (run.isEmpty()) {
+      return;
+    }
+    List<MessageLite> frames = run;
+    byte[] bytes = new byte[runBytes];
+    ChannelPromise promise = runTaken == null ? channel.voidPromise() : runTaken;
+    run = new ArrayList<>();
+    runBytes = 0;
+    runTaken = null;
+    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+    try {
+      for (MessageLite frame : frames) {
+        out.writeFixed32NoTag(Integer.reverseBytes(frame.getSerializedSize())); // big-endian
+        frame.writeTo(out);
+      }
+    } catch (IOException e) {
+      throw new IllegalStateException("a frame is larger than its size", e);
+    }
+    var unused = channel.write(channel.alloc().ioBuffer(bytes.length).writeBytes(bytes), promise);
+  }
+
   /** Gives the socket what it takes of the frames that were sent. */
   public final void flush() {
     if (isFlushDue) {
       isFlushDue = false;
+      writeRun();
       channel.flush();
     }
   }
