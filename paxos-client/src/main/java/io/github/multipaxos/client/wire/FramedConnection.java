@@ -27,6 +27,9 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
   /** The channel does not count a run before it is written, so this is below its water marks. */
   private static final int MAX_RUN_BYTES = 4 << 10;
 
+  /** The channel charges an overhead for each write, which should still limit tiny frames. */
+  private static final int MAX_RUN_FRAMES = 32;
+
   protected final Channel channel;
   private final Parser<I> parser;
   private long length;
@@ -128,7 +131,7 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     if (onTaken != null) {
       runTaken = (runTaken == null ? channel.newPromise() : runTaken).addListener(onTaken);
     }
-    if (runBytes >= MAX_RUN_BYTES) {
+    if (runBytes >= MAX_RUN_BYTES || run.size() == MAX_RUN_FRAMES) {
       writeRun();
     }
     if (!isFlushDue) {
@@ -142,21 +145,28 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
       return;
     }
     List<MessageLite> frames = run;
-    byte[] bytes = new byte[runBytes];
+    int bytes = runBytes;
     ChannelPromise promise = runTaken == null ? channel.voidPromise() : runTaken;
     run = new ArrayList<>();
     runBytes = 0;
     runTaken = null;
-    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     try {
-      for (MessageLite frame : frames) {
-        out.writeFixed32NoTag(Integer.reverseBytes(frame.getSerializedSize())); // big-endian
-        frame.writeTo(out);
-      }
-    } catch (IOException e) {
-      throw new IllegalStateException("a frame is larger than its size", e);
+      var unused = channel.write(encode(frames, bytes), promise);
+    } catch (IOException | RuntimeException | Error e) { // no later frame may follow a gap
+      channel.pipeline().fireExceptionCaught(e);
+      var unused = channel.close();
+      promise.tryFailure(e);
     }
-    var unused = channel.write(channel.alloc().ioBuffer(bytes.length).writeBytes(bytes), promise);
+  }
+
+  private ByteBuf encode(List<MessageLite> frames, int size) throws IOException {
+    byte[] bytes = new byte[size];
+    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+    for (MessageLite frame : frames) {
+      out.writeFixed32NoTag(Integer.reverseBytes(frame.getSerializedSize())); // big-endian
+      frame.writeTo(out);
+    }
+    return channel.alloc().ioBuffer(size).writeBytes(bytes);
   }
 
   /** Gives the socket what it takes of the frames that were sent. */

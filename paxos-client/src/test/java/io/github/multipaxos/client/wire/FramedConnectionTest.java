@@ -1,9 +1,11 @@
 package io.github.multipaxos.client.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.client.proto.Wire;
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
@@ -87,6 +89,59 @@ class FramedConnectionTest {
 
     assertThat(received()).isEqualTo(sent);
     assertThat(taken).hasSize(500).containsOnly(true);
+  }
+
+  @Test
+  void joinsFramesWithAndWithoutACallback() {
+    Wire.Reply plain = Wire.Reply.newBuilder().setId(7).build();
+    sender.send(plain);
+    channel.runPendingTasks();
+    sender.send(plain);
+    Wire.Reply watched = send(8, 10);
+    channel.runPendingTasks();
+
+    assertThat(received()).containsExactly(plain, plain, watched);
+    assertThat(taken).containsExactly(true);
+  }
+
+  @Test
+  void endsARunOfTinyFramesByTheirNumber() {
+    for (int id = 1; id <= 33; id++) {
+      send(id, 0);
+    }
+    sender.flush();
+
+    assertThat(channel.outboundMessages()).hasSize(2);
+  }
+
+  @Test
+  void closesIfThereIsNoMemoryForARun() {
+    channel
+        .config()
+        .setAllocator(
+            new AbstractByteBufAllocator() {
+              @Override
+              protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
+                throw new OutOfMemoryError("no buffer");
+              }
+
+              @Override
+              protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+                throw new OutOfMemoryError("no buffer");
+              }
+
+              @Override
+              public boolean isDirectBufferPooled() {
+                return false;
+              }
+            });
+    send(1, 10);
+
+    sender.flush();
+
+    assertThat(channel.isOpen()).isFalse();
+    assertThat(taken).containsExactly(false);
+    assertThatThrownBy(channel::checkException).hasMessage("no buffer");
   }
 
   @Test
