@@ -15,8 +15,8 @@
   <description>The one dependency of an application: a state machine made of records, and its replica.</description>
 
   <properties>
-    <!-- The commit api.baseline has no such module. -->
-    <japicmp.skip>true</japicmp.skip>
+    <!-- The parent's commit has no such module. -->
+    <api.baseline>b45a719a</api.baseline>
   </properties>
 
   <dependencies>

@@ -48,11 +48,12 @@ class PublishedModulesTest {
   /** japicmp compares what a module exports now, so it would miss an export that is withdrawn. */
   @Test
   void everyPackageOfTheLastReleaseIsStillExported() throws IOException {
-    String stored = "src/test/api/" + find(BASELINE, ROOT.resolve("pom.xml")).get(0) + ".jar";
     List<String> released = new ArrayList<>();
     List<String> exported = new ArrayList<>();
     for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
-      Path api = ROOT.resolve(module).resolve(stored);
+      List<String> baselines = new ArrayList<>(find(BASELINE, ROOT.resolve("pom.xml")));
+      baselines.addAll(0, find(BASELINE, ROOT.resolve(module).resolve("pom.xml")));
+      Path api = ROOT.resolve(module).resolve("src/test/api/" + baselines.get(0) + ".jar");
       if (Files.exists(api)) {
         try (ZipFile jar = new ZipFile(api.toFile())) {
           jar.stream().forEach(it -> released.add(it.getName().replaceFirst("/[^/]*$", "")));
@@ -62,7 +63,9 @@ class PublishedModulesTest {
       }
     }
 
-    assertThat(released).contains("io/github/multipaxos/host").isSubsetOf(exported);
+    assertThat(released)
+        .contains("io/github/multipaxos/host", "io/github/multipaxos/replica")
+        .isSubsetOf(exported);
   }
 
   @Test
