@@ -1,6 +1,5 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -34,12 +33,6 @@ import org.jspecify.annotations.Nullable;
 final class BankProcess implements Answers {
 
   private static final String HOST = "127.0.0.1";
-
-  /**
-   * A new cluster would use the first command version for minutes, which a running one does not.
-   */
-  private static final PaxosConfig UPGRADED =
-      PaxosConfig.builder().upgradeDelay(Duration.ofMillis(1)).build();
 
   private final Path directory;
   private final Pauses pauses = new Pauses();
@@ -123,7 +116,6 @@ final class BankProcess implements Answers {
             node ->
                 node.cluster(request.text("name"))
                     .self(id)
-                    .config(UPGRADED)
                     .members(Members.parse(request.text("members")))
                     .log(FileLog.in(directory.resolve("member-" + id)))
                     .transport(NettyTransport.create()));
