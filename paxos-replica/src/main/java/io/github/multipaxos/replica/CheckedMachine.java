@@ -72,6 +72,14 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     this.types = types;
     this.problem = problem;
     machine.observe(types, this::onEvent);
+    S initial = machine.state();
+    awaitNextMillisecond();
+    RecordMachine<S, C, R> second = machines.get();
+    second.observe(types, this::onEvent);
+    types
+        .state()
+        .difference(initial, second.state())
+        .ifPresent(it -> report("replicas differ in their initial state: " + it + CAUSES));
   }
 
   private void onEvent(String key, Object event) {
@@ -123,6 +131,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     if (before != null) {
       difference(before)
           .ifPresent(it -> report("a query has changed the state: " + it + ". Use a command"));
+      Escapes.find(result, machine().state()).ifPresent(it -> report("after a query, " + it));
     }
     if (problem.get() != null) {
       throw refusal();
@@ -145,8 +154,10 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       stepsLeft--;
       events.clear();
       reply = onOwn.get();
+      Object first = reply;
       List<Event> published = List.copyOf(events);
-      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE)
+      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE, Long.MAX_VALUE)
+          .or(() -> Escapes.find(first, machine().state()))
           .ifPresent(it -> report("after " + step + ", " + it));
       if (reply instanceof RefusedException) {
         difference(other)
@@ -159,7 +170,6 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       }
       events.clear();
       Object second = onTwin.apply(other);
-      Object first = reply;
       difference(other)
           .or(() -> differenceOfReplies(first, second))
           .or(() -> events.equals(published) ? Optional.empty() : Optional.of("the events differ"))

@@ -70,8 +70,8 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
           session == null ? machine.apply(command, at) : machine.apply(command, session, at));
     } catch (RefusedException refusal) {
       return refusal;
-    } catch (RuntimeException e) {
-      throw e instanceof Coded ? e : new NotARefusal(e);
+    } catch (Exception e) { // Kotlin throws checked ones too
+      throw e instanceof RuntimeException own && e instanceof Coded ? own : new NotARefusal(e);
     }
   }
 
@@ -79,11 +79,11 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
   private static final class NotARefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NotARefusal(RuntimeException cause) {
+    NotARefusal(Exception cause) {
       super(hint(cause) + cause, cause, false, false);
     }
 
-    private static String hint(RuntimeException cause) {
+    private static String hint(Exception cause) {
       return cause instanceof UnsupportedOperationException
           ? "(copy a collection of a command before you keep and change it; only a"
               + " RefusedException fails just its caller) "

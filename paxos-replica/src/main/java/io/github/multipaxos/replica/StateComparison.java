@@ -141,7 +141,11 @@ final class StateComparison<S> {
     long seconds = isLarge ? type.size(state, Long.MAX_VALUE) / ENTRIES_PER_SECOND : 0;
     periodShift = Long.SIZE - Long.numberOfLeadingZeros(seconds);
     period = second >> periodShift;
-    warn(hazard(type, state, ENTRIES_PER_SECOND).map(StateComparison::unsafe).stream().toList());
+    // With a digest of its own, a state of any size is examined every second.
+    long limit = isLarge ? Long.MAX_VALUE : ENTRIES_PER_SECOND;
+    warn(
+        hazard(type, state, limit, ENTRIES_PER_SECOND).map(StateComparison::unsafe).stream()
+            .toList());
     if (isLarge) {
       LongSupplier hash = type.digestLater(state);
       long slot = last.slot();
@@ -158,8 +162,12 @@ final class StateComparison<S> {
     }
   }
 
-  /** Describes a part of the state that a restored replica would have in another way. */
-  static <S> Optional<String> hazard(CborState<S> type, S state, long limit) {
+  /**
+   * Describes a part of the state that a restored replica would have in another way.
+   *
+   * @param sharedLimit limits the search for shared collections, which remembers all that it sees
+   */
+  static <S> Optional<String> hazard(CborState<S> type, S state, long limit, long sharedLimit) {
     return type.unordered(state, limit)
         .map(
             path ->
@@ -169,7 +177,7 @@ final class StateComparison<S> {
                     + " declare it as sorted")
         .or(
             () ->
-                type.shared(state, limit)
+                type.shared(state, sharedLimit)
                     .map(
                         path ->
                             path

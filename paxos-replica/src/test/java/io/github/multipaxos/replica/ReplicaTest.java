@@ -25,6 +25,7 @@ import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,8 +155,20 @@ class ReplicaTest {
     assertThat(cluster.member(1).endpoint().sessions().get()).isZero();
   }
 
-  @Test
-  void warnsOfAHashCollectionThatApplyCreates() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10_000})
+  void warnsOfAHashCollectionThatApplyCreates(int entriesBeforeIt) {
+    machines =
+        id ->
+            new Shop() {
+              @Override
+              public Reply<Set<String>> apply(Command command, Moment at) {
+                if (command instanceof Deliver) {
+                  state().sold().addAll(Collections.nCopies(entriesBeforeIt, "salt"));
+                }
+                return super.apply(command, at);
+              }
+            };
     found();
     propose(new Deliver("pear", 1));
     assertThat(cluster.node(1).details().warnings()).isEmpty();

@@ -6,18 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class TestClusterTest {
 
@@ -51,6 +56,7 @@ class TestClusterTest {
         }
         case "event" -> publish("key", UUID.randomUUID().toString());
         case "event type" -> publish("key", 5);
+        case "checked" -> Careless.<RuntimeException>sneak(new IOException("a disk"));
         case "throw" -> throw new IllegalStateException("a bug");
         case "comparator" ->
             setState(
@@ -65,6 +71,12 @@ class TestClusterTest {
         default -> values.put(command, command);
       }
       return values.size();
+    }
+
+    /** Throws a checked exception, as Kotlin may. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> void sneak(Exception thrown) throws E {
+      throw (E) thrown;
     }
 
     @Override
@@ -89,6 +101,7 @@ class TestClusterTest {
     "salted, after salted, State.sets[*] has an order",
     "shared, after shared, State.sets[*] is the same object",
     "throw, a bug, Careless.apply(TestClusterTest.java",
+    "checked, a disk, only a RefusedException",
     "comparator, comparator, sorted"
   })
   void findsAMistakeWithItsCommandAndPath(String command, String what, String where) {
@@ -111,6 +124,57 @@ class TestClusterTest {
     try {
       assertThatThrownBy(() -> cluster.read(it -> it.values().put("seen", "yes")).join())
           .hasMessageContainingAll("a query has changed the state", "seen");
+    } finally {
+      assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void findsAnInitialStateThatDiffers() {
+    record Born(long millis) {}
+    class Dated extends RecordMachine<Born, String, String> {
+      Dated() {
+        super(new Born(System.currentTimeMillis()));
+      }
+
+      @Override
+      public String apply(String command, Moment at) {
+        return command;
+      }
+    }
+
+    assertThatThrownBy(() -> TestCluster.start(Dated::new).close())
+        .hasMessageContainingAll("replicas differ in their initial state", "Born.millis");
+  }
+
+  /** A class that no replica can copy. */
+  static final class Report {
+    final Object content;
+
+    Report(Object content) {
+      this.content = content;
+    }
+  }
+
+  static Stream<Function<State, Object>> escapes() {
+    return Stream.of(
+        it -> new Report(it.values()),
+        it -> new Report(it.values().keySet()),
+        it -> new Report(it),
+        it -> List.of(new Report(Optional.of(it.sorted()))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("escapes")
+  void findsLiveStateInAClassThatIsNotCopied(Function<State, Object> query) {
+    var cluster = TestCluster.start(Careless::new);
+    try {
+      cluster.propose("first").join();
+      assertThat(cluster.read(it -> new Report(Map.copyOf(it.values()))).join().content)
+          .isEqualTo(Map.of("first", "first"));
+
+      assertThatThrownBy(() -> cluster.read(query).join())
+          .hasMessageContainingAll("Report.content hands a collection", "Return a record");
     } finally {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
     }
