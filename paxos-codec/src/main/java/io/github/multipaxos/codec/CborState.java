@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,16 @@ public final class CborState<S> {
    */
   public long size(S state, long limit) {
     return StateWalk.size(snapshots.stored(), state, limit);
+  }
+
+  /**
+   * Returns the {@linkplain #size(Object, long) size} without a limit, and in the same pass looks
+   * for an {@link #unordered} collection.
+   *
+   * @param unordered gets the path of the first one, if there is any
+   */
+  public long size(S state, Consumer<String> unordered) {
+    return StateWalk.size(snapshots.stored(), state, path -> unordered.accept(name + path));
   }
 
   /**

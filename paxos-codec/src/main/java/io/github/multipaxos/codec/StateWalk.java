@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at a live state without copying it, up to a number of entries. Used once. */
@@ -27,6 +28,7 @@ final class StateWalk implements StoredType.Parts {
   private long entries;
   private int depth;
   private @Nullable String found;
+  private boolean losesOrder;
 
   private StateWalk(long limit, @Nullable BiPredicate<StoredType, Object> wanted) {
     this.limit = limit;
@@ -37,6 +39,16 @@ final class StateWalk implements StoredType.Parts {
     StateWalk walk = new StateWalk(limit, null);
     walk.visit(null, type, state);
     return walk.entries > limit ? limit + 1 : walk.entries; // where it stopped depends on the order
+  }
+
+  /** Walks a second time, for the path, only if there is an unordered collection. */
+  static long size(StoredType type, Object state, Consumer<String> unordered) {
+    StateWalk walk = new StateWalk(Long.MAX_VALUE, null);
+    walk.visit(null, type, state);
+    if (walk.losesOrder) {
+      unordered(type, state, Long.MAX_VALUE).ifPresent(unordered);
+    }
+    return walk.entries;
   }
 
   static Optional<String> unordered(StoredType type, Object state, long limit) {
@@ -78,7 +90,9 @@ final class StateWalk implements StoredType.Parts {
       entries += wanted != null ? 0 : bytes(part) / ENTRY_BYTES;
       return entries <= limit;
     }
-    if (wanted != null && wanted.test(type, part)) {
+    if (wanted == null) {
+      losesOrder |= type.losesOrder(part);
+    } else if (wanted.test(type, part)) {
       found = "";
     }
     boolean goesOn = found == null && ++depth <= MAX_DEPTH && type.visitParts(part, this);

@@ -156,7 +156,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       reply = onOwn.get();
       Object first = reply;
       List<Event> published = List.copyOf(events);
-      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE, Long.MAX_VALUE)
+      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE)
           .or(() -> Escapes.find(first, machine().state()))
           .ifPresent(it -> report("after " + step + ", " + it));
       if (reply instanceof RefusedException) {

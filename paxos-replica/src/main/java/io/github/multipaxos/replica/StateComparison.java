@@ -9,6 +9,7 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.state.AwaitedDigest;
 import io.github.multipaxos.task.Daemons;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -138,14 +139,13 @@ final class StateComparison<S> {
   private void examine(S state) {
     long began = System.nanoTime();
     long second = last.timeMillis() / 1000;
-    long seconds = isLarge ? type.size(state, Long.MAX_VALUE) / ENTRIES_PER_SECOND : 0;
+    List<String> hazards = new ArrayList<>();
+    long seconds =
+        isLarge ? type.size(state, it -> hazards.add(unordered(it))) / ENTRIES_PER_SECOND : 0;
     periodShift = Long.SIZE - Long.numberOfLeadingZeros(seconds);
     period = second >> periodShift;
-    // With a digest of its own, a state of any size is examined every second.
-    long limit = isLarge ? Long.MAX_VALUE : ENTRIES_PER_SECOND;
-    warn(
-        hazard(type, state, limit, ENTRIES_PER_SECOND).map(StateComparison::unsafe).stream()
-            .toList());
+    hazard(type, state, ENTRIES_PER_SECOND).ifPresent(hazards::add);
+    warn(hazards.stream().limit(1).map(StateComparison::unsafe).toList());
     if (isLarge) {
       LongSupplier hash = type.digestLater(state);
       long slot = last.slot();
@@ -162,28 +162,25 @@ final class StateComparison<S> {
     }
   }
 
-  /**
-   * Describes a part of the state that a restored replica would have in another way.
-   *
-   * @param sharedLimit limits the search for shared collections, which remembers all that it sees
-   */
-  static <S> Optional<String> hazard(CborState<S> type, S state, long limit, long sharedLimit) {
+  /** Describes a part of the state that a restored replica would have in another way. */
+  static <S> Optional<String> hazard(CborState<S> type, S state, long limit) {
     return type.unordered(state, limit)
-        .map(
-            path ->
-                path
-                    + " has an order that a restarted replica does not share, so replicas differ if"
-                    + " apply() iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or"
-                    + " declare it as sorted")
+        .map(StateComparison::unordered)
         .or(
             () ->
-                type.shared(state, sharedLimit)
+                type.shared(state, limit)
                     .map(
                         path ->
                             path
                                 + " is the same object as another part of the state, but a restarted"
                                 + " replica has two, so replicas differ if apply() changes it. Store"
                                 + " it once and refer to it by a key, or store copies"));
+  }
+
+  private static String unordered(String path) {
+    return path
+        + " has an order that a restarted replica does not share, so replicas differ if apply()"
+        + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as sorted";
   }
 
   private static NodeWarning unsafe(String hazard) {
