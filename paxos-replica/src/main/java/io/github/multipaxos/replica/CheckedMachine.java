@@ -51,6 +51,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private final MachineTypes<S, C, R> types;
   private final AtomicReference<@Nullable String> problem;
   private final List<Event> events = new ArrayList<>();
+  private final Escapes escapes = new Escapes();
   private final Map<Object, Integer> stepsByKind = new HashMap<>();
   private @Nullable ServedMachine<S, C, R> twin;
   private long stepsLeft;
@@ -131,7 +132,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     if (before != null) {
       difference(before)
           .ifPresent(it -> report("a query has changed the state: " + it + ". Use a command"));
-      Escapes.find(result, machine().state()).ifPresent(it -> report("after a query, " + it));
+      escapes.onResult(result, machine().state());
     }
     if (problem.get() != null) {
       throw refusal();
@@ -154,11 +155,11 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       stepsLeft--;
       events.clear();
       reply = onOwn.get();
-      Object first = reply;
       List<Event> published = List.copyOf(events);
       StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE)
-          .or(() -> Escapes.find(first, machine().state()))
+          .or(escapes::changed)
           .ifPresent(it -> report("after " + step + ", " + it));
+      escapes.onResult(reply, machine().state());
       if (reply instanceof RefusedException) {
         difference(other)
             .or(() -> published.stream().findFirst().map(it -> "it has published " + it.key))
@@ -170,6 +171,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       }
       events.clear();
       Object second = onTwin.apply(other);
+      Object first = reply;
       difference(other)
           .or(() -> differenceOfReplies(first, second))
           .or(() -> events.equals(published) ? Optional.empty() : Optional.of("the events differ"))

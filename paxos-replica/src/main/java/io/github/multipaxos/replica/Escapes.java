@@ -15,58 +15,88 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a collection of the live state in a class of the application, which a replica cannot copy.
- * It looks at all of the state, so it serves only tests.
+ * Finds a collection of the state that changes after a result has taken it along, in a class that a
+ * replica cannot copy. It looks at all of the state, so it serves only tests.
  */
 final class Escapes {
+
+  /** A class of the application may refer to anything, such as a lazy collection. */
+  private static final int MAX_RESULT_PARTS = 10_000;
 
   /** A value, and the field of a class that is no record through which it was reached. */
   private record Part(@Nullable Object value, @Nullable Field holder) {}
 
-  private Escapes() {}
+  /** Where a collection has left, and what it had then. */
+  private record Escape(Field holder, List<Object> content) {}
 
-  /** Names the field of a result that holds a changing collection of the state, or its view. */
-  static Optional<String> find(@Nullable Object result, Object state) {
-    List<Part> held = partsOf(result).stream().filter(it -> it.holder != null).toList();
+  private final IdentityHashMap<Object, Escape> escaped = new IdentityHashMap<>();
+
+  /** Notes the collections of the state, and their views, that a result holds. */
+  void onResult(@Nullable Object result, Object state) {
+    List<Part> held = partsOf(result, true).stream().filter(it -> it.holder != null).toList();
     if (held.isEmpty()) {
-      return Optional.empty();
+      return;
     }
     Set<Object> live = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Part part : partsOf(state)) {
-      // Of the JDK's collections, those that can be cloned can be changed.
-      if (part.holder == null && part.value instanceof Cloneable) {
-        if (part.value instanceof Map<?, ?> map) {
-          Collections.addAll(live, map, map.keySet(), map.values(), map.entrySet());
-        } else if (part.value instanceof Collection) {
-          live.add(part.value);
-        }
+    for (Part part : partsOf(state, false)) {
+      if (part.value instanceof Map<?, ?> map) {
+        Collections.addAll(live, map, map.keySet(), map.values(), map.entrySet());
+      } else if (part.value instanceof Collection) {
+        live.add(part.value);
       }
     }
-    return held.stream()
-        .filter(it -> live.contains(it.value))
-        .flatMap(it -> Optional.ofNullable(it.holder).stream())
-        .findFirst()
+    escaped.keySet().retainAll(live); // one that was replaced changes no more
+    for (Part part : held) {
+      if (part.value != null && part.holder != null && live.contains(part.value)) {
+        escaped.putIfAbsent(part.value, new Escape(part.holder, contentOf(part.value)));
+      }
+    }
+  }
+
+  /** Describes one of those that has changed since. */
+  Optional<String> changed() {
+    return escaped.entrySet().stream()
+        .filter(it -> !contentOf(it.getKey()).equals(it.getValue().content))
+        .map(it -> it.getValue().holder)
         .map(
             it ->
                 it.getDeclaringClass().getName()
                     + "."
                     + it.getName()
-                    + " hands a collection of the live state to another thread. Return a record,"
-                    + " which is copied, or give the class a copy");
+                    + " of an earlier result has changed, because it is a collection of the live"
+                    + " state. Return a record, which is copied, or give the class a copy")
+        .findFirst();
   }
 
-  private static List<Part> partsOf(@Nullable Object root) {
+  private static List<Object> contentOf(Object collection) {
+    List<Object> content = new ArrayList<>(elementsOf(collection));
+    if (collection instanceof Map<?, ?> map) {
+      content.addAll(map.keySet());
+    }
+    return content;
+  }
+
+  private static List<Part> partsOf(@Nullable Object root, boolean isResult) {
     List<Part> parts = new ArrayList<>();
     Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Deque<Part> open = new ArrayDeque<>(List.of(new Part(root, null)));
+    int room = isResult ? MAX_RESULT_PARTS : Integer.MAX_VALUE;
     for (Part next = open.poll(); next != null; next = open.poll()) {
       Object value = next.value;
       if (value != null && seen.add(value)) {
         parts.add(next);
-        for (Object element : elementsOf(value)) {
-          open.add(new Part(element, next.holder));
+        Field holder = next.holder;
+        try {
+          elementsOf(value).stream()
+              .limit(Math.max(0, room - parts.size() - open.size()))
+              .forEach(it -> open.add(new Part(it, holder)));
+        } catch (RuntimeException e) {
+          // It is no part of the state: another thread changes it, or it cannot be iterated.
         }
-        addFields(value, next.holder, open);
+        // In the state, a class with a converter is one value.
+        if (parts.size() < room && (isResult || value instanceof Record)) {
+          addFields(value, holder, open);
+        }
       }
     }
     return parts;

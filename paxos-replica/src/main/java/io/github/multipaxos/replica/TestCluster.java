@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Each replica applies every command twice, the second time to a new state machine that was
  * restored from a snapshot, and compares the states, results and events. That finds a clock, a
  * random number, a field outside the state, a hash collection, a change in a query or before a
- * refusal, a value that cannot be encoded, and a collection of the state in a result that is not
- * copied. The command and all later operations then fail with a {@code RefusedException} whose code
- * is {@link #CHECK_FAILED}, and {@link #close} throws too. The checks take time in proportion to
- * the state.
+ * refusal, a value that cannot be encoded, and a collection of the state that changes inside an
+ * earlier result, unless it is wrapped or in an array. The command and all later operations then
+ * fail with a {@code RefusedException} whose code is {@link #CHECK_FAILED}, and {@link #close}
+ * throws too. The checks take time in proportion to the state.
  *
  * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
  * cluster. Its replicas may be used by any thread.

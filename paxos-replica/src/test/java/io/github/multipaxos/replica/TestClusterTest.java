@@ -8,6 +8,7 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -161,7 +162,7 @@ class TestClusterTest {
         it -> new Report(it.values()),
         it -> new Report(it.values().keySet()),
         it -> new Report(it),
-        it -> List.of(new Report(Optional.of(it.sorted()))));
+        it -> List.of(new Report(Optional.of(it.values().values()))));
   }
 
   @ParameterizedTest
@@ -173,10 +174,36 @@ class TestClusterTest {
       assertThat(cluster.read(it -> new Report(Map.copyOf(it.values()))).join().content)
           .isEqualTo(Map.of("first", "first"));
 
-      assertThatThrownBy(() -> cluster.read(query).join())
-          .hasMessageContainingAll("Report.content hands a collection", "Return a record");
+      cluster.propose("second").join();
+      cluster.read(query).join();
+      cluster.propose("second").join(); // changes nothing
+
+      assertThatThrownBy(() -> cluster.propose("third").join())
+          .hasMessageContainingAll("Report.content of an earlier result", "Return a record");
     } finally {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void passesClassesWithCollectionsThatCannotBeListed() {
+    List<Integer> broken =
+        new AbstractList<>() {
+          @Override
+          public Integer get(int index) {
+            throw new UnsupportedOperationException();
+          }
+
+          @Override
+          public int size() {
+            return 1;
+          }
+        };
+    try (var cluster = TestCluster.start(Careless::new)) {
+      cluster.read(it -> new Report(broken)).join();
+      cluster.read(it -> new Report(Collections.nCopies(Integer.MAX_VALUE, 1))).join();
+
+      assertThat(cluster.propose("first").join()).isEqualTo(1);
     }
   }
 

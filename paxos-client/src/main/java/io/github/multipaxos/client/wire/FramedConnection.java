@@ -155,7 +155,9 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     } catch (IOException | RuntimeException | Error e) { // no later frame may follow a gap
       channel.pipeline().fireExceptionCaught(e);
       var unused = channel.close();
-      promise.tryFailure(e);
+      if (!promise.isVoid()) { // that would report it again
+        promise.tryFailure(e);
+      }
     }
   }
 
