@@ -101,6 +101,7 @@ public final class CborState<S> {
    * for an {@link #unordered} collection.
    *
    * @param unordered gets the path of the first one, if there is any
+   * @since 0.1.0
    */
   public long size(S state, Consumer<String> unordered) {
     return StateWalk.size(snapshots.stored(), state, path -> unordered.accept(name + path));
