@@ -66,7 +66,7 @@ public final class NodeWarning {
 
   /**
    * The state has a part that a restarted replica would have in another way, such as the order of a
-   * hash map.
+   * hash map; or the only replica has replayed its log to another state.
    *
    * @since 0.1.0
    */

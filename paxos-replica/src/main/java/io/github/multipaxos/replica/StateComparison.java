@@ -73,6 +73,7 @@ final class StateComparison<S> {
   }
 
   static <S> long digestIfSmall(CborState<S> type, S state) {
+    AwaitedDigest.declarePortable();
     try {
       return type.size(state, SMALL_ENTRIES + 1) > SMALL_ENTRIES ? LARGE : type.digest(state);
     } catch (IllegalArgumentException e) {

@@ -271,6 +271,46 @@ class ReplicaTest {
         .contains("the replay of the log gives another state");
   }
 
+  private void restartAloneWith(IntFunction<Shop> release) {
+    cluster.found(1);
+    propose(new Sell("salt"));
+    clock.advance(Duration.ofSeconds(5));
+    cluster.stop(1);
+    machines = release;
+    cluster.start(1);
+    clock.advance(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void aSoleReplicaStopsIfItsReplayGivesAnotherState() {
+    restartAloneWith(id -> new Forgetful());
+
+    assertThat(cluster.node(1).status().failure().orElseThrow())
+        .contains("the replay of the log gives another state");
+  }
+
+  @Test
+  void aSoleReplicaWhoseOwnDigestChangesWarnsAndGoesOn() {
+    class Salted extends Shop {
+      private final long salt;
+
+      Salted(long salt) {
+        this.salt = salt;
+      }
+
+      @Override
+      public long digest() {
+        return salt;
+      }
+    }
+    machines = id -> new Salted(71);
+    restartAloneWith(id -> new Salted(72));
+
+    assertThat(propose(new Deliver("pear", 1)).count()).isEqualTo(1);
+    assertThat(cluster.node(1).details().warnings())
+        .anyMatch(it -> it.message().contains("the replay of the log gives another state"));
+  }
+
   private StateHash storedHash(int id) {
     return MemoryLog.threaded(cluster.disk(id))
         .facts()

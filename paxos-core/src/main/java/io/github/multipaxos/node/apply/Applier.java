@@ -580,7 +580,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     StateHash hash = state.hashed(isWanted).orElse(null);
     if (hash != null) {
       if (hash.slot() == replayCheck.slot()) {
-        replayCheck.check(hash, state.configuration().membership().leaders().size() > 1);
+        boolean hasPeers = state.configuration().membership().leaders().size() > 1;
+        replayCheck.check(hash, hasPeers || state.isDigestPortable());
       }
       inbox.accept(new Event.StateHashed(hash));
     }

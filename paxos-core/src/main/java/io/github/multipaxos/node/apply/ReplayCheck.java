@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.apply;
 
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -27,7 +28,7 @@ public final class ReplayCheck {
   private StateHash stored; // used by the protocol thread only
 
   /** This process may be the wrong application, so its hashes must not replace the stored one. */
-  private volatile boolean isContradicted;
+  private volatile @Nullable String contradiction;
 
   ReplayCheck(@Nullable LocalFacts facts) {
     this.facts = facts;
@@ -55,7 +56,7 @@ public final class ReplayCheck {
   public boolean remember(StateHash agreed) {
     boolean isNew = agreed.slot() >= stored.slot() && !agreed.equals(stored);
     boolean showsState = HashPart.DIGEST.isIn(agreed) || HashPart.RESULTS.isIn(agreed);
-    if (facts == null || !isNew || !showsState || isContradicted) {
+    if (facts == null || !isNew || !showsState || contradiction != null) {
       return false;
     }
     stored = agreed;
@@ -75,10 +76,10 @@ public final class ReplayCheck {
   /**
    * Checks a hash of this node.
    *
-   * @param hasPeers false if no other replica could have shown whether the hash is the same in
-   *     every process, so that a difference proves nothing
+   * @param isProof false if nothing has shown that the hash is the same in every process, as
+   *     another replica would
    */
-  void check(StateHash own, boolean hasPeers) throws StateMachineFailure {
+  void check(StateHash own, boolean isProof) throws StateMachineFailure {
     Set<HashPart> differing = HashPart.differing(own, expected);
     if (HashPart.DIGEST.isComparable(own, expected)) {
       differing.remove(HashPart.RESULTS);
@@ -86,20 +87,26 @@ public final class ReplayCheck {
     if (differing.isEmpty() || differing.contains(HashPart.COMMANDS)) { // an accepted skip
       return;
     }
-    isContradicted = true;
     String problem =
         "the replay of the log gives another state: at slot "
             + own.slot()
             + " it differs from what the cluster had, so acknowledged commands have another effect now."
             + " Go back to"
             + " the previous release: an existing command may change only from a new command"
-            + " version on. If only digest() or the form of results has changed, raise"
+            + " version on, and the initial state never. If only digest() or the form of results has changed, raise"
             + " digestVersion(). If the release is the same, apply() or restore() is not deterministic."
             + " To accept the new state, delete the file fact-agreed in the data"
             + " directory of every member";
-    if (hasPeers) {
+    contradiction = "unless the digest or the results differ between processes, " + problem;
+    if (isProof) {
       throw new StateMachineFailure(problem, null);
     }
-    LOG.warn("unless the digest or the results differ between processes, {}", problem);
+    LOG.warn("{}", contradiction);
+  }
+
+  /** Returns the warning of a node that goes on with another state. Called by any thread. */
+  public Optional<NodeWarning> warning() {
+    return Optional.ofNullable(contradiction)
+        .map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it));
   }
 }

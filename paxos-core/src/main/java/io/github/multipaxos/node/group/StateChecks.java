@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Has a state that rests compared with those of the other replicas, stores their hash, and reports
@@ -52,7 +53,13 @@ final class StateChecks {
   }
 
   /** Called by any thread. */
-  Optional<NodeWarning> warning(boolean isDigestSampled) {
+  List<NodeWarning> warnings(boolean isDigestSampled) {
+    return Stream.concat(
+            applier.replayCheck().warning().stream(), uncompared(isDigestSampled).stream())
+        .toList();
+  }
+
+  private Optional<NodeWarning> uncompared(boolean isDigestSampled) {
     List<HashPart> parts =
         uncompared.stream().filter(it -> it != HashPart.DIGEST || !isDigestSampled).toList();
     if (parts.isEmpty()) {

@@ -6,16 +6,26 @@ import java.util.function.LongSupplier;
 
 /**
  * Tells a state machine that hashes only samples of its state which one the replay of the log is
- * checked against (rule L10). It belongs to the thread, because wrappers are between the two.
+ * checked against, and learns whether its digest can be trusted for that (rule L10). It belongs to
+ * the thread, because wrappers are between the two.
  */
 public final class AwaitedDigest {
 
-  private static final ThreadLocal<StateHash> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<AwaitedDigest> CURRENT = new ThreadLocal<>();
 
-  private AwaitedDigest() {}
+  private final StateHash agreed;
+  private boolean isPortable;
 
-  static long during(StateHash agreed, LongSupplier digest) {
-    CURRENT.set(agreed);
+  AwaitedDigest(StateHash agreed) {
+    this.agreed = agreed;
+  }
+
+  /** Returns the digest of a slot. */
+  long at(long slot, LongSupplier digest) {
+    if (slot > agreed.slot()) {
+      return digest.getAsLong();
+    }
+    CURRENT.set(this);
     try {
       return digest.getAsLong();
     } finally {
@@ -23,14 +33,26 @@ public final class AwaitedDigest {
     }
   }
 
+  /** Tells the node that calls {@code digest()} that equal states have it in every process. */
+  public static void declarePortable() {
+    AwaitedDigest awaited = CURRENT.get();
+    if (awaited != null) {
+      awaited.isPortable = true;
+    }
+  }
+
+  boolean isPortable() {
+    return isPortable;
+  }
+
   /** Returns whether the node that calls {@code digest()} needs the one with this version. */
   public static boolean has(int digestVersion) {
-    StateHash agreed = CURRENT.get();
-    return agreed != null
+    AwaitedDigest awaited = CURRENT.get();
+    return awaited != null
         && HashPart.DIGEST.isComparable(
-            agreed,
+            awaited.agreed,
             HashPart.DIGEST.addTo(
-                StateHashes.ofCommands(agreed.slot(), 0, 0),
+                StateHashes.ofCommands(awaited.agreed.slot(), 0, 0),
                 StateHashes.basisOfSample(digestVersion),
                 0));
   }

@@ -67,7 +67,7 @@ public final class ReplicatedState<C, R> {
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
-  private StateHash awaited = StateHash.NONE;
+  private AwaitedDigest awaited = new AwaitedDigest(StateHash.NONE);
   private long secondBefore;
   private boolean isNewSecond;
   private @Nullable OpenSlot unfinished;
@@ -473,13 +473,16 @@ public final class ReplicatedState<C, R> {
 
   /** Sets the hash that the replay of the log is checked against. */
   public void awaitHash(StateHash agreed) {
-    awaited = agreed;
+    awaited = new AwaitedDigest(agreed);
+  }
+
+  /** Returns whether the digest during the replay is known to be the same in every process. */
+  public boolean isDigestPortable() {
+    return awaited.isPortable();
   }
 
   private long digest() {
-    return slot <= awaited.slot()
-        ? AwaitedDigest.during(awaited, machine::digest)
-        : machine.digest();
+    return awaited.at(slot, machine::digest);
   }
 
   /** Returns whether replicas often lack each other's digests. Called by any thread. */

@@ -21,7 +21,8 @@ class AwaitedDigestTest {
 
     assertThat(IntStream.range(0, count).mapToLong(it -> sample(it).basis()).distinct().count())
         .isEqualTo(count);
-    assertThat(AwaitedDigest.during(sample(7), () -> AwaitedDigest.has(7) ? 1 : 0)).isEqualTo(1);
-    assertThat(AwaitedDigest.during(sample(7), () -> AwaitedDigest.has(8) ? 1 : 0)).isZero();
+    AwaitedDigest awaited = new AwaitedDigest(sample(7));
+    assertThat(awaited.at(0, () -> AwaitedDigest.has(7) ? 1 : 0)).isEqualTo(1);
+    assertThat(awaited.at(0, () -> AwaitedDigest.has(8) ? 1 : 0)).isZero();
   }
 }
