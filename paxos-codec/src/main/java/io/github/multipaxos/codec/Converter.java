@@ -2,6 +2,8 @@ package io.github.multipaxos.codec;
 
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a type that {@link CborCodec} does not support as one that it supports:
@@ -72,6 +74,11 @@ public final class Converter<T> {
 
   Class<?> storedType() {
     return storedType;
+  }
+
+  /** Returns a value as a restored state would have it, given a way to copy its stored form. */
+  @Nullable Object copy(Object value, UnaryOperator<Object> copyStored) {
+    return fromStored.apply(copyStored.apply(toStored.apply(value)));
   }
 
   /** Returns the stored form of the converted type, given that of {@link #storedType}. */

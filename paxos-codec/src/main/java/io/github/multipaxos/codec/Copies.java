@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -43,7 +44,7 @@ final class Copies {
   private static final int MAX_DEPTH = 3 * CborCodec.MAX_DEPTH;
   private static final Copier SAME = (value, depth) -> value;
 
-  private final List<Class<?>> converted = new ArrayList<>();
+  private final List<Converter<?>> converters;
   private final Map<Class<?>, Copier> copiers = new ConcurrentHashMap<>();
 
   /** Copies the values of one class. */
@@ -52,7 +53,7 @@ final class Copies {
   }
 
   Copies(Converter<?>[] converters) {
-    Arrays.stream(converters).forEach(it -> converted.add(it.type()));
+    this.converters = List.of(converters);
   }
 
   @Nullable Object of(@Nullable Object value, int depth) {
@@ -79,10 +80,13 @@ final class Copies {
 
   private Copier copier(Class<?> type) {
     ScalarType<?> scalar = ScalarTypes.of(type);
+    Converter<?> converter = converterOf(type);
     if (isImmutable(type, new HashSet<>())) {
       return SAME;
     } else if (scalar != null) {
       return (value, depth) -> scalar.copyOf(value);
+    } else if (converter != null) {
+      return (value, depth) -> converted(value, converter, depth);
     } else if (type.isRecord()) {
       return recordCopier(type);
     } else if (type.isArray()) {
@@ -113,10 +117,33 @@ final class Copies {
     return SAME;
   }
 
+  /** The collections of the JDK have a better copy, which fits every type of element. */
+  private @Nullable Converter<?> converterOf(Class<?> type) {
+    boolean isCollection =
+        Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
+    return isCollection && type.getClassLoader() == null
+        ? null
+        : converters.stream()
+            .filter(it -> it.type().isAssignableFrom(type))
+            .max(Comparator.comparing(it -> it.type() == type))
+            .orElse(null);
+  }
+
+  private Object converted(Object value, Converter<?> converter, int depth) {
+    try {
+      Object copy = converter.copy(value, stored -> Objects.requireNonNull(of(stored, depth)));
+      return copy != null && value.getClass().isInstance(copy) ? copy : value;
+    } catch (RuntimeException e) {
+      return value; // so no state has it; a result that cannot be encoded must not stop the node
+    }
+  }
+
   private static boolean isLazy(Class<?> type) {
     return Stream.of(BaseStream.class, Iterator.class, Spliterator.class, Enumeration.class)
             .anyMatch(it -> it.isAssignableFrom(type))
         || type.getName().startsWith("kotlin.sequences.")
+        || Stream.of(type.getInterfaces())
+            .anyMatch(it -> it.getName().startsWith("kotlin.sequences."))
         || ((type.isSynthetic() || type.isAnonymousClass())
             && (Iterable.class.isAssignableFrom(type) || Supplier.class.isAssignableFrom(type)));
   }
@@ -124,10 +151,16 @@ final class Copies {
   /** Returns whether the declarations alone show that no value of a class needs a copy. */
   private boolean isImmutable(Class<?> type, Set<Class<?>> seen) {
     ScalarType<?> scalar = ScalarTypes.of(type);
-    if (!seen.add(type)
-        || Enum.class.isAssignableFrom(type)
-        || converted.stream().anyMatch(it -> it.isAssignableFrom(type))) {
+    if (!seen.add(type) || Enum.class.isAssignableFrom(type)) {
       return true;
+    } else if (scalar == null && converterOf(type) != null) {
+      return Modifier.isFinal(type.getModifiers())
+          && !type.isArray()
+          && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+              .flatMap(it -> Stream.of(it.getDeclaredFields()))
+              .filter(it -> !Modifier.isStatic(it.getModifiers()))
+              .allMatch(
+                  it -> Modifier.isFinal(it.getModifiers()) && isImmutable(it.getType(), seen));
     } else if (type.isRecord()) {
       return Arrays.stream(type.getRecordComponents())
           .allMatch(it -> isImmutable(it.getType(), seen));
@@ -232,14 +265,22 @@ final class Copies {
   /** Returns an empty collection that a variable of the original's class accepts. */
   private static Object ofClass(Object original, Object usual) throws ReflectiveOperationException {
     Class<?> type = original.getClass();
-    if (type.isInstance(usual) || !Modifier.isPublic(type.getModifiers())) {
+    // Unlike a view or another wrapper, a subclass of ArrayList or the like is cloneable.
+    boolean isSubclass =
+        original instanceof Cloneable && type.getClassLoader() != null && !type.isAnonymousClass();
+    if (type.isInstance(usual) || !(isSubclass || Modifier.isPublic(type.getModifiers()))) {
       return usual; // no variable has the class of a view
     }
     Comparator<?> comparator = KeyOrder.comparator(usual);
     try {
-      return comparator == null
-          ? type.getConstructor().newInstance()
-          : type.getConstructor(Comparator.class).newInstance(comparator);
+      Constructor<?> constructor =
+          comparator == null
+              ? type.getDeclaredConstructor()
+              : type.getDeclaredConstructor(Comparator.class);
+      if (isSubclass) {
+        var unused = constructor.trySetAccessible();
+      }
+      return comparator == null ? constructor.newInstance() : constructor.newInstance(comparator);
     } catch (NoSuchMethodException | IllegalAccessException e) {
       return usual;
     }

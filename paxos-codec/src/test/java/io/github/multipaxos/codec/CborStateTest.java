@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -212,6 +213,52 @@ class CborStateTest {
     }
   }
 
+  private static final class Names extends ArrayList<String> {
+    private static final long serialVersionUID = 1;
+  }
+
+  private static final class Team {
+    final List<String> names;
+
+    Team(List<String> names) {
+      this.names = names;
+    }
+  }
+
+  private static final class Cents {
+    final long amount;
+
+    Cents(long amount) {
+      this.amount = amount;
+    }
+  }
+
+  record StoredTeam(List<String> names) {}
+
+  record Club(Team team, Cents fee) {}
+
+  @Test
+  void copiesThroughAConverterWhatCanChange() {
+    CborState<Club> clubs =
+        CborState.of(
+            Club.class,
+            Converter.of(
+                Team.class,
+                StoredTeam.class,
+                it -> new StoredTeam(Objects.requireNonNull(it.names)),
+                it -> new Team(it.names())),
+            Converter.of(Cents.class, Long.class, it -> it.amount, Cents::new));
+    Club live = new Club(new Team(new ArrayList<>(List.of("ann"))), new Cents(5));
+    Team refused = new Team(null);
+
+    Club copy = clubs.detach(live);
+    live.team().names.clear();
+
+    assertThat(copy.team().names).containsExactly("ann");
+    assertThat(copy.fee()).isSameAs(live.fee());
+    assertThat(clubs.detach(refused)).isSameAs(refused);
+  }
+
   @Test
   void detachesViewsAndWhatRecordsContain() {
     Bank bank = bank("z", "a");
@@ -255,6 +302,7 @@ class CborStateTest {
             new LinkedList<>(List.of(2, 1)),
             new PriorityQueue<>(List.of(2, 1)),
             new Stack<String>(),
+            new Names(),
             new BitSet(),
             new Tokens())) {
       assertThat(BANKS.detach(value))
