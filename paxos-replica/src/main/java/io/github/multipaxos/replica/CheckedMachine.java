@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a {@link TestCluster}. It repeats every step on a twin that was restored
- * from a snapshot, and compares the two. Comparing with the other replicas would be too late for
- * the caller of the command, whose replica may be the first to apply it.
+ * The state machine of a {@link TestCluster}. It repeats every step on twins that were restored
+ * from a snapshot, and compares them. Comparing with the other replicas would be too late for the
+ * caller of the command, whose replica may be the first to apply it.
  *
  * @param <S> the type of the state
  * @param <C> the command type
@@ -56,6 +56,9 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private @Nullable ServedMachine<S, C, R> twin;
   private long stepsLeft;
 
+  /** Restored with each twin, but not new, like a replica that gets a snapshot from its peers. */
+  private final ServedMachine<S, C, R> used;
+
   private record Event(String key, Bytes value) {}
 
   /**
@@ -77,6 +80,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     awaitNextMillisecond();
     RecordMachine<S, C, R> second = machines.get();
     second.observe(types, this::onEvent);
+    used = new ServedMachine<>(second, types);
     types
         .state()
         .difference(initial, second.state())
@@ -90,12 +94,12 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   @Override
   Object run(C command, @Nullable SessionId session, Moment at) {
     Codec<C> codec = service().requests();
-    C copy = codec.decode(ByteBuffer.wrap(codec.encode(command)));
+    byte[] bytes = codec.encode(command);
     return check(
         command,
         command.getClass(),
         () -> super.run(command, session, at),
-        it -> it.run(copy, session, at));
+        it -> it.run(codec.decode(ByteBuffer.wrap(bytes)), session, at));
   }
 
   @Override
@@ -140,7 +144,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     return result;
   }
 
-  /** Runs a step on both machines. Returns its reply, or a refusal once there is a problem. */
+  /** Runs a step on all machines. Returns its reply, or a refusal once there is a problem. */
   private Object check(
       Object step,
       Object kind,
@@ -169,13 +173,17 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       if (stepsByKind.merge(kind, 1, Integer::sum) <= SLOW_STEPS) {
         awaitNextMillisecond();
       }
-      events.clear();
-      Object second = onTwin.apply(other);
       Object first = reply;
-      difference(other)
-          .or(() -> differenceOfReplies(first, second))
-          .or(() -> events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
-          .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
+      for (ServedMachine<S, C, R> each : List.of(other, used)) {
+        events.clear();
+        Object second = onTwin.apply(each);
+        difference(each)
+            .or(() -> differenceOfReplies(first, second))
+            .or(
+                () ->
+                    events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
+            .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
+      }
       twin(); // now, so that a state that cannot be stored is blamed on this step
     } catch (RuntimeException e) {
       report(step + " would stop the cluster, or lose its result: " + e + placeOf(e));
@@ -216,6 +224,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         snapshot().writeTo(bytes);
         fresh.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        used.restore(new ByteArrayInputStream(bytes.toByteArray()));
       } catch (IOException e) {
         throw new IllegalStateException("a snapshot cannot be restored: " + e.getMessage(), e);
       }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -22,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Each replica applies every command twice, the second time to a new state machine that was
- * restored from a snapshot, and compares the states, results and events. That finds a clock, a
- * random number, a field outside the state, a hash collection, a change in a query or before a
- * refusal, a value that cannot be encoded, and a collection of the state that changes inside an
- * earlier result, unless it is wrapped or in an array. The command and all later operations then
- * fail with a {@code RefusedException} whose code is {@link #CHECK_FAILED}, and {@link #close}
- * throws too. The checks take time in proportion to the state.
+ * <p>Each replica applies every command again to a new and to a used state machine, both restored
+ * from a snapshot, and compares the states, results and events. That finds a clock, a random
+ * number, a field outside the state, a hash collection, a change in a query or before a refusal, a
+ * value that cannot be encoded, and a collection of the state that changes inside an earlier
+ * result, unless it is wrapped or in an array. The command and all later operations then fail with
+ * a {@code RefusedException} whose code is {@link #CHECK_FAILED}, and {@link #close} throws too.
+ * The checks take time in proportion to the state.
  *
  * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
  * cluster. Its replicas may be used by any thread.
@@ -79,6 +80,11 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     nodes = new Nodes<>(machines, problem);
     try {
       nodes.found(3);
+      if (machines.get().newestCommandVersion() > first().node().commandVersion()) {
+        first().node().changeMembers(MembershipEdit::upgrade).join();
+        // A replica has the version once it has applied the change.
+        nodes.ids().forEach(id -> replica(id).millisToDeadline().join());
+      }
     } catch (RuntimeException | Error e) {
       nodes.close();
       throw e;
@@ -86,7 +92,7 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
   }
 
   /**
-   * Starts the replicas 1, 2 and 3, and waits until they are ready.
+   * Starts the replicas 1, 2 and 3 at the newest command version, and waits until they are ready.
    *
    * @param machines creates a new state machine at each call, of which there are many
    */

@@ -120,6 +120,48 @@ class TestClusterTest {
   }
 
   @Test
+  void findsAFieldThatKeepsAPartOfTheStateThroughARestore() {
+    class Caching extends Careless {
+      private Map<String, String> values;
+
+      @Override
+      public Integer apply(String command, Moment at) {
+        values = values == null ? state().values() : values;
+        values.put(command, command);
+        return 0;
+      }
+    }
+    var cluster = TestCluster.start(Caching::new);
+    try {
+      cluster.propose("first").join();
+
+      assertThatThrownBy(() -> cluster.propose("second").join())
+          .hasMessageContainingAll("after second", "a field outside the state");
+    } finally {
+      assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class);
+    }
+  }
+
+  @Test
+  void usesTheNewestCommandVersion() {
+    class Newer extends Careless {
+      @Override
+      public int newestCommandVersion() {
+        return 2;
+      }
+
+      @Override
+      public Integer apply(String command, Moment at) {
+        return at.commandVersion();
+      }
+    }
+    try (var cluster = TestCluster.start(Newer::new)) {
+      assertThat(cluster.replica(3).node().commandVersion()).isEqualTo(2);
+      assertThat(cluster.propose("first").join()).isEqualTo(2);
+    }
+  }
+
+  @Test
   void findsAChangeInAQuery() {
     var cluster = TestCluster.start(Careless::new);
     try {
