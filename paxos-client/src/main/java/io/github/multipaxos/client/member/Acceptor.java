@@ -69,7 +69,7 @@ final class Acceptor {
   private final AtomicInteger closedLanes = new AtomicInteger();
   private volatile @Nullable SSLContext context;
   private volatile @Nullable Channel listener;
-  private volatile int port;
+  volatile int port;
 
   /** The connections of one event loop, which alone uses them. */
   final class Lane {

@@ -2,6 +2,7 @@ package io.github.multipaxos.client.member;
 
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Parser;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
@@ -58,6 +59,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
   private @Nullable String principal;
   private @Nullable Door door; // set with the principal
   private @Nullable Served served;
+  private @Nullable NodeStatus atHello; // while the client waits for a beat
   private Wire.Cluster cluster = Wire.Cluster.getDefaultInstance();
 
   private record Served(Requests<?, ?> requests, Watches<?> watches) {}
@@ -166,6 +168,8 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     Pulse.Beat beat = chosen.pulse.fresh();
     if (beat != null) {
       onBeat(beat);
+    } else {
+      atHello = chosen.pulse.status();
     }
   }
 
@@ -193,8 +197,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
       return;
     }
     if (served == null) {
-      welcome(known, beat);
-      pingedNanos = beat.nanos();
+      welcome(known, beat, Objects.requireNonNull(door).pulse.status().appliedSlot());
     } else {
       if (!beat.cluster().equals(cluster)) {
         output.send(Wire.ToClient.newBuilder().setCluster(beat.cluster()).build());
@@ -203,11 +206,24 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
         pingedNanos = beat.nanos();
         output.send(PING);
       }
+      cluster = beat.cluster();
     }
-    cluster = beat.cluster();
   }
 
-  private void welcome(String known, Pulse.Beat beat) {
+  private void onNoBeat(String known, Pulse pulse) {
+    NodeStatus now = pulse.status();
+    Pulse.Beat beat = atHello == null ? null : pulse.ofBusyLeader(atHello, now, server.port);
+    if (beat == null) {
+      dismiss(pulse.whyNot());
+    } else { // no ping follows, so the client renews its session and soon looks on
+      welcome(known, beat, now.knownSlot());
+    }
+  }
+
+  private void welcome(String known, Pulse.Beat beat, long slot) {
+    atHello = null;
+    cluster = beat.cluster();
+    pingedNanos = beat.nanos();
     Door own = Objects.requireNonNull(door);
     Limits limits = server.limits;
     Rate rate = new Rate(limits.perSecond(), System.nanoTime());
@@ -222,7 +238,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
                     .setVersion(Protocol.VERSION)
                     .setNode(beat.node())
                     .setCluster(beat.cluster())
-                    .setSlot(own.pulse.appliedSlot())
+                    .setSlot(slot)
                     .setGroup(own.group.equals(Protocol.MAIN_GROUP) ? "" : own.group)
                     .setMaxPayloadBytes(limits.payloadBytes())
                     .setMaxRequests(limits.requestsEach())
@@ -254,7 +270,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
       }
     } else if (served == null) {
       if (quietNanos > QUORUM_WAIT_NANOS) {
-        dismiss(Objects.requireNonNull(door).pulse.whyNot());
+        onNoBeat(principal, Objects.requireNonNull(door).pulse);
       }
     } else if (Math.max(quietNanos, nowNanos - writableNanos) > server.limits.idle().toNanos()) {
       dismiss(late("the client has sent or read nothing for ", server.limits.idle()));

@@ -13,6 +13,7 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -76,8 +77,25 @@ final class Pulse {
     return beat != null && System.nanoTime() - beat.nanos() < FRESH_NANOS ? beat : null;
   }
 
-  long appliedSlot() {
-    return node.status().appliedSlot();
+  NodeStatus status() {
+    return node.status();
+  }
+
+  /**
+   * Returns a beat without a read, if the member has led and chosen slots between two statuses, and
+   * is only behind with applying them. All members may be, while the clock of the sessions runs on,
+   * so keep-alives need a way into the log. The beat names no leader, or clients would come from
+   * members that can answer.
+   */
+  @Nullable Beat ofBusyLeader(NodeStatus before, NodeStatus now, int port) {
+    boolean isBusy =
+        before.role() == Role.LEADER
+            && now.role() == Role.LEADER
+            && now.ballot().equals(before.ballot())
+            && now.chosenSlot() > before.chosenSlot()
+            && now.appliedSlot() < before.chosenSlot();
+    Wire.Cluster cluster = cluster(now, port).toBuilder().clearLeader().build();
+    return isBusy ? new Beat(now.identity().node().value(), cluster, System.nanoTime()) : null;
   }
 
   /** Leaves out why the node has failed, because that may show the command of another client. */

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientCodes;
+import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.ClientServer;
@@ -87,6 +89,30 @@ class FailoverTest {
     }
     assertThat(distinct).hasSize(6000);
     assertThat(get(client.query("get")).value()).isEqualTo("6000");
+  }
+
+  @Test
+  @Tag("full")
+  void keepsItsSessionWhileAllMembersAreBehindWithApplying() throws Exception {
+    site.config = PaxosConfig.builder().applyApart(true).build(); // or nothing would be chosen
+    var member = site.single();
+    ClientServer server = site.serve(member);
+    var options = ClientOptions.defaults().withTtl(Duration.ofSeconds(8));
+    var client = site.own(Site.to(server.port()).options(options).start());
+    get(client.exec("add", Site.LONG));
+    var session = client.session();
+    var local = site.own(member.client(options.withTtl(Duration.ofMinutes(5))));
+    get(local.exec("add", Site.LONG));
+
+    var unused = local.exec("block", Site.LONG);
+    long end = System.nanoTime() + Duration.ofSeconds(12).toNanos();
+    while (System.nanoTime() < end) { // these slots move the clock of the sessions
+      unused = site.own(member.client(options)).exec("other");
+      Thread.sleep(200);
+    }
+    site.unblocked.complete(true);
+
+    assertThat(get(session.exec("add", Site.LONG)).value()).isEqualTo("3");
   }
 
   @Test

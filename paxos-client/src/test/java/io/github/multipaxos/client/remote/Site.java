@@ -3,6 +3,7 @@ package io.github.multipaxos.client.remote;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
@@ -31,6 +32,7 @@ final class Site extends ClusterFixture<Endpoint<String, String, String>> {
   static final Duration LONG = Duration.ofSeconds(30);
 
   Service<String, String, String> service = Tally.SERVICE;
+  PaxosConfig config = CONFIG;
   long feedBytes = 64 << 20;
   final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
   IntFunction<ServiceMachine<String, String, String>> machines =
@@ -39,7 +41,7 @@ final class Site extends ClusterFixture<Endpoint<String, String, String>> {
   @Override
   protected Endpoint<String, String, String> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return Endpoint.start(service, machines.apply(id), place);
+    return Endpoint.start(service, machines.apply(id), place.andThen(it -> it.config(config)));
   }
 
   @Override
