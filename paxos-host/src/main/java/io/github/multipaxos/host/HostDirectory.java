@@ -109,7 +109,8 @@ final class HostDirectory implements Closeable {
         || !owner.cluster().equals(options.clusterOf(group))) {
       throw new IOException(
           ("%s belongs to host %d of cluster %s, not to host %d of cluster %s; check the id, the"
-                  + " cluster and the data directory. A group that was restored under another name"
+                  + " cluster (by default the name() of a RecordMachine) and the data directory."
+                  + " A group that was restored under another name"
                   + " needs the setting groups.%s.cluster")
               .formatted(
                   options.directoryOf(group),

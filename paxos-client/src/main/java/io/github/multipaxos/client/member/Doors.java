@@ -31,7 +31,7 @@ record Doors(List<Door> all) {
               + hello.getService()
               + "'; check the addresses"
               + (all.size() == 1 ? "" : " and the group")
-              + " of the client");
+              + " of the client, or serve that too with ClientServer.Builder.add");
     }
     return door;
   }
@@ -56,7 +56,7 @@ record Doors(List<Door> all) {
     throw noGroup(
         "the server has no group '"
             + group
-            + "' on its client port; add it there, or give the client one of its groups",
+            + "' on its client port; add it there with ClientServer.Builder.add, or give the client one of its groups",
         all);
   }
 
