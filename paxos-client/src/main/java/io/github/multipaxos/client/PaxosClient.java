@@ -30,7 +30,8 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
 
   /**
    * Applies a command exactly once: the client retries it until the timeout, on any member, but
-   * never in another session. Commands that are in flight together may be applied in any order.
+   * never in another session. Commands that are in flight together may be applied in any order. The
+   * command is encoded on the calling thread, so later changes of it have no effect.
    *
    * <p>The future fails with a {@link RejectedException} or a {@link RefusedException} if the
    * command was certainly not applied, and with an {@link OutcomeUnknownException} if it may have

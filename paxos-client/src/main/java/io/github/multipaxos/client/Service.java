@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * What the members and the clients of a state machine agree on: its name and its codecs. Immutable.
  *
- * @param <C> the type of commands and queries; immutable, because a retry encodes it again
+ * @param <C> the type of commands and queries
  * @param <R> the result type
  * @param <E> the event type
  */

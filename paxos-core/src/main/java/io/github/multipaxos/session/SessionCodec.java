@@ -1,6 +1,7 @@
 package io.github.multipaxos.session;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionCommand.Close;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionCommand.KeepAlive;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes session commands: one byte for the version of the format, one byte for the kind of
@@ -38,22 +40,26 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
 
   @Override
   public byte[] encode(SessionCommand<C> command) {
-    return encode(command, 0).array();
+    return encode(command, null, 0).array();
   }
 
-  /** Encodes a command behind so many bytes, which the caller fills in. */
-  ByteBuffer encode(SessionCommand<C> command, int offset) {
+  /**
+   * Encodes a command behind so many bytes, which the caller fills in.
+   *
+   * @param encoded the application's command of an {@code Exec}, if that is encoded already
+   */
+  ByteBuffer encode(SessionCommand<C> command, @Nullable Bytes encoded, int offset) {
     if (command instanceof Plain<C> plain) {
       byte[] inner = commands.encode(plain.command());
       return begin(offset, PLAIN, inner.length).put(inner);
     } else if (command instanceof Open<C> open) {
       return begin(offset, OPEN, Long.BYTES).putLong(open.ttlMillis());
     } else if (command instanceof Exec<C> exec) {
-      byte[] inner = commands.encode(exec.command());
-      return put(exec.session(), begin(offset, EXEC, ID_BYTES + 2 * Long.BYTES + inner.length))
-          .putLong(exec.sequence())
-          .putLong(exec.acknowledgedThrough())
-          .put(inner);
+      Bytes inner = encoded != null ? encoded : Bytes.wrap(commands.encode(exec.command()));
+      ByteBuffer out =
+          put(exec.session(), begin(offset, EXEC, ID_BYTES + 2 * Long.BYTES + inner.size()));
+      inner.copyTo(out.putLong(exec.sequence()).putLong(exec.acknowledgedThrough()));
+      return out;
     } else if (command instanceof KeepAlive<C> keepAlive) {
       return put(keepAlive.session(), begin(offset, KEEP_ALIVE, ID_BYTES));
     }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.session;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.model.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,15 @@ public final class SessionRequest<C> {
   private final @Nullable SessionCommand<C> command;
   private final boolean isWide;
 
+  private final @Nullable Bytes encoded;
+
   private SessionRequest(long key, @Nullable SessionCommand<C> command, boolean isWide) {
+    this(key, command, isWide, null);
+  }
+
+  private SessionRequest(
+      long key, @Nullable SessionCommand<C> command, boolean isWide, @Nullable Bytes encoded) {
+    this.encoded = encoded;
     this.isWide = isWide;
     this.key = key;
     this.command = command;
@@ -73,6 +82,25 @@ public final class SessionRequest<C> {
    */
   public boolean isWide() {
     return isWide;
+  }
+
+  /**
+   * Returns this request with the bytes that the application's codec has made of the command of an
+   * {@code Exec}. They are proposed as they are, whatever has become of that command.
+   *
+   * @since 0.1.0
+   */
+  public SessionRequest<C> withEncoded(Bytes bytes) {
+    return new SessionRequest<>(key, command, isWide, Objects.requireNonNull(bytes, "bytes"));
+  }
+
+  /**
+   * Returns what {@link #withEncoded} was given.
+   *
+   * @since 0.1.0
+   */
+  public Optional<Bytes> encoded() {
+    return Optional.ofNullable(encoded);
   }
 
   @Nullable SessionCommand<C> commandOrNull() {
@@ -130,7 +158,7 @@ public final class SessionRequest<C> {
       return new byte[] {(byte) -TICK};
     }
     return inner
-        .encode(command, 1 + Long.BYTES)
+        .encode(command, encoded, 1 + Long.BYTES)
         .put(0, (byte) (isWide ? -WIDE : -COMMAND))
         .putLong(1, key)
         .array();

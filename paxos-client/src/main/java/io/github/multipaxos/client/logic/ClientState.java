@@ -124,7 +124,7 @@ final class ClientState<C, R, E> {
     if (isClosing) {
       return CompletableFuture.failedFuture(stopped());
     }
-    Read read = new Read(level, query);
+    Read read = new Read(level, context.link().copy(query));
     Queries<R> queries =
         level.equals(Consistency.LOCAL)
             ? localQueries

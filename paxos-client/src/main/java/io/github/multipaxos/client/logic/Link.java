@@ -2,6 +2,7 @@ package io.github.multipaxos.client.logic;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Update;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way from a client to some member: single attempts, which the client repeats. No method
@@ -34,6 +36,20 @@ public interface Link<C, R, E> {
 
   /** Sets a task for whenever a member is reached after one was lost. Called before the start. */
   default void onReconnect(Runnable task) {}
+
+  /**
+   * Returns the bytes with which a command may be {@linkplain SessionRequest#withEncoded proposed}
+   * at any later time; null if the link must see the command itself then. Throws what the codec
+   * throws.
+   */
+  default @Nullable Bytes encode(C command) {
+    return null;
+  }
+
+  /** Returns a command or a query that later changes of the given one do not affect. */
+  default C copy(C request) {
+    return request;
+  }
 
   /** Proposes an Open, an Exec, a KeepAlive or a Close. */
   CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout);

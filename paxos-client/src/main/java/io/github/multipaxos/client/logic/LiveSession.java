@@ -9,6 +9,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.SessionAttempt;
@@ -89,7 +90,10 @@ final class LiveSession<C, R> {
   void open() {
     SessionCommand<C> open = new SessionCommand.Open<>(ttlNanos / MILLIS);
     Futures.when(
-        context.attempts().begin(timeout -> sendUnlessEnded(open, timeout), graceNanos).outcome(),
+        context
+            .attempts()
+            .begin(timeout -> sendUnlessEnded(open, null, timeout), graceNanos)
+            .outcome(),
         context.serial(),
         this::onOpened,
         failure ->
@@ -123,7 +127,7 @@ final class LiveSession<C, R> {
 
   private CompletableFuture<Timed<R>> send(SessionCommand<C> command, Duration timeout) {
     Stamp sent = stamp();
-    return timed(command, sent, propose(command, timeout));
+    return timed(command, sent, propose(command, null, timeout));
   }
 
   /** Follows an attempt to its end. */
@@ -157,7 +161,7 @@ final class LiveSession<C, R> {
   }
 
   private CompletableFuture<SessionResponse<R>> propose(
-      SessionCommand<C> command, Duration timeout) {
+      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
     SessionRequest<C> request =
         command instanceof SessionCommand.Exec<C> exec && isWide(exec)
             ? SessionRequest.wide(key, exec)
@@ -165,7 +169,9 @@ final class LiveSession<C, R> {
     synchronized (sending) {
       RejectedException why = otherCluster;
       return why == null
-          ? context.link().propose(request, timeout)
+          ? context
+              .link()
+              .propose(encoded == null ? request : request.withEncoded(encoded), timeout)
           : CompletableFuture.failedFuture(why);
     }
   }
@@ -182,16 +188,17 @@ final class LiveSession<C, R> {
     context.serial().execute(() -> end(why));
   }
 
-  CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
+  CompletableFuture<Timed<R>> sendUnlessEnded(
+      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
     Stamp sent = stamp();
-    return timed(command, sent, proposeUnlessEnded(command, timeout));
+    return timed(command, sent, proposeUnlessEnded(command, encoded, timeout));
   }
 
   CompletableFuture<SessionResponse<R>> proposeUnlessEnded(
-      SessionCommand<C> command, Duration timeout) {
+      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
     RuntimeException ended = end;
     return ended == null
-        ? propose(command, timeout)
+        ? propose(command, encoded, timeout)
         : CompletableFuture.failedFuture(
             noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
   }
@@ -262,7 +269,7 @@ final class LiveSession<C, R> {
     isRenewalDue = false;
     Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
     Futures.when(
-        sendUnlessEnded(new SessionCommand.KeepAlive<>(session), timeout),
+        sendUnlessEnded(new SessionCommand.KeepAlive<>(session), null, timeout),
         context.serial()::executeFirst,
         timed -> {
           onReply(timed);

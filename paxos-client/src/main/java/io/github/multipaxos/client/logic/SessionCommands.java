@@ -42,6 +42,7 @@ final class SessionCommands<C, R> {
   private final Context<C, R, ?> context;
   private final LiveSession<C, R> owner;
   private final CallQueue queue;
+  private final HeldCommands<C> heldCommands;
 
   /** In the order of their numbers, from the first that has not ended. */
   private final Queue<Call<?>> inFlight = new ArrayDeque<>();
@@ -57,6 +58,7 @@ final class SessionCommands<C, R> {
   private volatile long completedThrough;
 
   private final class Call<T> extends CallQueue.Call {
+    final HeldCommands<C>.Held held;
     final C command;
     final long timeoutNanos;
     final Executor callbacks;
@@ -67,9 +69,14 @@ final class SessionCommands<C, R> {
     long endedNanos;
     boolean hasEnded;
 
-    Call(C command, long timeoutNanos, Executor callbacks, Function<Answer<R>, T> view) {
+    Call(
+        HeldCommands<C>.Held held,
+        long timeoutNanos,
+        Executor callbacks,
+        Function<Answer<R>, T> view) {
       super(queue, timeoutNanos, false); // no command overtakes another of its session
-      this.command = command;
+      this.held = held;
+      this.command = held.command;
       this.timeoutNanos = timeoutNanos;
       this.callbacks = callbacks;
       this.view = view;
@@ -77,7 +84,11 @@ final class SessionCommands<C, R> {
 
     @Override
     protected boolean isWithdrawn() {
-      return result.isCancelled();
+      if (!result.isCancelled()) {
+        return false;
+      }
+      held.stopWaiting();
+      return true;
     }
 
     @Override
@@ -88,6 +99,7 @@ final class SessionCommands<C, R> {
           || !kinds.admits(command)) {
         return false;
       }
+      held.stopWaiting();
       kinds.onSent(command);
       sequence = next++;
       inFlight.add(this);
@@ -101,6 +113,7 @@ final class SessionCommands<C, R> {
 
     @Override
     protected void reject(RuntimeException why) {
+      held.stopWaiting();
       fail(why);
     }
 
@@ -126,6 +139,7 @@ final class SessionCommands<C, R> {
   SessionCommands(Context<C, R, ?> context, LiveSession<C, R> owner, Supplier<String> lastFailure) {
     this.context = context;
     this.owner = owner;
+    this.heldCommands = new HeldCommands<>(context.link()::encode, context.link()::copy);
     this.window = new CommandWindow(0, () -> 0, 0);
     this.queue =
         new CallQueue(
@@ -147,7 +161,13 @@ final class SessionCommands<C, R> {
   <T> CompletableFuture<T> add(
       C command, Duration timeout, Executor callbacks, Function<Answer<R>, T> view) {
     Objects.requireNonNull(command, "exec(…) needs a command, which is null");
-    Call<T> call = new Call<>(command, ClientClock.bounded(timeout), callbacks, view);
+    long timeoutNanos = ClientClock.bounded(timeout);
+    Call<T> call;
+    try {
+      call = new Call<>(heldCommands.hold(command), timeoutNanos, callbacks, view);
+    } catch (Exception | Error e) { // of the codec
+      return CompletableFuture.failedFuture(e);
+    }
     Runnable enter =
         () -> {
           if (!call.isWithdrawn()) {
@@ -180,7 +200,7 @@ final class SessionCommands<C, R> {
     CompletableFuture<SessionResponse<R>> first;
     try {
       Duration timeout = Duration.ofNanos(context.attempts().ofQueued().attemptNanos(leftNanos));
-      first = owner.proposeUnlessEnded(command, timeout);
+      first = owner.proposeUnlessEnded(command, call.held.encoded(), timeout);
     } catch (Exception | Error e) { // of the codec; the number must still be released
       call.onOutcome(() -> onFailure(call, e, false));
       return;
@@ -212,7 +232,7 @@ final class SessionCommands<C, R> {
                 timeout ->
                     isFirst.getAndSet(false)
                         ? first
-                        : owner.sendUnlessEnded(exec(call, id), timeout),
+                        : owner.sendUnlessEnded(exec(call, id), call.held.encoded(), timeout),
                 leftNanos,
                 call);
     Futures.when(

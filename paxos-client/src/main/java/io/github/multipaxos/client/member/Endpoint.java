@@ -131,13 +131,13 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     return node.urgent().read(Consistency.LOCAL, sessions::sessions);
   }
 
-  /** Checks a request of a client, and proposes it. */
+  /** Checks a request of a client, unless that was done before it was encoded, and proposes it. */
   CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout) {
     try {
-      if (request.command().orElse(null) instanceof SessionCommand.Exec<C> exec) {
-        service.check(exec.command(), node.commandVersion());
-      } else {
+      if (!(request.command().orElse(null) instanceof SessionCommand.Exec<C> exec)) {
         return proposeReserved(request, timeout);
+      } else if (request.encoded().isEmpty()) {
+        service.check(exec.command(), node.commandVersion());
       }
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
@@ -156,6 +156,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
           Load.overload(
               "this member takes no wide commands until it has reached level 8; retry after a pause"));
     }
+    request.encoded().ifPresent(offer::onEncoded);
     CompletableFuture<SessionResponse<R>> result =
         isUrgent(request)
             ? passing(urgentCommands, it -> it.propose(request, timeout))

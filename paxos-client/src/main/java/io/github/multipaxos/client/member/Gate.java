@@ -13,6 +13,7 @@ import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
 import java.time.Duration;
@@ -56,30 +57,31 @@ final class Gate<C, R, E> {
    * @param onSize is told the size that a command will have in the log, and may throw
    */
   SessionRequest<C> admit(String principal, long key, Wire.Request request, IntConsumer onSize) {
+    if (request.hasExec()) {
+      return exec(principal, key, request.getExec(), onSize);
+    }
     SessionCommand<C> command =
         switch (request.getKindCase()) {
           case OPEN -> new SessionCommand.Open<>(request.getOpen().getTtlMillis());
           case KEEP_ALIVE ->
               new SessionCommand.KeepAlive<>(Messages.fromWire(request.getKeepAlive()));
           case CLOSE -> new SessionCommand.Close<>(Messages.fromWire(request.getClose()));
-          case EXEC -> exec(principal, request.getExec(), onSize);
-          case QUERY, KIND_NOT_SET ->
+          case EXEC, QUERY, KIND_NOT_SET ->
               throw RefusedException.invalid(
                   "the server does not know this kind of request; upgrade the members first");
         };
-    return command instanceof SessionCommand.Exec<C> exec && request.getExec().getIsWide()
-        ? SessionRequest.wide(key, exec)
-        : SessionRequest.of(key, command);
+    return SessionRequest.of(key, command);
   }
 
   /**
    * The log gets the bytes that the codec writes, not those that the client sent. So what counts is
    * the command that those bytes decode to.
    */
-  private SessionCommand<C> exec(String principal, Wire.Exec exec, IntConsumer onSize) {
+  private SessionRequest<C> exec(String principal, long key, Wire.Exec exec, IntConsumer onSize) {
     Codec<C> codec = endpoint.service().requests();
     C sent = decode(exec.getCommand());
-    ByteString logged = UnsafeByteOperations.unsafeWrap(codec.encode(sent));
+    byte[] bytes = codec.encode(sent);
+    ByteString logged = UnsafeByteOperations.unsafeWrap(bytes);
     onSize.accept(logged.size());
     boolean isCanonical = logged.equals(exec.getCommand());
     C applied = isCanonical ? sent : decode(logged);
@@ -88,11 +90,14 @@ final class Gate<C, R, E> {
     if (!isCanonical) {
       endpoint.service().check(sent, endpoint.node().commandVersion());
     }
-    return new SessionCommand.Exec<>(
-        Messages.fromWire(exec.getSession()),
-        exec.getSequence(),
-        exec.getAcknowledgedThrough(),
-        sent);
+    SessionCommand.Exec<C> command =
+        new SessionCommand.Exec<>(
+            Messages.fromWire(exec.getSession()),
+            exec.getSequence(),
+            exec.getAcknowledgedThrough(),
+            sent);
+    return (exec.getIsWide() ? SessionRequest.wide(key, command) : SessionRequest.of(key, command))
+        .withEncoded(Bytes.wrap(bytes));
   }
 
   /** Runs a query. Throws if it is not run. */

@@ -2,7 +2,10 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Link;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
@@ -16,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link of a client to the member in its own process.
@@ -24,8 +28,10 @@ import java.util.function.Supplier;
  * @param <R> the result type
  * @param <E> the event type
  * @param endpoint the member
+ * @param encodings those of its service
  */
-record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
+record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
+    implements Link<C, R, E> {
 
   /** Takes events from feeds to clients. It runs no subscriber, so one thread is enough. */
   private static final Executor FEEDS =
@@ -37,10 +43,30 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
           new LinkedBlockingQueue<>(),
           Daemons.named("paxos-client-feeds"));
 
+  LocalLink(Endpoint<C, R, E> endpoint) {
+    this(endpoint, new Encodings<>(endpoint.service().requests()));
+  }
+
   @Override
   public CompletableFuture<SessionResponse<R>> propose(
       SessionRequest<C> request, Duration timeout) {
     return endpoint.propose(request, timeout);
+  }
+
+  /** A command that is refused now may be valid later, when the node knows the command version. */
+  @Override
+  public @Nullable Bytes encode(C command) {
+    try {
+      endpoint.service().check(command, endpoint.node().commandVersion());
+    } catch (RefusedException e) {
+      return null;
+    }
+    return encodings.of(command);
+  }
+
+  @Override
+  public C copy(C request) {
+    return encodings.copy(request);
   }
 
   @Override

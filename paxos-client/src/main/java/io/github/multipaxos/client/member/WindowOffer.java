@@ -3,6 +3,7 @@ package io.github.multipaxos.client.member;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.logic.MeanSize;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import java.nio.ByteBuffer;
@@ -50,6 +51,11 @@ final class WindowOffer {
 
   <C> Codec<C> measuringCommands(Codec<C> codec) {
     return new Measuring<>(codec, commands::add);
+  }
+
+  /** Measures a command that passes no codec. */
+  void onEncoded(Bytes command) {
+    commands.add(command.size());
   }
 
   <R> Codec<R> measuringResults(Codec<R> codec) {

@@ -77,7 +77,11 @@ final class Call<T> {
     SessionCommand<C> command = request.command().orElseThrow();
     int size = 0;
     if (command instanceof SessionCommand.Exec<C> exec) {
-      ByteString payload = encode(service, exec.command());
+      ByteString payload =
+          request
+              .encoded()
+              .map(it -> UnsafeByteOperations.unsafeWrap(it.buffer()))
+              .orElseGet(() -> encode(service, exec.command()));
       size = payload.size();
       out.setExec(
           Wire.Exec.newBuilder()

@@ -7,11 +7,13 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.client.logic.MeanSize;
 import io.github.multipaxos.client.wire.LoopQueue;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
@@ -45,6 +47,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private static final long MAX_WAITING_BYTES = 64 << 20;
 
   private final Service<C, R, E> service;
+  private final Encodings<C> encodings;
   private final SharedThreads threads = SharedThreads.acquire();
   private final EventLoop loop = threads.loops.next();
   private final LoopQueue submitted = new LoopQueue(loop, Wakeups.FOR_REQUESTS, Runnable::run);
@@ -66,6 +69,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
 
   RemoteLink(Service<C, R, E> service, DialOptions options) {
     this.service = service;
+    this.encodings = new Encodings<>(service.requests());
     this.loader = options.loader();
     this.navigator = new Navigator(options, threads, loop);
   }
@@ -90,6 +94,16 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   public CompletableFuture<SessionResponse<R>> propose(
       SessionRequest<C> request, Duration timeout) {
     return submit(() -> Call.of(service, request, timeout));
+  }
+
+  @Override
+  public Bytes encode(C command) {
+    return Daemons.callWith(loader, () -> encodings.of(command));
+  }
+
+  @Override
+  public C copy(C request) {
+    return Daemons.callWith(loader, () -> encodings.copy(request));
   }
 
   /** The server learns too late of commands that are larger than the last. */

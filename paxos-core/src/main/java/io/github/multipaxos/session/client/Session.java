@@ -180,6 +180,8 @@ public final class Session<C, R> {
    * and never will be, and with an {@link OutcomeUnknownException} if it may have been applied. In
    * both cases the session stops retrying: if you pass the command to this method again, it gets a
    * new sequence number and is not deduplicated.
+   *
+   * @param command must not change until the future completes, because each attempt encodes it
    */
   public CompletableFuture<R> exec(C command) {
     Exec exec = new Exec(command);
