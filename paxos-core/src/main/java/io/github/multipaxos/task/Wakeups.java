@@ -40,12 +40,25 @@ public final class Wakeups {
     List<Runnable> all = isOutermost ? deferred.get() : null;
     if (all != null) {
       deferred.set(null);
-      for (int i = 0; i < all.size(); i++) {
-        try {
-          all.get(i).run();
-        } catch (RuntimeException | Error e) { // a client that gets no thread must not stop a node
-          LOG.error("cannot wake a thread; check the limit of threads", e);
-        }
+      wakeAll(all);
+    }
+  }
+
+  /** Wakes the consumers amid a long run, so that they work on its first part meanwhile. */
+  public void passOn() {
+    List<Runnable> all = deferred.get();
+    if (all != null && !all.isEmpty()) {
+      deferred.set(new ArrayList<>());
+      wakeAll(all);
+    }
+  }
+
+  private static void wakeAll(List<Runnable> all) {
+    for (int i = 0; i < all.size(); i++) {
+      try {
+        all.get(i).run();
+      } catch (RuntimeException | Error e) { // a client that gets no thread must not stop a node
+        LOG.error("cannot wake a thread; check the limit of threads", e);
       }
     }
   }

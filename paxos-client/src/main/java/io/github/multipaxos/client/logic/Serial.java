@@ -28,6 +28,9 @@ public final class Serial implements Executor {
   /** How many tasks run before callbacks have their turn again. */
   private static final int RUN_TASKS = 1024;
 
+  /** After so many tasks of a run, their commands go on ahead. */
+  private static final int TASKS_PER_PART = 128;
+
   private final Executor threads;
   private final int inlineTasks;
   private final Queue<Runnable> first = new ConcurrentLinkedQueue<>();
@@ -143,6 +146,8 @@ public final class Serial implements Executor {
       }
       if (waiting.decrementAndGet() == 0) {
         return true;
+      } else if (i % TASKS_PER_PART == TASKS_PER_PART - 1) {
+        Wakeups.FOR_REQUESTS.passOn();
       }
     }
     return false;

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionCommands<C, R> {
 
+  /** Commands within this time share a stamp. An earlier one only makes the session seem older. */
+  private static final long STAMP_NANOS = 100_000;
+
   private final Context<C, R, ?> context;
   private final LiveSession<C, R> owner;
   private final CallQueue queue;
@@ -53,6 +56,7 @@ final class SessionCommands<C, R> {
   private CommandWindow window;
   private CommandKinds kinds = new CommandKinds(0);
   private long next = 1;
+  private @Nullable Stamp stamp;
 
   /** No command up to this number will be sent again. Read by the threads of retries. */
   private volatile long completedThrough;
@@ -195,7 +199,10 @@ final class SessionCommands<C, R> {
 
   /** Makes the first attempt. Nearly all succeed, and need nothing of a {@link Retry}. */
   private void send(Call<?> call, SessionId id, long leftNanos) {
-    Stamp sent = owner.stamp();
+    if (stamp == null || call.sentNanos - stamp.nanos() > STAMP_NANOS) {
+      stamp = owner.stamp();
+    }
+    Stamp sent = stamp;
     SessionCommand<C> command = exec(call, id);
     CompletableFuture<SessionResponse<R>> first;
     try {

@@ -11,7 +11,6 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
-import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
@@ -161,9 +160,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
         isUrgent(request)
             ? passing(urgentCommands, it -> it.propose(request, timeout))
             : node.propose(request, timeout);
-    SessionId session = exec.session();
-    offer.onProposed(session);
-    var unused = result.whenComplete((response, failure) -> offer.onEnded(session));
+    var unused = result.whenComplete(offer.onProposed(exec.session()));
     return result;
   }
 

@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the commands that sessions have in a member, and says how many each may have. Those that
@@ -36,10 +38,13 @@ final class WindowOffer {
   private final int resultBytes;
   private final MeanSize commands = new MeanSize();
   private final MeanSize results = new MeanSize();
-  private final Map<SessionId, Integer> inNode = new ConcurrentHashMap<>();
+  private final Map<SessionId, InNode> inNode = new ConcurrentHashMap<>();
   private final AtomicInteger wideSessions = new AtomicInteger();
   private final AtomicInteger earlyOffers = new AtomicInteger();
   private volatile boolean hasLevel;
+
+  /** Spares a run of commands the lookup. */
+  private volatile @Nullable InNode latest;
 
   /** Written and read by the thread that applies commands; a race only spoils an estimate. */
   private int lastResultBytes;
@@ -98,16 +103,48 @@ final class WindowOffer {
     return Math.min(share, limits.maxWideCommands());
   }
 
-  void onProposed(SessionId session) {
-    if (inNode.merge(session, 1, Integer::sum) == limits.maxInFlightCommands() + 1) {
-      wideSessions.incrementAndGet();
+  /** Counts a command, and returns what is to be told of its outcome. */
+  BiConsumer<Object, Throwable> onProposed(SessionId session) {
+    InNode known = latest;
+    while (known == null || !known.session.equals(session) || !known.tryAdd()) {
+      known =
+          inNode.compute(session, (id, old) -> old == null || old.isOver() ? new InNode(id) : old);
+      latest = known;
     }
+    return known;
   }
 
-  void onEnded(SessionId session) {
-    Integer left = inNode.computeIfPresent(session, (id, count) -> count == 1 ? null : count - 1);
-    if (left != null && left == limits.maxInFlightCommands()) {
-      wideSessions.decrementAndGet();
+  /** The commands of one session, until a moment at which it has none. */
+  private final class InNode implements BiConsumer<Object, Throwable> {
+    private static final int OVER = Integer.MIN_VALUE;
+
+    final SessionId session;
+    private final AtomicInteger count = new AtomicInteger();
+
+    InNode(SessionId session) {
+      this.session = session;
+    }
+
+    boolean isOver() {
+      return count.get() < 0;
+    }
+
+    boolean tryAdd() {
+      int now = count.incrementAndGet();
+      if (now == limits.maxInFlightCommands() + 1) {
+        wideSessions.incrementAndGet();
+      }
+      return now > 0;
+    }
+
+    @Override
+    public void accept(Object response, Throwable failure) {
+      int left = count.decrementAndGet();
+      if (left == limits.maxInFlightCommands()) {
+        wideSessions.decrementAndGet();
+      } else if (left == 0 && count.compareAndSet(0, OVER)) {
+        inNode.remove(session, this);
+      }
     }
   }
 

@@ -50,7 +50,9 @@ final class Call<T> {
   /** The slot below which a reply proves another cluster. */
   long floor;
 
+  /** Null for a command that was sent at once: its connection watches the deadline. */
   @Nullable Future<?> timer;
+
   private final boolean isQuery;
   private final Function<Wire.Reply, T> decoder;
   private final Wire.Request.Builder request;
@@ -187,6 +189,11 @@ final class Call<T> {
         server == null || isQuery
             ? new RejectedException(RejectionReason.DEADLINE, message)
             : new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, message));
+  }
+
+  /** Fails a call that was sent, at its deadline. */
+  void onOverdue() {
+    abandon(server + " has not answered in time");
   }
 
   /** Returns where the request was sent; null if it waits. */

@@ -137,6 +137,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
       return;
     }
     RefusedException refusal = navigator.wake();
+    ServerConnection connection = navigator.current();
     if (madeIn != era.get()) {
       call.fail(otherCluster());
     } else if (refusal != null && !call.isUrgent) {
@@ -150,6 +151,14 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
                   + " requests of this client, with "
                   + (waitingBytes >> 20)
                   + " MiB, wait to be sent; retry after a pause"));
+    } else if (call.isExec
+        && waiting.isEmpty()
+        && connection != null
+        && connection.hasRoomFor(call)
+        && !connection.isEnded()) {
+      navigator.onRequest();
+      connection.watchDeadline(call.deadlineNanos);
+      send(call, connection);
     } else {
       call.timer =
           loop.schedule(
@@ -173,7 +182,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     stopWaiting(call);
     urgent.remove(call);
     if (call.server() != null) {
-      call.abandon(call.server() + " has not answered in time");
+      call.onOverdue();
     } else if (navigator.current() != null) {
       call.abandon("the request timed out behind earlier requests of this client");
     } else {

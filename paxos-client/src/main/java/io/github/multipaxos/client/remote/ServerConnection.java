@@ -54,6 +54,8 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private Wire.Welcome welcome = Wire.Welcome.getDefaultInstance();
   private boolean isWelcome;
   private @Nullable Future<?> timer;
+  private @Nullable Future<?> expiry;
+  private long expiryNanos;
   private long pingNanos;
   private long wideReplyNanos;
   private long lastChanceNanos;
@@ -240,6 +242,38 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     send(call.sentTo(route.address, lastId, clusterId));
   }
 
+  /** Has the calls without a timer looked at by this time. Nearly all are answered long before. */
+  void watchDeadline(long deadlineNanos) {
+    if (expiry == null || deadlineNanos - expiryNanos < 0) {
+      stopExpiry();
+      expiryNanos = deadlineNanos;
+      expiry =
+          channel
+              .eventLoop()
+              .schedule(this::expire, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void expire() {
+    expiry = null;
+    long now = System.nanoTime();
+    for (Call<?> call : List.copyOf(calls.values())) {
+      if (call.timer == null && !call.result.isDone()) {
+        if (call.deadlineNanos - now <= 0) {
+          call.onOverdue();
+        } else {
+          watchDeadline(call.deadlineNanos);
+        }
+      }
+    }
+  }
+
+  private void stopExpiry() {
+    if (expiry != null) {
+      expiry.cancel(false);
+    }
+  }
+
   private void count(Call<?> call, int sign) {
     if (!call.isUrgent) {
       requests += call.isWide ? 0 : sign;
@@ -345,6 +379,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       if (timer != null) {
         timer.cancel(false);
       }
+      stopExpiry();
       listener.onClosed(this, why);
       String message = "the client has left " + route.address + ": " + why.getMessage();
       List<Call<?>> lost = List.copyOf(calls.values());

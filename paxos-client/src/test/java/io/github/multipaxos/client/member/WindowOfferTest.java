@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -233,17 +234,27 @@ class WindowOfferTest {
   @Test
   void dividesItsBudgetAmongTheSessionsThatAreWide() {
     WindowOffer offer = new WindowOffer(SessionLimits.defaults());
+    List<BiConsumer<Object, Throwable>> ends = new ArrayList<>();
     for (int session = 0; session < 10; session++) {
       for (int i = 0; i < (session < 4 ? 100 : GRANTED); i++) {
-        offer.onProposed(new SessionId(1, session));
+        ends.add(offer.onProposed(new SessionId(1, session)));
       }
     }
     assertThat(offer.share(1000)).isEqualTo(250);
 
-    for (int i = 0; i < 100; i++) {
-      offer.onEnded(new SessionId(1, 0));
-      offer.onEnded(new SessionId(1, 1));
-    }
+    ends.subList(0, 200).forEach(it -> it.accept("done", null));
     assertThat(offer.share(1000)).isEqualTo(500);
+  }
+
+  @Test
+  void countsASessionAgainAfterItHadNoCommand() {
+    WindowOffer offer = new WindowOffer(SessionLimits.defaults());
+    SessionId session = new SessionId(1, 0);
+    for (int round = 0; round < 2; round++) {
+      var end = offer.onProposed(session);
+      assertThat(offer.hasCommands(session)).isTrue();
+      end.accept("done", null);
+      assertThat(offer.hasCommands(session)).isFalse();
+    }
   }
 }

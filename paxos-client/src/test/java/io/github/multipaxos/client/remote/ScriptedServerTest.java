@@ -7,6 +7,9 @@ import com.google.protobuf.ByteString;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Update;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +34,7 @@ class ScriptedServerTest {
 
   private final class Server {
     final Socket socket = site.own(listener.accept());
+    int room;
 
     Server() throws IOException {
       socket.setSoTimeout(PATIENCE_MILLIS);
@@ -61,6 +66,8 @@ class ScriptedServerTest {
                       .setCluster(cluster(id))
                       .setSlot(slot)
                       .setMaxPayloadBytes(1000)
+                      .setMaxRequests(room)
+                      .setMaxBytes(room * 1000L)
                       .setIdleMillis(PATIENCE_MILLIS)));
     }
 
@@ -90,6 +97,35 @@ class ScriptedServerTest {
   @AfterEach
   void close() {
     site.close();
+  }
+
+  @Test
+  void endsEachUnansweredCommandAtItsOwnDeadline() throws Exception {
+    var session = client.session();
+    Server server = new Server();
+    server.room = 100;
+    server.welcome(1, 1);
+    var opened =
+        Wire.Opened.newBuilder()
+            .setSession(Messages.toWire(new SessionId(1, 0)))
+            .setTtlMillis(600_000)
+            .setMaxInFlight(32);
+    long id = server.await(Wire.ToServer::hasRequest).getRequest().getId();
+    server.send(
+        Wire.ToClient.newBuilder()
+            .setReply(Wire.Reply.newBuilder().setId(id).setSlot(1).setOpened(opened)));
+    Site.until(() -> session.id().isPresent());
+
+    var patient = client.exec("add", Duration.ofHours(1));
+    var later = client.exec("add", Duration.ofMillis(600));
+    var sooner = client.exec("add", Duration.ofMillis(300));
+    Site.until(
+        () -> {
+          server.send(Wire.ToClient.newBuilder().setPing(Protocol.EMPTY));
+          return sooner.isCompletedExceptionally() && later.isCompletedExceptionally();
+        });
+
+    assertThat(patient).isNotDone();
   }
 
   /** Answers a query at a slot. */

@@ -33,6 +33,7 @@ import io.github.multipaxos.protocol.step.Effects.LeasedRead;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.task.Wakeups;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final long READ_BACK_BYTES = 1L << 20;
+  private static final int REPLIES_PER_PART = 64;
   private static final long RESTORE_RETRY_NANOS = 1_000_000_000L;
 
   /**
@@ -268,6 +270,11 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   /** Returns whether the last turn has left a slot unfinished. */
   boolean isInSlot() {
     return state.isInSlot();
+  }
+
+  /** Returns by how much its commands have lengthened the last turn. */
+  long creditNanos() {
+    return turn.creditNanos();
   }
 
   public long appliedThrough() {
@@ -647,6 +654,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         operation.complete(result);
       } finally {
         callbacks.end();
+      }
+      if (index % REPLIES_PER_PART == REPLIES_PER_PART - 1) {
+        Wakeups.FOR_REPLIES.passOn();
       }
     }
   }

@@ -138,12 +138,14 @@ public final class InlineApply {
    */
   private boolean apply() {
     long began = budget.begin();
+    long latest = began + Turn.MAX_CREDIT_NANOS;
     while (!hasYielded
         && applier.isNextInMemory()
         && !budget.isExceeded(began)
         && !failStop.hasFailed()) {
       boolean isLarge = isLarge(applier.nextBytes());
       runOnce("protocol", began);
+      began += Math.min(latest - began, applier.creditNanos()); // quick commands do not count
       hasYielded = isLarge && isLarge(applier.nextBytes()) && !inbox.isEmpty();
     }
     budget.end(began);

@@ -9,8 +9,17 @@ import java.util.function.LongSupplier;
  */
 public final class Turn {
 
-  /** Far below the heartbeat interval, but long enough for several thousand quick commands. */
+  /** Far below the heartbeat interval. */
   public static final long LIMIT_NANOS = 2_000_000;
+
+  /**
+   * The most by which quick commands lengthen a turn. A large batch of them is no sign of a slow
+   * state machine, and passing it to another thread costs more than it saves.
+   */
+  public static final long MAX_CREDIT_NANOS = 8_000_000;
+
+  /** A command that takes less than this is quick. */
+  static final long CREDIT_NANOS = 10_000;
 
   /** The most commands between two readings of the clock. */
   static final int MAX_STRIDE = 64;
@@ -63,6 +72,11 @@ public final class Turn {
 
   /** Reads the clock, and returns whether the time is up. */
   public boolean isOver() {
-    return nanos.getAsLong() - beganNanos > LIMIT_NANOS;
+    return nanos.getAsLong() - beganNanos > LIMIT_NANOS + creditNanos();
+  }
+
+  /** Returns by how much the commands so far have lengthened the turn. */
+  public long creditNanos() {
+    return Math.min(MAX_CREDIT_NANOS, count * CREDIT_NANOS);
   }
 }

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TurnTest {
 
@@ -46,7 +48,7 @@ class TurnTest {
 
     @Override
     public String apply(String command, Moment at) {
-      nanos += Turn.LIMIT_NANOS + 1;
+      nanos += 2 * Turn.LIMIT_NANOS;
       StoredResults.current().setRepeated(outcomes.size() % 3 == 0);
       return command + " at " + at;
     }
@@ -121,15 +123,26 @@ class TurnTest {
     passQuickCommands(1000);
     assertThat(readings).isLessThan(25);
 
-    nanos += Turn.LIMIT_NANOS + 1;
+    nanos += Turn.LIMIT_NANOS + Turn.MAX_CREDIT_NANOS + 1;
 
     assertThat(IntStream.range(0, Turn.MAX_STRIDE)).anyMatch(i -> turn.isOverBeforeCommand());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 10", "100, 2"})
+  void lastsLongerForQuickCommands(int microsEach, long millis) {
+    turn.begin(0);
+    while (!turn.isOverBeforeCommand()) {
+      nanos += microsEach * 1000L;
+    }
+
+    assertThat(nanos).isBetween(millis * 1_000_000, millis * 1_000_000 + 1_500_000);
   }
 
   @Test
   void endsAtOnceAfterAnAlarmButNeverBeforeItsFirstCommand() {
     passQuickCommands(1000);
-    nanos += Turn.LIMIT_NANOS + 1;
+    nanos += Turn.LIMIT_NANOS + Turn.MAX_CREDIT_NANOS + 1;
 
     turn.alarm();
     assertThat(turn.isOverBeforeCommand()).isTrue();
