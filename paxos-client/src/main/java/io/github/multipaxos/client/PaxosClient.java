@@ -31,7 +31,8 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Applies a command exactly once: the client retries it until the timeout, on any member, but
    * never in another session. Commands that are in flight together may be applied in any order. The
-   * command is encoded on the calling thread, so later changes of it have no effect.
+   * command is encoded on the calling thread, so later changes of it are never applied. Behind 16
+   * MiB of waiting commands, one that was changed is refused.
    *
    * <p>The future fails with a {@link RejectedException} or a {@link RefusedException} if the
    * command was certainly not applied, and with an {@link OutcomeUnknownException} if it may have

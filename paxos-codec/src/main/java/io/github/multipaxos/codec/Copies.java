@@ -33,6 +33,7 @@ import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
@@ -124,7 +125,7 @@ final class Copies {
     return isCollection && type.getClassLoader() == null
         ? null
         : converters.stream()
-            .filter(it -> it.type().isAssignableFrom(type))
+            .filter(it -> it.type().isAssignableFrom(type) && it.storedType() != type)
             .max(Comparator.comparing(it -> it.type() == type))
             .orElse(null);
   }
@@ -219,7 +220,7 @@ final class Copies {
 
   // The copy has the elements of the original, and the application has chosen LinkedList.
   @SuppressWarnings({"unchecked", "JdkObsolete"})
-  private Object collection(Collection<?> values, int depth) throws ReflectiveOperationException {
+  private Object collection(Collection<?> values, int depth) {
     if (values instanceof EnumSet<?> constants) {
       return constants.clone();
     }
@@ -237,39 +238,69 @@ final class Copies {
     } else {
       copy = values instanceof Queue ? new LinkedList<>() : new ArrayList<>(elements.length);
     }
-    copy = (Collection<Object>) ofClass(values, copy);
-    Collections.addAll(copy, elements);
-    return copy;
+    return ofClass(values, copy, it -> Collections.addAll(it, elements));
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // the copy has the keys of the original
-  private Object map(Map<?, ?> map, int depth) throws ReflectiveOperationException {
+  private Object map(Map<?, ?> map, int depth) {
     @Nullable Object[] pairs = MapType.pairs(map);
     if (replaceAll(pairs, depth) && isFixed(map)) {
       return map;
     }
-    Map copy;
+    Consumer<Map> fill =
+        it -> {
+          for (int i = 0; i < pairs.length; i += 2) {
+            it.put(pairs[i], pairs[i + 1]);
+          }
+        };
     if (map instanceof EnumMap constants) {
-      copy = constants.clone();
-    } else if (map instanceof SortedMap sorted) {
-      copy = (Map) ofClass(map, new TreeMap<>(sorted.comparator()));
-    } else {
-      copy = (Map) ofClass(map, new LinkedHashMap<>());
+      Map copy = constants.clone();
+      fill.accept(copy);
+      return copy;
     }
-    for (int i = 0; i < pairs.length; i += 2) {
-      copy.put(pairs[i], pairs[i + 1]);
-    }
-    return copy;
+    Map usual =
+        map instanceof SortedMap it ? new TreeMap<>(it.comparator()) : new LinkedHashMap<>();
+    return ofClass(map, usual, fill);
   }
 
-  /** Returns an empty collection that a variable of the original's class accepts. */
-  private static Object ofClass(Object original, Object usual) throws ReflectiveOperationException {
+  /** Fills a collection that a variable of the original's class accepts, or else the usual one. */
+  private static <T> Object ofClass(Object original, T usual, Consumer<T> fill) {
+    T own = emptyLike(original, usual);
+    if (own != null && original.getClass().getClassLoader() == null) {
+      fill.accept(own);
+      return own;
+    }
+    fill.accept(usual);
+    try { // a class of the application may evict, add or refuse elements
+      if (own != null) {
+        fill.accept(own);
+        return contentOf(usual).equals(contentOf(own)) ? own : usual;
+      }
+      return usual;
+    } catch (RuntimeException e) {
+      return usual;
+    }
+  }
+
+  private static Object contentOf(Object collection) {
+    return collection instanceof Collection<?> it && !(it instanceof Set)
+        ? Arrays.asList(it.toArray())
+        : collection;
+  }
+
+  /** Returns an empty collection of the original's class; null if the usual one has to do. */
+  @SuppressWarnings("unchecked") // the original is a map or a collection, as the usual one is
+  private static <T> @Nullable T emptyLike(Object original, T usual) {
     Class<?> type = original.getClass();
-    // Unlike a view or another wrapper, a subclass of ArrayList or the like is cloneable.
+    // Unlike a view, a subclass of ArrayList or the like is cloneable. A queue stays a list, whose
+    // hash replicas of earlier releases compare.
     boolean isSubclass =
-        original instanceof Cloneable && type.getClassLoader() != null && !type.isAnonymousClass();
+        original instanceof Cloneable
+            && type.getClassLoader() != null
+            && !type.isAnonymousClass()
+            && (original instanceof List || !(original instanceof Queue));
     if (type.isInstance(usual) || !(isSubclass || Modifier.isPublic(type.getModifiers()))) {
-      return usual; // no variable has the class of a view
+      return null; // no variable has the class of a view
     }
     Comparator<?> comparator = KeyOrder.comparator(usual);
     try {
@@ -280,9 +311,10 @@ final class Copies {
       if (isSubclass) {
         var unused = constructor.trySetAccessible();
       }
-      return comparator == null ? constructor.newInstance() : constructor.newInstance(comparator);
-    } catch (NoSuchMethodException | IllegalAccessException e) {
-      return usual;
+      return (T)
+          (comparator == null ? constructor.newInstance() : constructor.newInstance(comparator));
+    } catch (ReflectiveOperationException e) {
+      return null;
     }
   }
 

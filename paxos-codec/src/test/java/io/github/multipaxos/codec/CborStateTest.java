@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
@@ -215,6 +216,37 @@ class CborStateTest {
 
   private static final class Names extends ArrayList<String> {
     private static final long serialVersionUID = 1;
+  }
+
+  private static final class Recent extends LinkedHashMap<Integer, Integer> {
+    private static final long serialVersionUID = 1;
+    int limit = 1;
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<Integer, Integer> eldest) {
+      return size() > limit;
+    }
+  }
+
+  private static final class Closed extends ArrayList<String> {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public boolean add(String element) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void keepsTheContentOfASubclassThatEvictsOrRefuses() {
+    Recent recent = new Recent();
+    recent.limit = 2;
+    recent.putAll(Map.of(1, 1, 2, 2));
+    Closed closed = new Closed();
+    closed.addAll(List.of("a"));
+
+    assertThat(BANKS.<Object>detach(recent)).isNotSameAs(recent).isEqualTo(Map.of(1, 1, 2, 2));
+    assertThat(BANKS.<Object>detach(closed)).isNotSameAs(closed).isEqualTo(List.of("a"));
   }
 
   private static final class Team {

@@ -73,7 +73,6 @@ final class StateComparison<S> {
   }
 
   static <S> long digestIfSmall(CborState<S> type, S state) {
-    AwaitedDigest.declarePortable();
     try {
       return type.size(state, SMALL_ENTRIES + 1) > SMALL_ENTRIES ? LARGE : type.digest(state);
     } catch (IllegalArgumentException e) {
@@ -109,6 +108,7 @@ final class StateComparison<S> {
   /** Returns the digest for the node, given that of the state machine. */
   long digest(long own, S state) {
     isLarge = own == LARGE;
+    AwaitedDigest.declarePortable(() -> own == digestIfSmall(type, state));
     // What a replica that keeps up reports follows from the log alone, even if it must wait for it.
     boolean isBehind = System.currentTimeMillis() - last.timeMillis() > BEHIND_MILLIS;
     boolean isIdle =

@@ -300,7 +300,7 @@ class ReplicaTest {
 
       @Override
       public long digest() {
-        return salt;
+        return super.digest() + salt;
       }
     }
     machines = id -> new Salted(71);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterMemory {
 
   /**
-   * A server welcomes clients with what it knew after a linearizable read. That began less than
-   * this long ago.
+   * A server welcomes clients with what it knew after a linearizable read, or after it has chosen a
+   * slot. That began less than this long ago.
    */
   private static final long WELCOME_AGE_NANOS = 3_000_000_000L;
 

@@ -17,23 +17,33 @@ public final class Encodings<C> {
   /** A codec without names may have been written for commands alone, and lose parts of a query. */
   private final boolean isComplete;
 
-  public Encodings(Codec<C> codec) {
+  private final boolean isRemote;
+
+  /**
+   * Creates the encodings of a link.
+   *
+   * @param isRemote whether the member sees only the bytes of a query
+   */
+  public Encodings(Codec<C> codec, boolean isRemote) {
+    this.isRemote = isRemote;
     this.codec = codec;
     this.isComplete = !codec.names().isEmpty();
   }
 
   /** Encodes a request, and throws as {@code propose} does if that fails. */
-  @SuppressWarnings("ReferenceEquality") // the codec of arrays returns the caller's own
   public Bytes of(C request) {
     byte[] bytes = InvalidCommandException.encodeOrThrow(codec, request);
-    return Bytes.wrap(bytes == request ? bytes.clone() : bytes);
+    return Bytes.wrap(isComplete ? bytes : bytes.clone()); // it may be an array of the request
   }
 
   /** Returns a request as a member would decode it; itself if that might be another one. */
   public C copy(C request) {
     try {
-      C copy = Objects.requireNonNull(codec.decode(of(request).buffer()));
-      return isComplete || Objects.deepEquals(copy, request) ? copy : request;
+      Bytes bytes = of(request);
+      C copy = Objects.requireNonNull(codec.decode(bytes.buffer()));
+      boolean isSame =
+          isComplete || Objects.deepEquals(copy, request) || (isRemote && of(copy).equals(bytes));
+      return isSame ? copy : request;
     } catch (Exception | Error e) {
       return request; // whoever needs the codec for it reports that
     }

@@ -70,7 +70,10 @@ final class HeldCommands<C> {
     @Nullable Bytes encoded() {
       if (encoded == null && checksum >= 0) {
         Bytes bytes = encoder.apply(command);
-        if (bytes != null && checksumOf(bytes) != checksum) {
+        // A codec may give other bytes at each call, as one that encrypts does.
+        if (bytes != null
+            && checksumOf(bytes) != checksum
+            && bytes.equals(encoder.apply(command))) {
           throw RefusedException.invalid(
               "the command was not applied, because it was changed while it waited to be sent;"
                   + " give each command collections and arrays of its own");

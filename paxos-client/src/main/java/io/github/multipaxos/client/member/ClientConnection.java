@@ -56,6 +56,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
   private long pingEveryNanos;
   private long pingedNanos;
   private long arrivingBytes;
+  private boolean takesOnlyUpkeep; // until the first beat
   private @Nullable String principal;
   private @Nullable Door door; // set with the principal
   private @Nullable Served served;
@@ -126,12 +127,22 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
       dismiss(RefusedException.invalid("send one Hello, and then wait for Welcome"));
     } else {
       switch (frame.getKindCase()) {
-        case REQUEST -> open.requests().accept(frame.getRequest(), cluster, sinceNanos);
+        case REQUEST -> onRequest(frame.getRequest(), open.requests());
         case WATCH -> open.watches().open(frame.getWatch(), sinceNanos);
         case DEMAND -> open.watches().demand(frame.getDemand());
         case CANCEL -> open.watches().cancel(frame.getCancel().getId());
         case HELLO, PONG, KIND_NOT_SET -> {}
       }
+    }
+  }
+
+  private void onRequest(Wire.Request request, Requests<?, ?> requests) {
+    if (takesOnlyUpkeep && !request.hasKeepAlive() && !request.hasClose()) {
+      requests.reject(
+          request,
+          Load.overload("the member is behind with applying commands; retry after a pause"));
+    } else {
+      requests.accept(request, cluster, sinceNanos);
     }
   }
 
@@ -196,6 +207,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     if (known == null || isEnded()) {
       return;
     }
+    takesOnlyUpkeep = false;
     if (served == null) {
       welcome(known, beat, Objects.requireNonNull(door).pulse.status().appliedSlot());
     } else {
@@ -216,6 +228,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     if (beat == null) {
       dismiss(pulse.whyNot());
     } else { // no ping follows, so the client renews its session and soon looks on
+      takesOnlyUpkeep = true;
       welcome(known, beat, now.knownSlot());
     }
   }

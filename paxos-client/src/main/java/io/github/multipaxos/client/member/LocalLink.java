@@ -44,7 +44,7 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
           Daemons.named("paxos-client-feeds"));
 
   LocalLink(Endpoint<C, R, E> endpoint) {
-    this(endpoint, new Encodings<>(endpoint.service().requests()));
+    this(endpoint, new Encodings<>(endpoint.service().requests(), /* isRemote= */ false));
   }
 
   @Override

@@ -131,6 +131,11 @@ final class Requests<C, R> {
     }
   }
 
+  void reject(Wire.Request request, RejectedException why) {
+    load.arrived.increment();
+    send(failed(request.getId(), why));
+  }
+
   /** What one request takes of the limits. Its methods throw if there is not enough. */
   private final class Room {
     private boolean isReserved;

@@ -69,7 +69,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
 
   RemoteLink(Service<C, R, E> service, DialOptions options) {
     this.service = service;
-    this.encodings = new Encodings<>(service.requests());
+    this.encodings = new Encodings<>(service.requests(), /* isRemote= */ true);
     this.loader = options.loader();
     this.navigator = new Navigator(options, threads, loop);
   }

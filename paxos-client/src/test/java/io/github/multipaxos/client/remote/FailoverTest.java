@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientCodes;
@@ -17,6 +18,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.watch.Update;
@@ -105,14 +107,22 @@ class FailoverTest {
     get(local.exec("add", Site.LONG));
 
     var unused = local.exec("block", Site.LONG);
-    long end = System.nanoTime() + Duration.ofSeconds(12).toNanos();
-    while (System.nanoTime() < end) { // these slots move the clock of the sessions
-      unused = site.own(member.client(options)).exec("other");
-      Thread.sleep(200);
-    }
+    moveTheClockOfSessions(member, 9);
+    var notTaken = session.exec("add", Duration.ofSeconds(3));
+    moveTheClockOfSessions(member, 3);
+    assertThat(Site.failure(notTaken)).isInstanceOf(PaxosException.class);
     site.unblocked.complete(true);
 
     assertThat(get(session.exec("add", Site.LONG)).value()).isEqualTo("3");
+  }
+
+  /** Each new client asks for a session, which takes a slot. */
+  private void moveTheClockOfSessions(Endpoint<String, String, String> member, int seconds)
+      throws InterruptedException {
+    for (int i = 0; i < 5 * seconds; i++) {
+      var unused = site.own(member.client()).session();
+      Thread.sleep(200);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,6 +15,7 @@ public final class AwaitedDigest {
   private static final ThreadLocal<AwaitedDigest> CURRENT = new ThreadLocal<>();
 
   private final StateHash agreed;
+  private boolean isDue;
   private boolean isPortable;
 
   AwaitedDigest(StateHash agreed) {
@@ -25,6 +27,7 @@ public final class AwaitedDigest {
     if (slot > agreed.slot()) {
       return digest.getAsLong();
     }
+    isDue = slot == agreed.slot();
     CURRENT.set(this);
     try {
       return digest.getAsLong();
@@ -33,11 +36,11 @@ public final class AwaitedDigest {
     }
   }
 
-  /** Tells the node that calls {@code digest()} that equal states have it in every process. */
-  public static void declarePortable() {
+  /** Tells the node that calls {@code digest()} whether equal states have it in every process. */
+  public static void declarePortable(BooleanSupplier isPortable) {
     AwaitedDigest awaited = CURRENT.get();
-    if (awaited != null) {
-      awaited.isPortable = true;
+    if (awaited != null && awaited.isDue) {
+      awaited.isPortable = isPortable.getAsBoolean();
     }
   }
 
