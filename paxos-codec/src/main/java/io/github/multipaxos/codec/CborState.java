@@ -168,9 +168,9 @@ public final class CborState<S> {
   /**
    * Returns a value that later changes of the state do not affect. Collections and their views, map
    * entries, arrays, optionals, timers and records that contain any of these are copied deeply,
-   * with their order and comparators. A value with a converter is copied through that, if it
-   * returns the same class. Immutable values, null and objects of all other classes are returned as
-   * they are.
+   * with their order and comparators. A value with a converter is copied through that, if it keeps
+   * its class and its fields. Immutable values, null and objects of all other classes are returned
+   * as they are.
    *
    * @throws IllegalArgumentException if the value is or contains a stream, an iterator or the like
    */

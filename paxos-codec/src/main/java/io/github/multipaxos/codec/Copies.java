@@ -4,6 +4,7 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.AbstractMap;
@@ -87,7 +88,8 @@ final class Copies {
     } else if (scalar != null) {
       return (value, depth) -> scalar.copyOf(value);
     } else if (converter != null) {
-      return (value, depth) -> converted(value, converter, depth);
+      List<Field> fields = fieldsOf(type).stream().filter(Field::trySetAccessible).toList();
+      return (value, depth) -> converted(value, converter, fields, depth);
     } else if (type.isRecord()) {
       return recordCopier(type);
     } else if (type.isArray()) {
@@ -130,13 +132,46 @@ final class Copies {
             .orElse(null);
   }
 
-  private Object converted(Object value, Converter<?> converter, int depth) {
+  private Object converted(Object value, Converter<?> converter, List<Field> fields, int depth) {
     try {
       Object copy = converter.copy(value, stored -> Objects.requireNonNull(of(stored, depth)));
-      return copy != null && value.getClass().isInstance(copy) ? copy : value;
-    } catch (RuntimeException e) {
+      return copy != null && value.getClass().isInstance(copy) && !hasLost(value, copy, fields)
+          ? copy
+          : value;
+    } catch (RuntimeException | IllegalAccessException e) {
       return value; // so no state has it; a result that cannot be encoded must not stop the node
     }
+  }
+
+  /** Returns whether the fields show that a converter does not store all of a value. */
+  private static boolean hasLost(Object value, Object copy, List<Field> fields)
+      throws IllegalAccessException {
+    for (Field field : fields) {
+      if (!outline(field.get(value)).equals(outline(field.get(copy)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns what a part has in common with its copy, even if it has no {@code equals}. */
+  private static Object outline(@Nullable Object part) {
+    if (part instanceof Collection<?> values) {
+      return values.size();
+    } else if (part instanceof Map<?, ?> map) {
+      return map.size();
+    } else if (part == null) {
+      return Optional.empty();
+    }
+    ScalarType<?> scalar = ScalarTypes.of(part.getClass());
+    return part instanceof Enum || (scalar != null && scalar.isImmutable()) ? part : Object.class;
+  }
+
+  private static List<Field> fieldsOf(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .flatMap(it -> Stream.of(it.getDeclaredFields()))
+        .filter(it -> !Modifier.isStatic(it.getModifiers()))
+        .toList();
   }
 
   private static boolean isLazy(Class<?> type) {
@@ -155,11 +190,10 @@ final class Copies {
     if (!seen.add(type) || Enum.class.isAssignableFrom(type)) {
       return true;
     } else if (scalar == null && converterOf(type) != null) {
-      return Modifier.isFinal(type.getModifiers())
+      boolean isExact = seen.size() == 1 || Modifier.isFinal(type.getModifiers());
+      return isExact
           && !type.isArray()
-          && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-              .flatMap(it -> Stream.of(it.getDeclaredFields()))
-              .filter(it -> !Modifier.isStatic(it.getModifiers()))
+          && fieldsOf(type).stream()
               .allMatch(
                   it -> Modifier.isFinal(it.getModifiers()) && isImmutable(it.getType(), seen));
     } else if (type.isRecord()) {
@@ -225,8 +259,9 @@ final class Copies {
       return constants.clone();
     }
     Object[] elements = values.toArray(new Object[0]);
-    if (replaceAll(elements, depth) && isFixed(values)) {
-      return values;
+    Object whole = replaceAll(elements, depth) ? asAWhole(values) : null;
+    if (whole != null) {
+      return whole;
     }
     Collection<Object> copy;
     if (values instanceof SortedSet<?> set) {
@@ -244,8 +279,9 @@ final class Copies {
   @SuppressWarnings({"unchecked", "rawtypes"}) // the copy has the keys of the original
   private Object map(Map<?, ?> map, int depth) {
     @Nullable Object[] pairs = MapType.pairs(map);
-    if (replaceAll(pairs, depth) && isFixed(map)) {
-      return map;
+    Object whole = replaceAll(pairs, depth) ? asAWhole(map) : null;
+    if (whole != null) {
+      return whole;
     }
     Consumer<Map> fill =
         it -> {
@@ -261,6 +297,27 @@ final class Copies {
     Map usual =
         map instanceof SortedMap it ? new TreeMap<>(it.comparator()) : new LinkedHashMap<>();
     return ofClass(map, usual, fill);
+  }
+
+  /**
+   * Returns a collection of unchanging elements itself, or the clone of a subclass of the
+   * application, which keeps its own fields; null if it has to be copied element by element.
+   */
+  private static @Nullable Object asAWhole(Object collection) {
+    Class<?> type = collection.getClass();
+    // A queue stays a list, whose hash replicas of earlier releases compare.
+    boolean isQueue = collection instanceof Queue && !(collection instanceof List);
+    if (isFixed(collection)) {
+      return collection;
+    } else if (!(collection instanceof Cloneable) || type.getClassLoader() == null || isQueue) {
+      return null;
+    }
+    try {
+      Method clone = type.getMethod("clone");
+      return clone.getDeclaringClass().getClassLoader() == null ? clone.invoke(collection) : null;
+    } catch (ReflectiveOperationException e) {
+      return null;
+    }
   }
 
   /** Fills a collection that a variable of the original's class accepts, or else the usual one. */
@@ -292,27 +349,15 @@ final class Copies {
   @SuppressWarnings("unchecked") // the original is a map or a collection, as the usual one is
   private static <T> @Nullable T emptyLike(Object original, T usual) {
     Class<?> type = original.getClass();
-    // Unlike a view, a subclass of ArrayList or the like is cloneable. A queue stays a list, whose
-    // hash replicas of earlier releases compare.
-    boolean isSubclass =
-        original instanceof Cloneable
-            && type.getClassLoader() != null
-            && !type.isAnonymousClass()
-            && (original instanceof List || !(original instanceof Queue));
-    if (type.isInstance(usual) || !(isSubclass || Modifier.isPublic(type.getModifiers()))) {
+    if (type.isInstance(usual) || !Modifier.isPublic(type.getModifiers())) {
       return null; // no variable has the class of a view
     }
     Comparator<?> comparator = KeyOrder.comparator(usual);
     try {
-      Constructor<?> constructor =
-          comparator == null
-              ? type.getDeclaredConstructor()
-              : type.getDeclaredConstructor(Comparator.class);
-      if (isSubclass) {
-        var unused = constructor.trySetAccessible();
-      }
       return (T)
-          (comparator == null ? constructor.newInstance() : constructor.newInstance(comparator));
+          (comparator == null
+              ? type.getConstructor().newInstance()
+              : type.getConstructor(Comparator.class).newInstance(comparator));
     } catch (ReflectiveOperationException e) {
       return null;
     }

@@ -245,12 +245,14 @@ class CborStateTest {
     Closed closed = new Closed();
     closed.addAll(List.of("a"));
 
+    assertThat(BANKS.detach(recent).limit).isEqualTo(2);
     assertThat(BANKS.<Object>detach(recent)).isNotSameAs(recent).isEqualTo(Map.of(1, 1, 2, 2));
     assertThat(BANKS.<Object>detach(closed)).isNotSameAs(closed).isEqualTo(List.of("a"));
   }
 
   private static final class Team {
     final List<String> names;
+    String note = "";
 
     Team(List<String> names) {
       this.names = names;
@@ -282,12 +284,15 @@ class CborStateTest {
             Converter.of(Cents.class, Long.class, it -> it.amount, Cents::new));
     Club live = new Club(new Team(new ArrayList<>(List.of("ann"))), new Cents(5));
     Team refused = new Team(null);
+    Team noted = new Team(List.of());
+    noted.note = "not stored";
 
     Club copy = clubs.detach(live);
     live.team().names.clear();
 
     assertThat(copy.team().names).containsExactly("ann");
     assertThat(copy.fee()).isSameAs(live.fee());
+    assertThat(clubs.detach(noted).note).isEqualTo("not stored");
     assertThat(clubs.detach(refused)).isSameAs(refused);
   }
 

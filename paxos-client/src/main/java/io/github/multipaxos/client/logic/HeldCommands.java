@@ -45,7 +45,9 @@ final class HeldCommands<C> {
     private Held(C original) {
       Bytes bytes = encoder.apply(original);
       command = bytes == null ? copier.apply(original) : original;
-      if (bytes != null && waitingBytes.get() + bytes.size() > MAX_WAITING_BYTES) {
+      if (bytes != null
+          && waitingBytes.get() + bytes.size() > MAX_WAITING_BYTES
+          && bytes.equals(encoder.apply(original))) { // a codec that encrypts has no checksum
         checksum = checksumOf(bytes);
       } else if (bytes != null) {
         encoded = bytes;
@@ -70,10 +72,7 @@ final class HeldCommands<C> {
     @Nullable Bytes encoded() {
       if (encoded == null && checksum >= 0) {
         Bytes bytes = encoder.apply(command);
-        // A codec may give other bytes at each call, as one that encrypts does.
-        if (bytes != null
-            && checksumOf(bytes) != checksum
-            && bytes.equals(encoder.apply(command))) {
+        if (bytes != null && checksumOf(bytes) != checksum) {
           throw RefusedException.invalid(
               "the command was not applied, because it was changed while it waited to be sent;"
                   + " give each command collections and arrays of its own");

@@ -35,7 +35,7 @@ class HeldCommandsTest {
   }
 
   @Test
-  void beyondItsLimitSendsACommandWhoseCodecVaries() {
+  void beyondItsLimitKeepsACommandWhoseCodecVaries() {
     AtomicInteger calls = new AtomicInteger();
     var salted =
         new HeldCommands<byte[]>(
@@ -43,7 +43,7 @@ class HeldCommandsTest {
             it -> it);
     var unused = salted.hold(new byte[(int) HeldCommands.MAX_WAITING_BYTES]);
 
-    assertThat(salted.hold(new byte[0]).encoded().toUtf8()).isEqualTo("call 2");
+    assertThat(salted.hold(new byte[0]).encoded().toUtf8()).isEqualTo("call 1");
   }
 
   @Test
