@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What the members and the clients of a state machine agree on: its name and its codecs. Immutable.
  *
- * @param <C> the type of commands and queries
+ * @param <C> the type of commands and queries. A query must not change until it is answered, unless
+ *     it has a value {@code equals} or its codec is a {@code CborCodec}
  * @param <R> the result type
  * @param <E> the event type
  */
