@@ -12,6 +12,7 @@ import io.github.multipaxos.transport.netty.wire.FrameReader;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -279,6 +280,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
       cancelDeadline();
       peer = accepted;
       reader.limit(options.maxFrameBytes());
+      if (tls == null) {
+        require(channel).config().setAllocator(LentBuffers.ALLOCATOR);
+      }
       handler.established(Connection.this, accepted);
     }
 
@@ -317,6 +321,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
   /** Sets the counter for the bytes that are sent and received from now on. */
   void setTrafficCounter(TrafficCounter counter) {
     traffic = counter;
+  }
+
+  /** Returns the allocator for the messages that are written. */
+  ByteBufAllocator allocator() {
+    return require(channel).alloc();
   }
 
   /** Writes an encoded message. It is sent by the next {@link #flush} at the latest. */

@@ -8,7 +8,6 @@ import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
@@ -433,7 +432,7 @@ final class Dialler implements ConnectionEvents {
   private boolean write(Connection open, SharedFrame next) {
     Peer peer = open.peer();
     int maxBytes = peer == null ? 0 : peer.maxFrameBytes();
-    ByteBuf frame = next.take(ByteBufAllocator.DEFAULT, maxBytes);
+    ByteBuf frame = next.take(open.allocator(), maxBytes);
     if (frame == null) {
       log.warn(
           "too large " + member.id(),

@@ -214,7 +214,7 @@ final class CommonFrames {
 
   /** Returns whether {@link #encode} makes a frame of this size and these lengths of the values. */
   private static boolean isCanonical(int[] tags, long[] numbers, int bytes) {
-    long[] expected = numbers.clone();
+    long[] expected = Arrays.copyOf(numbers, numbers.length); // a new JVM is slow to clone
     return setLengths(tags, expected) == bytes
         && Arrays.equals(numbers, expected)
         && numbers[NODE] <= Integer.MAX_VALUE;
