@@ -112,10 +112,14 @@ public record Membership(
    * reported by a majority (rule L10).
    */
   public boolean isMajorityOfStates(Set<NodeId> nodes) {
-    SortedSet<NodeId> leaders = leaders();
-    SortedSet<NodeId> among = new TreeSet<>(leaders);
-    among.retainAll(nodes);
-    return 2 * votes(among) > votes(leaders);
+    int lead = 0;
+    for (NodeId voter : voters) {
+      VoterSettings its = settings(voter);
+      if (!its.isWitness()) {
+        lead += nodes.contains(voter) ? its.weight() : -its.weight();
+      }
+    }
+    return lead > 0;
   }
 
   /** Returns the total voting weight of the given nodes. */

@@ -45,6 +45,9 @@ public final class Inbox {
     }
   }
 
+  /** Not a lambda, which takes a new JVM several times as long to create. */
+  private record Ready(Event get) implements Supplier<Event> {}
+
   /**
    * Creates an empty inbox.
    *
@@ -59,7 +62,7 @@ public final class Inbox {
   }
 
   public void put(Event event) {
-    putWithoutWaking(() -> event);
+    putWithoutWaking(new Ready(event));
     wake();
   }
 

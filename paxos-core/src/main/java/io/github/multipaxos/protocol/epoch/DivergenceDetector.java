@@ -12,6 +12,7 @@ import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -208,8 +209,12 @@ public final class DivergenceDetector {
   }
 
   private boolean isMajority(SortedMap<NodeId, StateHash> hashes, Predicate<StateHash> which) {
-    Set<NodeId> same = new TreeSet<>(hashes.keySet());
-    same.removeIf(node -> !which.test(hashes.get(node)));
+    Set<NodeId> same = new TreeSet<>();
+    for (Map.Entry<NodeId, StateHash> each : hashes.entrySet()) {
+      if (which.test(each.getValue())) {
+        same.add(each.getKey());
+      }
+    }
     return membership.isMajorityOfStates(same);
   }
 
