@@ -281,6 +281,45 @@ class OtherKindTest {
     assertThat(cluster.node(1).propose(7L).join()).isEqualTo(14L);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void refusesAPlainMachineThatReadsLessThanTheMarkOfAWrapper(int stateBytes) {
+    Kind small = new Kind(PLAIN.name, () -> PaxosNode.builder(new Flags(stateBytes), LONGS), 7L);
+    write(OWNING, "snapshot");
+    cluster.kill(1);
+
+    assertSays(catchThrowable(() -> start(1, small)).getMessage(), "snapshot", OWNING, small);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void keepsAPlainMachineWithASmallSnapshotOfItsOwn(int stateBytes) {
+    Kind small = new Kind(PLAIN.name, () -> PaxosNode.builder(new Flags(stateBytes), LONGS), 7L);
+    write(small, "snapshot");
+    cluster.kill(1);
+
+    start(1, small);
+
+    assertThat(cluster.node(1).propose(8L).join()).isEqualTo(8L);
+  }
+
+  private record Flags(int bytes) implements StateMachine<Long, Long> {
+    @Override
+    public Long apply(Long command, Moment at) {
+      return command;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return out -> out.write(new byte[bytes]);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      new DataInputStream(in).readFully(new byte[bytes]);
+    }
+  }
+
   private void write(Kind kind, String place) {
     start(1, kind);
     cluster.node(1).propose(kind.command).join();

@@ -63,13 +63,19 @@ final class KindOfSnapshot extends InputStream {
     }
   }
 
-  /** Throws if a plain state machine has taken a wrapper's header for its whole state. */
-  void checkRestored(StateMachine<?, ?> machine) throws IOException, StateMachineFailure {
-    if (MachineKind.isWrapperMark(head.getInt(0))
+  /**
+   * Throws if a plain state machine has taken a wrapper's header for its whole state.
+   *
+   * @param hasStore whether there is a store on disk, which has its own check of what is unread
+   */
+  void checkRestored(StateMachine<?, ?> machine, boolean hasStore)
+      throws IOException, StateMachineFailure {
+    boolean hasMissedMark = head.position() < Integer.BYTES && !hasStore;
+    if ((hasMissedMark || MachineKind.isWrapperMark(head.getInt(0)))
         && MachineKind.of(settings).orElse(null) == PLAIN) {
       ByteBuffer bytes = wholeHead();
       MachineKind data = MachineKind.ofSnapshot(bytes);
-      if (data != PLAIN && writesOnlyTheStartOf(bytes, machine)) {
+      if (data != PLAIN && (hasMissedMark || writesOnlyTheStartOf(bytes, machine))) {
         throw PLAIN.failure(settings, "snapshot", data.text, null);
       }
     }

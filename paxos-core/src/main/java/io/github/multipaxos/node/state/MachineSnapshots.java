@@ -225,7 +225,7 @@ public final class MachineSnapshots {
       watched.explain(e);
       throw e;
     }
-    watched.checkRestored(machine);
+    watched.checkRestored(machine, hasStore);
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
     converts =
