@@ -56,6 +56,26 @@ enum KeyOrder {
             "the map evicts entries, which a restored one would not; remove them in apply()");
       }
     }
+    if (collection instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) {
+      throw path.error(
+          "the map is ordered by access, which a restored one would not be, and which a read would"
+              + " change; begin with Map.of(), and have apply() remove a key and put it again");
+    }
+  }
+
+  /** No method tells the order, but a clone has the same. */
+  @SuppressWarnings("unchecked") // the clone is empty, and takes any keys
+  private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
+    try {
+      Map<Integer, Integer> probe = (Map<Integer, Integer>) map.clone();
+      probe.clear();
+      probe.put(1, 1);
+      probe.put(2, 2);
+      probe.put(1, 1);
+      return probe.keySet().iterator().next() == 2;
+    } catch (RuntimeException e) {
+      return false; // a subclass that takes no such keys
+    }
   }
 
   /** Returns the comparator of a sorted map or set, if it has one. */
