@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -47,34 +46,13 @@ enum KeyOrder {
           "the collection is sorted, but its declared type is not, so it would add new keys at the"
               + " end; declare it as SortedMap or SortedSet, or begin with Map.of() or Set.of()");
     }
-    for (Class<?> at = collection.getClass();
-        collection instanceof LinkedHashMap && at != LinkedHashMap.class;
-        at = at.getSuperclass()) {
-      if (Arrays.stream(at.getDeclaredMethods())
-          .anyMatch(it -> it.getName().equals("removeEldestEntry"))) {
-        throw path.error(
-            "the map evicts entries, which a restored one would not; remove them in apply()");
-      }
-    }
-    if (collection instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) {
+    if (collection instanceof Map<?, ?> map && CacheMaps.evicts(map)) {
+      throw path.error(
+          "the map evicts entries, which a restored one would not; remove them in apply()");
+    } else if (collection instanceof Map<?, ?> map && CacheMaps.willMoveKeys(map)) {
       throw path.error(
           "the map is ordered by access, which a restored one would not be, and which a read would"
-              + " change; begin with Map.of(), and have apply() remove a key and put it again");
-    }
-  }
-
-  /** No method tells the order, but a clone has the same. */
-  @SuppressWarnings("unchecked") // the clone is empty, and takes any keys
-  private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
-    try {
-      Map<Integer, Integer> probe = (Map<Integer, Integer>) map.clone();
-      probe.clear();
-      probe.put(1, 1);
-      probe.put(2, 2);
-      probe.put(1, 1);
-      return probe.keySet().iterator().next() == 2;
-    } catch (RuntimeException e) {
-      return false; // a subclass that takes no such keys
+              + " change; use a plain LinkedHashMap, and have apply() remove a key and put it again");
     }
   }
 

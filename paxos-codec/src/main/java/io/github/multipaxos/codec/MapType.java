@@ -113,6 +113,8 @@ record MapType(
 
   @Override
   public boolean losesOrder(Object map) {
-    return order == KeyOrder.ENCODED && KeyOrder.isLost(map, create.get());
+    return (order == KeyOrder.ENCODED && KeyOrder.isLost(map, create.get()))
+        || (order != KeyOrder.NATURAL
+            && (CacheMaps.evicts((Map<?, ?>) map) || CacheMaps.movesKeys((Map<?, ?>) map)));
   }
 }

@@ -185,6 +185,22 @@ class CborStateTest {
   }
 
   @Test
+  void findsMapsThatWorkAsCachesAndLeavesTheirOrder() {
+    record Caches(Map<Integer, Integer> any, LinkedHashMap<Integer, Integer> linked) {}
+    CborState<Caches> type = CborState.of(Caches.class);
+    LinkedHashMap<Integer, Integer> plain = new LinkedHashMap<>(Map.of(1, 1, 2, 2));
+    LinkedHashMap<Integer, Integer> recent = new LinkedHashMap<>(16, 0.75f, true);
+    List.of(3, 1, 2).forEach(it -> recent.put(it, it));
+
+    assertThat(type.unordered(new Caches(plain, plain), 100)).isEmpty();
+    assertThat(type.unordered(new Caches(plain, recent), 100)).contains("Caches.linked");
+    assertThat(type.unordered(new Caches(Collections.synchronizedMap(recent), plain), 100))
+        .contains("Caches.any");
+    assertThat(type.unordered(new Caches(new Recent(), plain), 100)).contains("Caches.any");
+    assertThat(recent.keySet()).containsExactly(3, 1, 2);
+  }
+
+  @Test
   void namesTheFirstDifference() {
     Bank richer = bank("a", "b");
     richer.accounts().put("b", new Account(2, richer.accounts().get("b").tags()));

@@ -181,7 +181,8 @@ final class StateComparison<S> {
   private static String unordered(String path) {
     return path
         + " has an order that a restarted replica does not share, so replicas differ if apply()"
-        + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as sorted";
+        + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as sorted."
+        + " A restart also loses access order and eviction: move and remove keys in apply()";
   }
 
   private static NodeWarning unsafe(String hazard) {

@@ -77,7 +77,7 @@ class MachineTypesTest {
     assertThatThrownBy(new Names(new TreeMap<>())::snapshot).hasMessageContaining("SortedMap");
     assertThatThrownBy(new Names(bounded)::snapshot).hasMessageContaining("remove them in apply()");
     assertThatThrownBy(new Names(new LinkedHashMap<>(16, 0.75f, true))::snapshot)
-        .hasMessageContainingAll("ordered by access", "Map.of()");
+        .hasMessageContainingAll("ordered by access", "plain LinkedHashMap");
     assertThat(new Names(new LinkedHashMap<>(Map.of("a", 1L))).state().toString()).contains("a=1");
   }
 
