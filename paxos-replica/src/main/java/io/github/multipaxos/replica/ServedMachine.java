@@ -1,6 +1,5 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Snapshot;
@@ -70,8 +69,8 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
           session == null ? machine.apply(command, at) : machine.apply(command, session, at));
     } catch (RefusedException refusal) {
       return refusal;
-    } catch (Exception e) { // Kotlin throws checked ones too
-      throw e instanceof RuntimeException own && e instanceof Coded ? own : new NotARefusal(e);
+    } catch (Exception | AssertionError e) { // Kotlin throws checked ones too
+      throw new NotARefusal(e);
     }
   }
 
@@ -79,11 +78,11 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
   private static final class NotARefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NotARefusal(Exception cause) {
+    NotARefusal(Throwable cause) {
       super(hint(cause) + cause, cause, false, false);
     }
 
-    private static String hint(Exception cause) {
+    private static String hint(Throwable cause) {
       return cause instanceof UnsupportedOperationException
           ? "(copy a collection of a command before you keep and change it; only a"
               + " RefusedException fails just its caller) "

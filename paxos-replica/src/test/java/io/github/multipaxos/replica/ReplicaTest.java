@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -78,20 +80,25 @@ class ReplicaTest {
   }
 
   @Test
-  void aPlainMapKeepsItsOrderThroughASnapshot() {
+  void aPlainMapKeepsItsOrderThroughARollingRestart() {
     found();
     for (String item : List.of("pear", "apple", "zucchini", "fig", "a")) {
       propose(new Deliver(item, 1));
     }
-    cluster.caughtUp(2).snapshot().join();
-    cluster.stop(2);
-    cluster.start(2);
-    cluster.elect(2);
-
     List<String> live = cluster.member(1).read(it -> List.copyOf(it.stock().keySet())).join();
     assertThat(live).endsWith("pear", "apple", "zucchini", "fig", "a");
-    assertThat(cluster.member(2).propose(new Sell("fig")).join().value())
-        .containsExactlyElementsOf(live);
+
+    for (int id : List.of(2, 3, 1)) {
+      cluster.caughtUp(id).snapshot().join();
+      cluster.stop(id);
+      cluster.start(id);
+      cluster.elect(id);
+      assertThat(cluster.member(id).propose(new Sell(live.get(live.size() - id))).join().value())
+          .containsExactlyElementsOf(live);
+      passTime();
+    }
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> cluster.node(id).status().failure().isEmpty());
   }
 
   @Test
@@ -147,12 +154,39 @@ class ReplicaTest {
         .contains("ArithmeticException: a bug", "RefusedException");
   }
 
-  @Test
-  void needsNoSessionSoThatAnIdleClusterWritesNothing() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void soDoesWhatOnlyLooksLikeARefusal(boolean isAssertion) throws Exception {
+    machines =
+        id ->
+            new Shop() {
+              @Override
+              public Reply<Set<String>> apply(Command command, Moment at) {
+                assertThat(isAssertion).as("sold out").isFalse();
+                throw new RejectedException(RejectionReason.OVERLOADED, "sold out");
+              }
+            };
+    cluster.found(1);
+
+    assertThatThrownBy(() -> propose(new Sell("salt")));
+
+    assertThat(cluster.member(1).awaitStop().orElseThrow())
+        .contains("sold out", "only a RefusedException");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_000})
+  void needsNoSessionSoThatAnIdleClusterWritesNothing(int items) throws Exception {
     found();
+    propose(new Shop.Fill(items));
     propose(new Sell("salt"));
+    long last = cluster.node(1).status().appliedSlot();
+
+    clock.advance(Duration.ofSeconds(15));
 
     assertThat(cluster.member(1).endpoint().sessions().get()).isZero();
+    int toCompare = items == 0 ? 0 : 2;
+    assertThat(cluster.node(1).status().appliedSlot()).isEqualTo(last + toCompare);
   }
 
   @ParameterizedTest
