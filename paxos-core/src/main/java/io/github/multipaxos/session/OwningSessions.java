@@ -5,6 +5,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.retry.StoredResults;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -181,6 +182,7 @@ public final class OwningSessions<C, R>
       keys.put(new SessionId(data.readLong(), data.readInt()), data.readLong());
     }
     sessions.restore(in);
+    StoredResults.current().onRestored();
   }
 
   @Override

@@ -25,6 +25,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -253,9 +254,10 @@ class OtherKindTest {
     assertThat(cluster.node(1).propose(next.command).join().toString()).contains("2");
   }
 
-  @Test
-  void keepsAPlainMachineThatConvertsTheSnapshotOfSessions() {
-    write(SESSIONS, "snapshot");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsAPlainMachineThatConvertsTheSnapshotOfSessions(boolean areOwning) {
+    write(areOwning ? OWNING : SESSIONS, "snapshot");
     cluster.kill(1);
     Sum<Long> sum = new Sum<>();
     StateMachine<Long, Long> converting =
@@ -272,7 +274,11 @@ class OtherKindTest {
 
           @Override
           public void restore(InputStream in) throws IOException {
-            new SessionMachine<>(sum, LONGS, LIMITS).restore(in);
+            StateMachine<?, ?> wrapper =
+                areOwning
+                    ? new OwningSessions<>(sum, LONGS, LIMITS)
+                    : new SessionMachine<>(sum, LONGS, LIMITS);
+            wrapper.restore(in);
           }
         };
 
@@ -301,6 +307,56 @@ class OtherKindTest {
     start(1, small);
 
     assertThat(cluster.node(1).propose(8L).join()).isEqualTo(8L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 300})
+  void refusesAPlainMachineThatTakesAnyBytes(int sessions) {
+    Kind text = new Kind(PLAIN.name, () -> PaxosNode.builder(new Text(""), LONGS), 7L);
+    start(1, OWNING);
+    for (int i = 0; i < sessions; i++) {
+      cluster.node(1).propose(SessionRequest.of(i, new SessionCommand.Open<>(60_000))).join();
+    }
+    cluster.kill(1);
+    write(OWNING, "snapshot");
+    cluster.kill(1);
+
+    assertSays(catchThrowable(() -> start(1, text)).getMessage(), "snapshot", OWNING, text);
+  }
+
+  @Test
+  void keepsAPlainMachineWhoseStateBeginsWithTheMarkOfAWrapper() {
+    String state = "OWN1 is the name that a user has given to the first entry";
+    write(new Kind("", () -> PaxosNode.builder(new Text(state), LONGS), 7L), "snapshot");
+    cluster.kill(1);
+
+    start(1, new Kind("", () -> PaxosNode.builder(new Text(""), LONGS), 7L));
+
+    assertThat(cluster.node(1).propose(0L).join()).isEqualTo((long) state.length());
+  }
+
+  private static final class Text implements StateMachine<Long, Long> {
+    private byte[] bytes;
+
+    Text(String initial) {
+      bytes = initial.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Long apply(Long command, Moment at) {
+      return (long) bytes.length;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      byte[] copy = bytes;
+      return out -> out.write(copy);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      bytes = in.readAllBytes();
+    }
   }
 
   private record Flags(int bytes) implements StateMachine<Long, Long> {

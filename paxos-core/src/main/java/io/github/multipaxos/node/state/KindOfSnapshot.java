@@ -5,6 +5,7 @@ import static io.github.multipaxos.node.state.MachineKind.PLAIN;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.retry.StoredResults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,7 +13,8 @@ import java.nio.ByteBuffer;
 
 /**
  * The stream from which a state machine is restored. Keeps its beginning, to notice that it is of
- * another {@link MachineKind}. Its looks stop nothing: the restore must also fail, or lose a part.
+ * another {@link MachineKind}. Its looks stop nothing: the restore must also fail, lose a part, or
+ * pass the wrapper by.
  */
 final class KindOfSnapshot extends InputStream {
 
@@ -21,6 +23,7 @@ final class KindOfSnapshot extends InputStream {
   private final NodeSettings<?, ?> settings;
   private final InputStream in;
   private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
+  private final int restores = StoredResults.current().restores();
 
   KindOfSnapshot(NodeSettings<?, ?> settings, InputStream in) {
     this.settings = settings;
@@ -64,7 +67,8 @@ final class KindOfSnapshot extends InputStream {
   }
 
   /**
-   * Throws if a plain state machine has taken a wrapper's header for its whole state.
+   * Throws if a plain state machine has taken a wrapper's header, or all of its bytes, for its
+   * state.
    *
    * @param hasStore whether there is a store on disk, which has its own check of what is unread
    */
@@ -75,7 +79,9 @@ final class KindOfSnapshot extends InputStream {
         && MachineKind.of(settings).orElse(null) == PLAIN) {
       ByteBuffer bytes = wholeHead();
       MachineKind data = MachineKind.ofSnapshot(bytes);
-      if (data != PLAIN && (hasMissedMark || writesOnlyTheStartOf(bytes, machine))) {
+      boolean isSwallowed =
+          MachineKind.isSurelyOwning(bytes) && StoredResults.current().restores() == restores;
+      if (data != PLAIN && (hasMissedMark || isSwallowed || writesOnlyTheStartOf(bytes, machine))) {
         throw PLAIN.failure(settings, "snapshot", data.text, null);
       }
     }

@@ -142,6 +142,15 @@ enum MachineKind {
     };
   }
 
+  /** Checks more than the mark: the two clocks, and the first session or the format after them. */
+  static boolean isSurelyOwning(ByteBuffer in) {
+    return in.limit() >= 32
+        && in.getInt(0) == OWNING_MARK
+        && in.getLong(4) >= 0
+        && in.getLong(4) <= Math.min(in.getLong(12), 1L << 44)
+        && isSmall(in.getInt(20) == 0 ? in.getInt(24) : in.getLong(24));
+  }
+
   private static boolean hasSessionLimits(ByteBuffer in) {
     return in.limit() >= 52
         && in.getInt(12) >= 0
