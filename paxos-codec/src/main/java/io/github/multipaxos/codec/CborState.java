@@ -139,8 +139,8 @@ public final class CborState<S> {
   /**
    * Returns the path, such as {@code Bank.accounts[*].tags}, of a plain map or set whose order
    * another replica would not share. These are hash collections, {@code Set.of} and its like, and
-   * sorted collections and maps that evict or are ordered by access, which are restored as ordered
-   * by insertion. The path contains no keys.
+   * sorted collections, maps that evict or are ordered by access, and bounded or LIFO queues, which
+   * are restored as plain ones. The path contains no keys.
    *
    * @param limit about how many entries to look at
    */

@@ -41,7 +41,9 @@ enum KeyOrder {
 
   /** Rejects an initial collection that would silently stop doing what it was chosen for. */
   private static void requirePlain(Object collection, ValuePath path) {
-    if (collection instanceof SortedMap || collection instanceof SortedSet) {
+    if (collection instanceof SortedMap
+        || collection instanceof SortedSet
+        || keys(collection).spliterator().hasCharacteristics(Spliterator.SORTED)) { // of a view
       throw path.error(
           "the collection is sorted, but its declared type is not, so it would add new keys at the"
               + " end; declare it as SortedMap or SortedSet, or begin with Map.of() or Set.of()");

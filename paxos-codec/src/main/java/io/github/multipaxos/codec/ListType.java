@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,23 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
   public Object capture(Object value, ValuePath path) {
     if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
       throw path.error("a priority queue would be read as a plain queue; use a SortedSet");
+    } else if (path.order() == ValuePath.Order.DEFINED && isSpecialQueue(value)) {
+      throw path.error(
+          "the queue has a bound or adds at its head, which a restored one would not; begin with an"
+              + " ArrayDeque, and check its size or call push() in apply()");
     }
     return captureAll(element, (Collection<?>) value, path);
+  }
+
+  @Override
+  public boolean losesOrder(Object value) {
+    return value instanceof Queue && isSpecialQueue(value);
+  }
+
+  private static boolean isSpecialQueue(Object value) {
+    return value instanceof BlockingQueue<?> queue
+        ? queue.remainingCapacity() < Integer.MAX_VALUE - queue.size()
+        : value.getClass().getName().equals("java.util.Collections$AsLIFOQueue");
   }
 
   /** Captures the elements in the order of the collection. */

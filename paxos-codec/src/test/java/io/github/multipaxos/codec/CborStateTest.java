@@ -29,12 +29,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -198,6 +200,26 @@ class CborStateTest {
         .contains("Caches.any");
     assertThat(type.unordered(new Caches(new Recent(), plain), 100)).contains("Caches.any");
     assertThat(recent.keySet()).containsExactly(3, 1, 2);
+  }
+
+  @Test
+  void refusesInitialCollectionsThatWouldStopDoingTheirJob() {
+    record Work(Queue<String> queue, Set<String> tags) {}
+    CborState<Work> type = CborState.of(Work.class);
+    Set<String> sorted = Collections.synchronizedSet(new TreeSet<>());
+
+    assertThat(type.initial(new Work(new LinkedBlockingQueue<>(List.of("a")), Set.of())).queue())
+        .containsExactly("a");
+    assertThatThrownBy(() -> type.initial(new Work(new LinkedBlockingQueue<>(2), Set.of())))
+        .hasMessageContainingAll("Work.queue", "bound", "ArrayDeque");
+    assertThatThrownBy(
+            () -> type.initial(new Work(Collections.asLifoQueue(new ArrayDeque<>()), Set.of())))
+        .hasMessageContaining("push()");
+    assertThatThrownBy(() -> type.initial(new Work(new ArrayDeque<>(), sorted)))
+        .hasMessageContainingAll("Work.tags", "SortedSet");
+    assertThat(type.unordered(new Work(new LinkedBlockingQueue<>(2), Set.of()), 9))
+        .contains("Work.queue");
+    assertThat(type.unordered(new Work(new ArrayDeque<>(), Set.of()), 9)).isEmpty();
   }
 
   @Test

@@ -182,7 +182,8 @@ final class StateComparison<S> {
     return path
         + " has an order that a restarted replica does not share, so replicas differ if apply()"
         + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as sorted."
-        + " A restart also loses access order and eviction: move and remove keys in apply()";
+        + " A restart also makes a cache, or a queue that is bounded or LIFO, a plain collection:"
+        + " do their work in apply()";
   }
 
   private static NodeWarning unsafe(String hazard) {
