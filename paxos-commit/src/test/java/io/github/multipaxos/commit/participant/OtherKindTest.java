@@ -1,6 +1,7 @@
 package io.github.multipaxos.commit.participant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.Codec;
@@ -20,6 +21,7 @@ import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -333,6 +335,43 @@ class OtherKindTest {
     start(1, new Kind("", () -> PaxosNode.builder(new Text(""), LONGS), 7L));
 
     assertThat(cluster.node(1).propose(0L).join()).isEqualTo((long) state.length());
+  }
+
+  @Test
+  void keepsAWrapperOfTheApplicationThatRestoresItsSessionsLater() {
+    write(new Kind("", () -> PaxosNode.builder(new Lazy(), LONGS), 7L), "snapshot");
+    cluster.kill(1);
+
+    start(1, new Kind("", () -> PaxosNode.builder(new Lazy(), LONGS), 7L));
+
+    assertThat(cluster.node(1).propose(7L).join()).isEqualTo(14L);
+  }
+
+  private static final class Lazy implements StateMachine<Long, Long> {
+    private final Sum<Long> sum = new Sum<>();
+    private final OwningSessions<Long, Long> sessions = new OwningSessions<>(sum, LONGS, LIMITS);
+    private byte[] kept;
+
+    @Override
+    public Long apply(Long command, Moment at) {
+      if (kept != null) {
+        assertThatCode(() -> sessions.restore(new ByteArrayInputStream(kept)))
+            .doesNotThrowAnyException();
+        kept = null;
+      }
+      return sum.apply(command, at);
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      byte[] unread = kept;
+      return unread == null ? sessions.snapshot() : out -> out.write(unread);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      kept = in.readAllBytes();
+    }
   }
 
   private static final class Text implements StateMachine<Long, Long> {

@@ -9,6 +9,7 @@ import io.github.multipaxos.retry.StoredResults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,13 +22,27 @@ final class KindOfSnapshot extends InputStream {
   private static final int HEAD_BYTES = 4096;
 
   private final NodeSettings<?, ?> settings;
-  private final InputStream in;
+  private final PushbackInputStream in;
   private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
   private final int restores = StoredResults.current().restores();
+  private boolean hasForeignSessions;
 
   KindOfSnapshot(NodeSettings<?, ?> settings, InputStream in) {
     this.settings = settings;
-    this.in = in;
+    this.in = new PushbackInputStream(in, MachineKind.OWNING_BYTES);
+  }
+
+  /** Looks whether a plain state machine gets sessions that it would not write itself. */
+  void beforeRestore(StateMachine<?, ?> machine) throws IOException {
+    if (MachineKind.of(settings).orElse(null) == PLAIN) {
+      byte[] start = in.readNBytes(MachineKind.OWNING_BYTES);
+      in.unread(start);
+      ByteBuffer bytes = ByteBuffer.wrap(start);
+      if (MachineKind.isSurelyOwning(bytes)) {
+        var unused = writesOnlyTheStartOf(bytes, machine);
+        hasForeignSessions = bytes.position() < Integer.BYTES; // it lacks their mark
+      }
+    }
   }
 
   @Override
@@ -80,7 +95,8 @@ final class KindOfSnapshot extends InputStream {
       ByteBuffer bytes = wholeHead();
       MachineKind data = MachineKind.ofSnapshot(bytes);
       boolean isSwallowed =
-          MachineKind.isSurelyOwning(bytes) && StoredResults.current().restores() == restores;
+          hasForeignSessions
+              && StoredResults.current().restores() == restores; // or it converts them
       if (data != PLAIN && (hasMissedMark || isSwallowed || writesOnlyTheStartOf(bytes, machine))) {
         throw PLAIN.failure(settings, "snapshot", data.text, null);
       }
@@ -96,9 +112,10 @@ final class KindOfSnapshot extends InputStream {
         new OutputStream() {
           @Override
           public void write(int value) throws IOException {
-            if (!bytes.hasRemaining() || bytes.get() != (byte) value) {
+            if (!bytes.hasRemaining() || bytes.get(bytes.position()) != (byte) value) {
               throw new IOException("the state is not the beginning of the snapshot");
             }
+            bytes.position(bytes.position() + 1);
           }
         };
     try {

@@ -23,6 +23,9 @@ enum MachineKind {
       "commit.participant.ParticipantMachine",
       "commit.participant.ParticipantCommand");
 
+  /** What {@link #isSurelyOwning} needs. */
+  static final int OWNING_BYTES = 32;
+
   private static final String LIBRARY = "io.github.multipaxos.";
   private static final int SESSIONS_MARK = 1;
   private static final int OWNING_MARK = 0x4f574e31;
@@ -144,7 +147,7 @@ enum MachineKind {
 
   /** Checks more than the mark: the two clocks, and the first session or the format after them. */
   static boolean isSurelyOwning(ByteBuffer in) {
-    return in.limit() >= 32
+    return in.limit() >= OWNING_BYTES
         && in.getInt(0) == OWNING_MARK
         && in.getLong(4) >= 0
         && in.getLong(4) <= Math.min(in.getLong(12), 1L << 44)

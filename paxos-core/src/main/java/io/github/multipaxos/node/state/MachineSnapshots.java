@@ -214,6 +214,9 @@ public final class MachineSnapshots {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
     KindOfSnapshot watched = new KindOfSnapshot(settings, in);
+    if (!hasStore) {
+      watched.beforeRestore(machine);
+    }
     try {
       var unused =
           context.around(
