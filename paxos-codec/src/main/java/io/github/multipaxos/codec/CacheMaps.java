@@ -1,10 +1,17 @@
 package io.github.multipaxos.codec;
 
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.Spliterator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes a {@link LinkedHashMap} that works as a cache. No method tells that, and a restored
@@ -24,6 +31,42 @@ final class CacheMaps {
       };
 
   private CacheMaps() {}
+
+  /** Returns the map behind the wrappers of {@code Collections}, which only serialization shows. */
+  static Object unwrapped(Object collection) {
+    Object[] inner = {collection};
+    if (isWrapper(collection)) {
+      try (ObjectOutputStream out =
+          new ObjectOutputStream(OutputStream.nullOutputStream()) {
+            {
+              enableReplaceObject(true);
+            }
+
+            @Override
+            protected @Nullable Object replaceObject(Object part) {
+              if (part instanceof LinkedHashMap) {
+                inner[0] = part;
+              }
+              return isWrapper(part) ? part : null;
+            }
+          }) {
+        out.writeObject(collection);
+      } catch (IOException e) {
+        // Not every wrapper is serializable.
+      }
+    }
+    return inner[0];
+  }
+
+  private static boolean isWrapper(Object value) {
+    return value.getClass().getNestHost() == Collections.class;
+  }
+
+  /** A set that needs neither eviction nor access order would be a {@code LinkedHashSet}. */
+  static boolean isSetOfOne(Set<?> set) {
+    return set.getClass().getName().equals("java.util.Collections$SetFromMap")
+        && set.spliterator().hasCharacteristics(Spliterator.ORDERED);
+  }
 
   static boolean evicts(Map<?, ?> map) {
     return map instanceof LinkedHashMap && EVICTS.get(map.getClass());

@@ -48,10 +48,11 @@ enum KeyOrder {
           "the collection is sorted, but its declared type is not, so it would add new keys at the"
               + " end; declare it as SortedMap or SortedSet, or begin with Map.of() or Set.of()");
     }
-    if (collection instanceof Map<?, ?> map && CacheMaps.evicts(map)) {
+    Object inner = CacheMaps.unwrapped(collection);
+    if (inner instanceof Map<?, ?> map && CacheMaps.evicts(map)) {
       throw path.error(
           "the map evicts entries, which a restored one would not; remove them in apply()");
-    } else if (collection instanceof Map<?, ?> map && CacheMaps.willMoveKeys(map)) {
+    } else if (inner instanceof Map<?, ?> map && CacheMaps.willMoveKeys(map)) {
       throw path.error(
           "the map is ordered by access, which a restored one would not be, and which a read would"
               + " change; use a plain LinkedHashMap, and have apply() remove a key and put it again");

@@ -70,6 +70,7 @@ record SetType(
 
   @Override
   public boolean losesOrder(Object value) {
-    return order == KeyOrder.ENCODED && KeyOrder.isLost(value, create.get());
+    return (order == KeyOrder.ENCODED && KeyOrder.isLost(value, create.get()))
+        || (order != KeyOrder.NATURAL && CacheMaps.isSetOfOne((Set<?>) value));
   }
 }

@@ -223,6 +223,23 @@ class CborStateTest {
   }
 
   @Test
+  void looksBehindTheWrappersOfACache() {
+    record Seen(Map<Integer, Integer> map, Set<Integer> set) {}
+    CborState<Seen> type = CborState.of(Seen.class);
+    Map<Integer, Integer> plain = Collections.synchronizedMap(new LinkedHashMap<>(Map.of(1, 1)));
+    Set<Integer> recent = Collections.newSetFromMap(new LinkedHashMap<>(16, 0.75f, true));
+
+    assertThat(type.initial(new Seen(plain, Collections.singleton(2))))
+        .isEqualTo(new Seen(Map.of(1, 1), Set.of(2)));
+    assertThatThrownBy(
+            () -> type.initial(new Seen(Collections.synchronizedMap(new Recent()), Set.of())))
+        .hasMessageContainingAll("Seen.map", "evicts");
+    assertThatThrownBy(() -> type.initial(new Seen(plain, recent)))
+        .hasMessageContainingAll("Seen.set", "ordered by access");
+    assertThat(type.unordered(new Seen(plain, recent), 9)).contains("Seen.set");
+  }
+
+  @Test
   void namesTheFirstDifference() {
     Bank richer = bank("a", "b");
     richer.accounts().put("b", new Account(2, richer.accounts().get("b").tags()));

@@ -181,7 +181,7 @@ final class StateComparison<S> {
   private static String unordered(String path) {
     return path
         + " has an order that a restarted replica does not share, so replicas differ if apply()"
-        + " iterates over it. Create it as a LinkedHashMap or LinkedHashSet, or declare it as sorted."
+        + " iterates over it. Create it as a plain LinkedHashMap or LinkedHashSet, or declare it as sorted."
         + " A restart also makes a cache, or a queue that is bounded or LIFO, a plain collection:"
         + " do their work in apply()";
   }
