@@ -27,7 +27,7 @@ class LentBuffersTest {
 
     ByteBuf second = borrow(100);
 
-    assertThat(second == first).isTrue();
+    assertThat(second).isSameAs(first);
     assertThat(second.isReadable()).isFalse();
     second.release();
   }
