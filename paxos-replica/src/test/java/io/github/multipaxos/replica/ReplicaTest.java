@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
@@ -180,7 +181,8 @@ class ReplicaTest {
     found();
     propose(new Shop.Fill(items));
     propose(new Sell("salt"));
-    long last = cluster.node(1).status().appliedSlot();
+    // A result can come before the status shows its slot.
+    long last = cluster.node(1).read(Consistency.LINEARIZABLE, Moment::slot).join();
 
     clock.advance(Duration.ofSeconds(15));
 
