@@ -45,7 +45,8 @@
     <url>https://github.com/multipaxos/multipaxos/issues</url>
   </issueManagement>
 
-  <!-- The library. The profile "programs" adds the server, the benchmarks and the examples. -->
+  <!-- The library. The profile "programs" adds the server, the benchmarks, the examples and the
+       system tests. -->
   <modules>
     <!-- engine -->
     <module>paxos-core</module>
@@ -933,6 +934,7 @@
         <module>paxos-server</module>
         <module>paxos-benchmarks</module>
         <module>paxos-examples</module>
+        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
       </modules>
     </profile>
@@ -1010,6 +1012,7 @@
         <module>paxos-server</module>
         <module>paxos-benchmarks</module>
         <module>paxos-examples</module>
+        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
         <module>paxos-examples/rocksdb</module>
         <module>paxos-examples/seats</module>
@@ -1173,8 +1176,9 @@
         <module>paxos-server</module>
         <module>paxos-benchmarks</module>
         <module>paxos-examples</module>
+        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
-        <module>paxos-examples/frameworks</module>
+        <module>paxos-system-tests/frameworks</module>
         <module>paxos-examples/rocksdb</module>
         <module>paxos-examples/seats</module>
         <module>paxos-examples/commit-demo</module>
@@ -1207,6 +1211,7 @@
         <module>paxos-server</module>
         <module>paxos-benchmarks</module>
         <module>paxos-examples</module>
+        <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
       </modules>
       <properties>

@@ -84,12 +84,6 @@
       <artifactId>paxos-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Optional in the test kit, whose exported classes ExportedSignaturesTest loads. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
@@ -98,23 +92,6 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Optional in paxos-commit. The tests of the exported API load every type. -->
-    <dependency>
-      <groupId>jakarta.transaction</groupId>
-      <artifactId>jakarta.transaction-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>jakarta.jms</groupId>
-      <artifactId>jakarta.jms-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- A frozen program commits to two databases. -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

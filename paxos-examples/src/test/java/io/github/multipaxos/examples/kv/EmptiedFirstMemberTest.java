@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.examples.compatibility.Commands;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.operations.command.PaxosCommand;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine;
 
 /** Rules N13 and N14 with the options of the server, real sockets and real files. */
@@ -151,7 +153,8 @@ class EmptiedFirstMemberTest {
   /** Runs the command, and returns its error output. */
   private static String paxos(String... arguments) {
     StringWriter errors = new StringWriter();
-    Commands.paxos()
+    Method factory = ReflectionSupport.findMethod(PaxosCommand.class, "commandLine").orElseThrow();
+    ((CommandLine) ReflectionSupport.invokeMethod(factory, null))
         .setOut(new PrintWriter(new StringWriter()))
         .setErr(new PrintWriter(errors))
         .execute(arguments);

@@ -1,8 +1,0 @@
-/**
- * Guards of everything that is stored or sent: this release reads the samples that earlier ones
- * wrote, and writes the same bytes under the same number. See {@code docs/internals/formats.md}.
- */
-@NullMarked
-package io.github.multipaxos.examples.formats;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package io.github.multipaxos.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.apply.ReplayCheck;
+import io.github.multipaxos.system.formats.Format;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The hash with parts, which replicas compare from level 7 on. */
+public final class HashFormats {
+
+  private enum Size {
+    SMALL
+  }
+
+  private record Line(
+      String item, int count, boolean isPaid, Optional<Size> size, List<Line> parts) {}
+
+  private static final class Lines implements StateMachine<String, Line> {
+    @Override
+    public Line apply(String command, Moment at) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public int digestVersion() {
+      return 3;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return Snapshot.NONE;
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+  }
+
+  private HashFormats() {}
+
+  /** Returns the formats, with their examples. */
+  public static List<Format> all() {
+    Line empty = new Line("", 0, false, Optional.empty(), List.of());
+    Line full = new Line("tea", 2, true, Optional.of(Size.SMALL), List.of(empty));
+    StateHash agreed = new StateHash(70, 1L << 62, -44);
+    return List.of(
+        new Format("state-parts", ResultHash.SPARSE_VERSION)
+            .computed("empty-record", () -> Codec.longs().encode(ResultHash.sparse(empty)))
+            .computed("state", () -> hashAfter(full)),
+        new Format("agreed-hash", Format.number(ReplayCheck.class, "FORMAT"))
+            .example(
+                "hash",
+                () -> ReplayCheck.encode(agreed),
+                it -> assertThat(ReplayCheck.decode(it)).contains(agreed)));
+  }
+
+  private static byte[] hashAfter(Line result) {
+    StateHashes hashes = new StateHashes(new Lines(), Set.of("Order"));
+    hashes.use(new Versions(7, 1));
+    hashes.results().add(result);
+    StateHash hash = hashes.of(70, -44, 55, 66);
+    return ByteBuffer.allocate(2 * Long.BYTES).putLong(hash.basis()).putLong(hash.hash()).array();
+  }
+}

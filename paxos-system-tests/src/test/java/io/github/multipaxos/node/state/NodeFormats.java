@@ -1,0 +1,396 @@
+package io.github.multipaxos.node.state;
+
+import static io.github.multipaxos.system.formats.Values.CLUSTER;
+import static io.github.multipaxos.system.formats.Values.INCARNATION;
+import static io.github.multipaxos.system.formats.Values.PLAIN;
+import static io.github.multipaxos.system.formats.Values.TIME_MILLIS;
+import static io.github.multipaxos.system.formats.Values.UPGRADED;
+import static io.github.multipaxos.system.formats.Values.WITH_SETTINGS;
+import static io.github.multipaxos.system.formats.Values.bytesOf;
+import static io.github.multipaxos.system.formats.Values.pattern;
+import static io.github.multipaxos.system.formats.Values.stopSign;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Backup;
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.SkippedCommand;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.CommandName;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.system.formats.Concatenation;
+import io.github.multipaxos.system.formats.Format;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What a node adds to the data of its application, from classes that only this package can use. */
+public final class NodeFormats {
+
+  /** The number of the algorithm that hashes results. */
+  public static final int HASH_VERSION = ResultHash.VERSION;
+
+  /** More slots than a node keeps all prefix hashes for. */
+  private static final int SLOTS = 5 * 64;
+
+  private static final int CHECKPOINT_SLOT = 300;
+
+  private record Pair(String name, int count) {}
+
+  private NodeFormats() {}
+
+  /** Returns the formats, with their examples. */
+  public static List<Format> all() {
+    List<Format> all = new ArrayList<>(configurations());
+    all.addAll(
+        List.of(
+            checkpoint(),
+            checkpointWithSkips(),
+            checkpointWithReleases(),
+            namesWithState(),
+            backup(),
+            logHash(),
+            stateHash(),
+            slotMark(),
+            appliedMark(),
+            names()));
+    return all;
+  }
+
+  /** Returns the hashes that replicas compute for these results. */
+  public static byte[] hashesOf(List<?> results) {
+    ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * results.size());
+    results.forEach(result -> hashes.putLong(ResultHash.of(result)));
+    return hashes.array();
+  }
+
+  /** Each of the numbers is written: the lowest that has room for the configuration. */
+  private static List<Format> configurations() {
+    Codec<ClusterConfiguration> codec =
+        Codec.of(
+            it -> it.toBytes().toArray(),
+            bytes -> ClusterConfiguration.of(Bytes.wrap(Codec.bytes().decode(bytes))));
+    Map<Integer, ClusterConfiguration> examples = Map.of(1, PLAIN, 2, WITH_SETTINGS, 3, UPGRADED);
+    Class<?> owner = Format.beside(ClusterConfiguration.class, "ConfigurationFormat");
+    List<Format> formats = new ArrayList<>();
+    for (Field constant : owner.getDeclaredFields()) {
+      if (constant.getType() == byte.class) {
+        int number = Format.number(owner, constant.getName());
+        Format format = new Format("configuration", number).covering(ClusterConfiguration.class);
+        Optional.ofNullable(examples.get(number))
+            .ifPresent(it -> format.value("members-" + number, codec, it));
+        formats.add(format);
+      }
+    }
+    return formats;
+  }
+
+  private static Format checkpoint() {
+    return new Format("checkpoint", Format.number(SnapshotPreamble.class, "VERSION"), HASH_VERSION)
+        .example(
+            "state",
+            () -> {
+              Checkpoint checkpoint = after(CHECKPOINT_SLOT).capture();
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            NodeFormats::continues);
+  }
+
+  private static void continues(byte[] checkpoint) throws StateMachineFailure {
+    Concatenation machine = new Concatenation();
+    ReplicatedState<String, String> state = stateOf(machine);
+    state.restore(new ByteArrayInputStream(checkpoint));
+
+    assertThat(state.configuration()).isEqualTo(UPGRADED);
+    assertThat(state.moment()).isEqualTo(new Moment(CHECKPOINT_SLOT, TIME_MILLIS + 3_000, 7));
+    assertThat(machine.toString())
+        .isEqualTo(
+            IntStream.rangeClosed(1, CHECKPOINT_SLOT / 10)
+                .mapToObj(it -> 10 * it + ",")
+                .collect(Collectors.joining()));
+    assertThat(state.hasApplied(idIn(20))).isTrue();
+    assertThat(state.hasApplied(idIn(21))).isFalse();
+
+    advance(state, SLOTS);
+    ReplicatedState<String, String> uninterrupted = after(SLOTS);
+    for (long slot = 1; slot <= SLOTS; slot++) {
+      assertThat(state.prefixes().upTo(slot)).isEqualTo(uninterrupted.prefixes().upTo(slot));
+    }
+    assertThat(state.hashed().orElseThrow().contradicts(uninterrupted.hashed().orElseThrow()))
+        .as("the restored replica has diverged")
+        .isFalse();
+  }
+
+  /** The fingerprint is that of a setting, which every release must compute alike. */
+  private static Format checkpointWithSkips() {
+    SkippedCommand command = SkippedCommand.of(20, idIn(20), "Divide[by=0]");
+    CommandName name = CommandName.of(20, -44, idIn(20), Bytes.utf8("20,").buffer());
+    Skips.Skip skip = new Skips.Skip(command, name.fingerprint(), Bytes.utf8("key").buffer());
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_SKIPS"), HASH_VERSION)
+        .example(
+            "skips",
+            () -> {
+              Checkpoint plain = after(CHECKPOINT_SLOT).capture();
+              Checkpoint checkpoint =
+                  new Checkpoint(
+                      plain.configuration(),
+                      plain.slot(),
+                      plain.timeMillis(),
+                      plain.hash(),
+                      plain.prefixes(),
+                      plain.results(),
+                      plain.applied(),
+                      Skips.NONE.with(skip),
+                      plain.names(),
+                      plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              ReplicatedState<String, String> state = stateOf(new Concatenation());
+              state.restore(new ByteArrayInputStream(bytes));
+              assertThat(state.skips().commands()).containsExactly(command);
+              assertThat(state.skips().contains(name)).isTrue();
+              assertThat(state.skips().containsRetryKey(Bytes.utf8("key").buffer())).isTrue();
+              advance(state, SLOTS);
+              assertThat(
+                      state.hashed().orElseThrow().contradicts(after(SLOTS).hashed().orElseThrow()))
+                  .as("a replica without the skip differs, although its results are the same")
+                  .isTrue();
+            });
+  }
+
+  /** An announcement, and the part of a checkpoint that has its effect and a fence. */
+  private static Format names() {
+    Announcement wide = new Announcement(0, 0, Set.of("Order", "Refund"));
+    Announcement narrow = new Announcement(7, 900, Set.of("Order"));
+    MemberNames names =
+        MemberNames.NONE
+            .after(new CommandId(NodeId.of(1), -11, 1), wide, 40, PLAIN)
+            .after(new CommandId(NodeId.of(2), -3, 2), narrow, 41, PLAIN)
+            .afterDropping(new CommandId(NodeId.of(1), 11, 77));
+    return new Format("names", Format.number(Announcement.class, "FORMAT"))
+        .example(
+            "announcement",
+            narrow::encode,
+            it -> assertThat(Announcement.decode(ByteBuffer.wrap(it))).isEqualTo(narrow))
+        .example(
+            "members",
+            () -> bytesOf(out -> names.writeTo(new DataOutputStream(out))),
+            it -> {
+              MemberNames read =
+                  MemberNames.readFrom(new DataInputStream(new ByteArrayInputStream(it)));
+              assertThat(read.all())
+                  .isEqualTo(Map.of(NodeId.of(1), wide.names(), NodeId.of(2), narrow.names()));
+              assertThat(read.fenceSlot(NodeId.of(1))).isEqualTo(41);
+              assertThat(bytesOf(out -> read.writeTo(new DataOutputStream(out)))).isEqualTo(it);
+            });
+  }
+
+  private static Announcement announcementWithState(String... commands) {
+    return new Announcement(7, 900, Set.of(commands), Set.of("0 root State", "digest 3"));
+  }
+
+  private static Format namesWithState() {
+    Announcement said = announcementWithState("Order");
+    return new Format("names", Format.number(Announcement.class, "WITH_STATE"))
+        .example(
+            "announcement-with-state",
+            said::encode,
+            it -> assertThat(Announcement.decode(ByteBuffer.wrap(it))).isEqualTo(said));
+  }
+
+  /** The fingerprints are those of names, which every release must compute alike. */
+  private static Format checkpointWithReleases() {
+    ClusterConfiguration members = UPGRADED.upgraded(new Versions(7, 7));
+    Announcement first = announcementWithState("Order");
+    Announcement second = announcementWithState("Order", "Refund");
+    ReleaseNames earlier = new ReleaseNames(first.names(), first.state());
+    ReleaseNames later = new ReleaseNames(second.names(), second.state());
+    Checkpoint.Written written = new Checkpoint.Written(second.state(), -44);
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_RELEASES"), HASH_VERSION)
+        .example(
+            "releases",
+            () -> {
+              Checkpoint plain = after(CHECKPOINT_SLOT).capture();
+              Checkpoint checkpoint =
+                  new Checkpoint(
+                      members,
+                      plain.slot(),
+                      plain.timeMillis(),
+                      plain.hash(),
+                      plain.prefixes(),
+                      plain.results(),
+                      plain.applied(),
+                      Skips.NONE,
+                      MemberNames.NONE
+                          .after(new CommandId(NodeId.of(1), -11, 1), first, 40, members)
+                          .after(new CommandId(NodeId.of(1), -12, 1), second, 41, members),
+                      written,
+                      plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              Checkpoint read =
+                  Checkpoint.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)));
+              assertThat(read.written()).isEqualTo(written);
+              assertThat(read.names().releaseOf(NodeId.of(1))).isEqualTo(later);
+              assertThat(read.names().withoutMembers().hasStayedWithin(earlier)).isTrue();
+            });
+  }
+
+  private static Format slotMark() {
+    SlotMark mark = new SlotMark(INCARNATION, 5_000, -44, new AppliedResults.Mark(3, true, 55));
+    return new Format("slot-mark", Format.number(SlotMark.class, "FORMAT"))
+        .example("mark", mark::encode, it -> assertThat(SlotMark.decode(it)).contains(mark));
+  }
+
+  private static Format appliedMark() {
+    AppliedMark.Stored mark =
+        new AppliedMark.Stored(
+            9,
+            new SlotCursor.Place(5_000, 3),
+            new SlotCursor.Place(4_000, 1),
+            new SlotCursor.Place(4_001, 2),
+            3_000,
+            5_001);
+    return new Format("applied-mark", Format.number(AppliedMark.Stored.class, "FORMAT"))
+        .example(
+            "mark", mark::encode, it -> assertThat(AppliedMark.Stored.decode(it)).contains(mark));
+  }
+
+  /** Only the header: the rest of a backup is a checkpoint. */
+  private static Format backup() {
+    Backup backup =
+        new Backup(CLUSTER, NodeId.of(3), 5_000, Instant.ofEpochMilli(TIME_MILLIS), 9_000, -44);
+    return new Format("backup", Format.number(Backup.class, "VERSION"))
+        .example(
+            "header",
+            backup::header,
+            it -> assertThat(Backup.readHeader(new ByteArrayInputStream(it))).isEqualTo(backup));
+  }
+
+  /** Snapshots contain this hash of the chosen decrees, and a node with another one stops. */
+  private static Format logHash() {
+    return new Format("log-hash")
+        .mayGrow()
+        .computed("decrees", () -> Codec.longs().encode(after(SLOTS).prefixes().after(SLOTS)))
+        .computed("flat-batches", NodeFormats::hashAcrossLevel4);
+  }
+
+  private static byte[] hashAcrossLevel4() throws StateMachineFailure {
+    ReplicatedState<String, String> state = after(100);
+    ClusterConfiguration next = UPGRADED.upgraded(new Versions(4, UPGRADED.versions().commands()));
+    state.apply(101, stopSign(next), new NoClients());
+    advance(state, SLOTS);
+    return Codec.longs().encode(state.prefixes().after(SLOTS));
+  }
+
+  private static final class NoClients implements ReplicatedState.Outcomes<String> {
+    @Override
+    public void applied(CommandRun run, int index, String result) {}
+
+    @Override
+    public void skipped(CommandRun run, int index) {}
+  }
+
+  private static Format stateHash() {
+    List<Object> results =
+        Arrays.asList(
+            null,
+            "text",
+            true,
+            'c',
+            -3,
+            INCARNATION,
+            1.5,
+            ConfiguredMember.Kind.VOTER,
+            pattern(40),
+            new long[] {1, 2},
+            new Pair("a", 1),
+            Optional.of("a"),
+            Optional.empty(),
+            IntStream.range(0, 20).boxed().toList(),
+            List.of(List.of(List.of(List.of(List.of("too deep"))))),
+            Set.of("a", "b"),
+            Map.of("a", 1, "b", 2),
+            Bytes.utf8("of a class without a hash"));
+    return new Format("state-hash", HASH_VERSION)
+        .computed("results", () -> hashesOf(results))
+        .computed(
+            "state",
+            () -> {
+              StateHash hash = after(SLOTS).hashed().orElseThrow();
+              ByteBuffer bytes = ByteBuffer.allocate(3 * Long.BYTES);
+              return bytes.putLong(hash.slot()).putLong(hash.basis()).putLong(hash.hash()).array();
+            });
+  }
+
+  private static ReplicatedState<String, String> stateOf(Concatenation machine) {
+    // Applying decrees uses no log, transport, listener or clock.
+    NodeSettings<String, String> settings =
+        new NodeSettings<>(
+            CLUSTER,
+            NodeId.of(1),
+            Members.parse("1=host-a:7001"),
+            false,
+            machine,
+            Codec.strings(),
+            null,
+            null,
+            PaxosConfig.defaults(),
+            null,
+            null);
+    return new ReplicatedState<>(settings, new UserCode(settings), PLAIN);
+  }
+
+  private static ReplicatedState<String, String> after(long slot) throws StateMachineFailure {
+    ReplicatedState<String, String> state = stateOf(new Concatenation());
+    advance(state, slot);
+    return state;
+  }
+
+  private static void advance(ReplicatedState<String, String> state, long throughSlot)
+      throws StateMachineFailure {
+    for (long slot = state.slot() + 1; slot <= throughSlot; slot++) {
+      state.apply(slot, decreeIn(slot), new NoClients());
+    }
+  }
+
+  private static Decree decreeIn(long slot) {
+    if (slot % 10 != 0) {
+      return slot == 55 ? stopSign(UPGRADED) : Decree.Noop.INSTANCE;
+    }
+    Command command = new Command(idIn(slot), Bytes.utf8(slot + ","));
+    return new Decree.CommandBatch(TIME_MILLIS + 10 * slot, 3, List.of(command));
+  }
+
+  private static CommandId idIn(long slot) {
+    return new CommandId(NodeId.of(slot < 100 ? 1 : 2), 11, slot);
+  }
+}

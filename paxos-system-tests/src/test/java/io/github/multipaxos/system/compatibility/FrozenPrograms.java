@@ -1,0 +1,58 @@
+package io.github.multipaxos.system.compatibility;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+
+/**
+ * Compiles and loads programs that were written for a release. Each throws an exception if a result
+ * is wrong. They are resources, so that no refactoring reaches them.
+ */
+public final class FrozenPrograms {
+
+  static final String ADVICE = "Change the library, never the programs.";
+
+  private final Path classes;
+
+  private FrozenPrograms(Path classes) {
+    this.classes = classes;
+  }
+
+  /** Compiles some programs of a release, and the classes that they use, into a directory. */
+  public static FrozenPrograms compile(
+      String release, String classPath, Path classes, String... programs) {
+    Path sources = RecordedLines.ROOT.resolve(release).resolve("programs");
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
+    arguments.addAll(List.of("-classpath", classPath, "-sourcepath", sources.toString()));
+    for (String program : programs) {
+      arguments.add(sources.resolve(program + ".java").toString());
+    }
+    ByteArrayOutputStream messages = new ByteArrayOutputStream();
+
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, messages, messages, arguments.toArray(String[]::new));
+
+    assertThat(exitCode).as("%s%n%s", ADVICE, messages.toString(UTF_8)).isZero();
+    return new FrozenPrograms(classes);
+  }
+
+  /** Returns a loader in which the programs use the library of this build. */
+  public URLClassLoader onThisRelease() throws IOException {
+    return new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+  }
+
+  /** Returns a loader in which the programs see only the JDK and the library in this jar. */
+  public URLClassLoader on(Path jar) throws IOException {
+    URL[] path = {classes.toUri().toURL(), jar.toUri().toURL()};
+    return new URLClassLoader(path, ClassLoader.getPlatformClassLoader());
+  }
+}

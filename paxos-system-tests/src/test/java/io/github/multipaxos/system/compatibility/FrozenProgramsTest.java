@@ -1,0 +1,51 @@
+package io.github.multipaxos.system.compatibility;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.github.multipaxos.transport.netty.Loopback;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compiles the programs of earlier releases with this one, and runs them. */
+@Execution(ExecutionMode.CONCURRENT) // the programs mostly wait, with their default timers
+class FrozenProgramsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "3bd5dd14, QuickStart",
+    "3bd5dd14, SessionClient",
+    "3bd5dd14, CustomLog",
+    "3bd5dd14, CustomTransport",
+    "022ffe1c, RemoteLock",
+    "022ffe1c, CustomService",
+    "022ffe1c, StateOnDisk",
+    "022ffe1c, Transfer",
+    "0b0a6a96, Warehouses",
+    "0b0a6a96, JakartaTransfer"
+  })
+  void runs(String release, String program, @TempDir Path classes, @TempDir Path data)
+      throws Exception {
+    FrozenPrograms compiled =
+        FrozenPrograms.compile(release, System.getProperty("java.class.path"), classes, program);
+    String members =
+        Stream.of(1, 2, 3)
+            .map(id -> id + "=127.0.0.1:" + Loopback.freePort())
+            .collect(joining(","));
+    Object arguments = new String[] {data.toString(), members};
+    try (URLClassLoader loader = compiled.onThisRelease()) {
+      Method main = loader.loadClass(program).getMethod("main", String[].class);
+
+      assertThatNoException()
+          .as(FrozenPrograms.ADVICE)
+          .isThrownBy(() -> main.invoke(null, arguments));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.github.multipaxos.system.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.system.kubernetes.Programs.Result;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Operates the seats service and the coordination server with the chart. */
+@Tag("nightly")
+@EnabledIfSystemProperty(named = Programs.DIRECTORY, matches = ".+")
+class ChartLocksIT extends Procedures {
+
+  private static final String SEATS = "--values=" + Programs.CHART.resolve("examples/seats.yaml");
+
+  @Test
+  void keepsItsSeatsAndLocksWhileItChanges() {
+    install(SEATS);
+
+    change(new SeatsClient(), "image=seats:next");
+  }
+
+  @Test
+  void keepsItsSeatsAndLocksWhileVolumesAreLost() throws Exception {
+    install(SEATS);
+
+    loseVolumes(new SeatsClient(), "/data/paxos", SEATS);
+  }
+
+  @Test
+  void runsTheCoordinationServer() throws Exception {
+    install("--set=program=coordination-server,nameCacheSeconds=0");
+    release.awaitVoters(3);
+    Waits.until("a write", () -> paxos(0, "config put colour green").code() == 0);
+
+    release.deleteClaims(0);
+    release.awaitVoters(3);
+
+    Waits.until("a read", () -> paxos(0, "config get colour").output().contains("green"));
+  }
+
+  private Result paxos(int ordinal, String arguments) throws IOException {
+    String server = "kv-%d.kv.%s.svc:7101".formatted(ordinal, release.namespace());
+    Result result = release.pod(ordinal).exec("paxos " + arguments + " --servers=" + server);
+    assertThat(result.code()).as(result.output()).isIn(0, 69, 76); // no quorum yet, or unknown
+    return result;
+  }
+}

@@ -1,0 +1,166 @@
+package io.github.multipaxos.system.kubernetes;
+
+import static io.github.multipaxos.system.kubernetes.ControlPlane.objects;
+import static io.github.multipaxos.system.kubernetes.ControlPlane.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.multipaxos.system.kubernetes.Programs.Result;
+import io.github.multipaxos.testkit.process.Site;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.json.JSONObject;
+
+/** What an operator does with the release kv, in a namespace and on machines of its own. */
+final class Release implements AutoCloseable {
+
+  private static final String NAMESPACE =
+      """
+      {"metadata": {"name": "%s", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}
+      """;
+
+  private final String namespace = "shop-" + UUID.randomUUID().toString().substring(0, 6);
+  private final String api = "/api/v1/namespaces/" + namespace + "/";
+  private final ControlPlane plane;
+  private final Site site;
+  private final Kubelet kubelet;
+
+  Release(ControlPlane plane, Site site) {
+    this.plane = plane;
+    this.site = site;
+    plane.call("POST", "/api/v1/namespaces", NAMESPACE.formatted(namespace));
+    Waits.until("the controllers", () -> plane.get(api + "serviceaccounts/default").isPresent());
+    kubelet = new Kubelet(plane, site, api);
+  }
+
+  Kubelet kubelet() {
+    return kubelet;
+  }
+
+  String namespace() {
+    return namespace;
+  }
+
+  Path write(String name, String content) throws IOException {
+    return Files.writeString(site.directory().resolve(name), content);
+  }
+
+  void addMachines(int count) {
+    IntStream.range(0, count).forEach(it -> kubelet.addMachine("zone-" + it % 3));
+  }
+
+  /** Runs helm or kubectl in the namespace. */
+  Result run(String line, Object... more) {
+    System.out.println(Instant.now() + " " + line + " " + List.of(more));
+    return plane.programs().run(line.replaceFirst(" ", " --namespace=" + namespace + " "), more);
+  }
+
+  Result install(Object... options) {
+    return run("helm install kv", withChart(options));
+  }
+
+  Result upgrade(String values) {
+    return run("helm upgrade kv --reuse-values", withChart("--set", values));
+  }
+
+  private static Object[] withChart(Object... options) {
+    return Stream.concat(Stream.of(Programs.CHART), Stream.of(options)).toArray();
+  }
+
+  void uninstall() {
+    run("helm uninstall kv").orFail();
+    Waits.until("no pods", () -> pods().isEmpty());
+  }
+
+  /** Does what the manual says about a claim that is of no more use. */
+  void deleteClaims(int... ordinals) {
+    List<Pod> old = IntStream.of(ordinals).mapToObj(this::pod).toList();
+    Object[] claims = old.stream().map(it -> "data-" + it.name()).toArray();
+    run("kubectl delete pvc --wait=false", claims).orFail();
+    run("kubectl delete pod --wait=false", old.stream().map(Pod::name).toArray()).orFail();
+    for (Pod pod : old) {
+      Waits.until("a new pod", () -> pod.isGone() && kubelet.pod(pod.name()).isPresent());
+    }
+  }
+
+  /** Waits until so many pods are ready and up to date, and no others are left. */
+  void awaitPods(int count) {
+    Waits.until(
+        count + " ready pods",
+        () -> {
+          String path = "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/kv";
+          JSONObject set = plane.get(path).orElseThrow();
+          return text(set, "/status/observedGeneration").equals(text(set, "/metadata/generation"))
+              && Stream.of("replicas", "readyReplicas", "updatedReplicas")
+                  .allMatch(it -> text(set, "/status/" + it).equals("" + count))
+              && IntStream.range(0, count)
+                  .allMatch(it -> find(it).filter(Pod::isReady).isPresent());
+        });
+  }
+
+  /** Waits for the pods, and until each has them all as its voters, and no others. */
+  void awaitVoters(int count) {
+    awaitPods(count);
+    for (int ordinal = 0; ordinal < count; ordinal++) {
+      int asked = ordinal;
+      Waits.until(
+          count + " voters in the view of kv-" + ordinal,
+          () -> {
+            List<JSONObject> members = objects(status(asked), "/members");
+            return members.size() == count
+                && members.stream()
+                    .allMatch(it -> it.get("kind").equals("voter") && it.getBoolean("connected"));
+          });
+    }
+  }
+
+  /** Returns the status page of a pod; an empty object if it does not answer. */
+  JSONObject status(int ordinal) {
+    String token = "Bearer " + secret("kv-passwords", "status");
+    return find(ordinal)
+        .map(
+            it ->
+                Http.call(
+                    "GET", it.url("https", "status", "/status"), "", 30, "Authorization", token))
+        .filter(Http.Answer::isOk)
+        .map(it -> new JSONObject(it.body()))
+        .orElseGet(JSONObject::new);
+  }
+
+  String secret(String name, String key) {
+    return kubelet.volumes().secret(name, key);
+  }
+
+  /** Returns the pods as the API has them. */
+  List<JSONObject> pods() {
+    return plane.list(api + "pods");
+  }
+
+  Optional<Pod> find(int ordinal) {
+    return kubelet.pod("kv-" + ordinal);
+  }
+
+  Pod pod(int ordinal) {
+    return find(ordinal).orElseThrow();
+  }
+
+  /** Stops everything, and leaves the ends of the pods' logs in the output of the test. */
+  @Override
+  public void close() throws IOException {
+    try (site) {
+      kubelet.close();
+      for (Pod pod : kubelet.history()) {
+        byte[] log = Files.readAllBytes(pod.sandbox().log());
+        List<String> lines = new String(log, UTF_8).lines().toList();
+        System.out.println("==> " + pod.name() + " at " + pod.sandbox().address());
+        lines.stream().skip(Math.max(0, lines.size() - 200)).forEach(System.out::println);
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.github.multipaxos.system.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the class in the README without starting it, which {@link ThreeTerminalsIT} does. */
+class ReadmeTest {
+
+  private static final String PLAIN = "docs/use/plain.md";
+  private static final Path EXAMPLE =
+      Path.of("../paxos-examples/src/main/java/io/github/multipaxos/examples/counter/Counter.java");
+
+  @Test
+  void hasAtMostTwentyLinesBesideItsImports() throws IOException {
+    String source = QuickStart.block("java");
+
+    assertThat(source.substring(source.indexOf("class ")).lines()).hasSizeLessThanOrEqualTo(20);
+  }
+
+  /** GitHub clips longer lines on a screen of 1,366 pixels. */
+  @Test
+  void hasNoLineOfMoreThanNinetyColumns() throws IOException {
+    assertThat(QuickStart.block("java").lines()).allMatch(it -> it.length() <= 90);
+  }
+
+  @Test
+  void compilesAsItIs(@TempDir Path directory) throws IOException {
+    try (QuickStart source = new QuickStart(directory)) {
+      source.compile();
+    }
+
+    assertThat(directory.resolve("Bank.class")).exists();
+  }
+
+  @Test
+  void thePlainInterfaceCompilesAsItIs(@TempDir Path directory) throws IOException {
+    Files.writeString(directory.resolve("Counter.java"), QuickStart.block(PLAIN, "java"));
+    QuickStart.compile(directory, "Counter.java");
+
+    assertThat(directory.resolve("Counter.class")).exists();
+  }
+
+  @Test
+  void thePlainInterfaceHasTheStateMachineOfTheExampleWordForWord() throws IOException {
+    String example = Files.readString(EXAMPLE);
+
+    assertThat(QuickStart.block(PLAIN, "java"))
+        .contains(example.substring(example.indexOf("/**"), example.lastIndexOf('}')));
+  }
+}

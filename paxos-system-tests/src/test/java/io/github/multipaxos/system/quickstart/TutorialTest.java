@@ -1,0 +1,179 @@
+package io.github.multipaxos.system.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the classes and the settings of the tutorial, with threads in place of its machines. */
+class TutorialTest {
+
+  private static final String PAGE = "docs/use/tutorial.md";
+  private static final List<String> CLASSES = List.of("Bank", "BankTest", "Server", "Teller");
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  /** Stands in for {@code System.out}, which other tests share. */
+  private static final String OUTPUT =
+      "class Output { static final java.util.Queue<String> LINES ="
+          + " new java.util.concurrent.ConcurrentLinkedQueue<>(); }";
+
+  @TempDir private static Path directory;
+  private static URLClassLoader loader;
+
+  @BeforeAll
+  static void compile() throws IOException {
+    List<String> sources = QuickStart.blocks(PAGE, "java");
+    assertThat(sources).hasSameSizeAs(CLASSES);
+    for (int i = 0; i < sources.size(); i++) {
+      Files.writeString(
+          directory.resolve(CLASSES.get(i) + ".java"),
+          sources.get(i).replace("System.out.println", "Output.LINES.add"));
+    }
+    Files.writeString(directory.resolve("Output.java"), OUTPUT);
+    QuickStart.compile(
+        directory,
+        Stream.concat(CLASSES.stream(), Stream.of("Output"))
+            .map(it -> it + ".java")
+            .toArray(String[]::new));
+    loader = new URLClassLoader(new URL[] {directory.toUri().toURL()});
+  }
+
+  @AfterAll
+  static void closeLoader() throws IOException {
+    loader.close();
+  }
+
+  @Test
+  void hasAtMost1500Words() throws IOException {
+    assertThat(Files.readString(QuickStart.root().resolve(PAGE)).split("\\s+", -1))
+        .hasSizeLessThanOrEqualTo(1500);
+  }
+
+  @Test
+  void passesItsOwnTest() throws Exception {
+    Constructor<?> test = loader.loadClass("BankTest").getDeclaredConstructor();
+    Method method = test.getDeclaringClass().getDeclaredMethod("keepsTheMoneyWhenAReplicaFails");
+    test.setAccessible(true);
+    method.setAccessible(true);
+
+    method.invoke(test.newInstance());
+  }
+
+  @Test
+  @Tag("full")
+  @Timeout(300)
+  void servesTheTellerBeforeAndAfterAServerStops() throws Exception {
+    List<String> settings = QuickStart.blocks(PAGE, "properties");
+    String members = Loopback.members(3).toString();
+    List<String> clientPorts = Stream.generate(TutorialTest::freeAddress).limit(3).toList();
+    List<String> statusPorts = Stream.generate(TutorialTest::freeAddress).limit(3).toList();
+    String teller =
+        settings
+                .get(1)
+                .replace("a:7101,b:7101,c:7101", String.join(",", clientPorts))
+                .replace("=30s", "=90s")
+            + "client.ttl=5m\n"; // so that the machine's speed does not matter
+    List<Future<?>> servers = new ArrayList<>();
+    List<ExecutorService> machines =
+        Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
+    try {
+      for (int i = 0; i < 3; i++) {
+        String server =
+            settings
+                .get(0)
+                .replace("id=1", "id=" + (i + 1))
+                .replace("1=a:7001,2=b:7001,3=c:7001", members)
+                .replace(
+                    "/var/lib/bank", directory.resolve("bank-" + i).toString().replace('\\', '/'))
+                .replace("0.0.0.0:7101", clientPorts.get(i))
+                .replace("127.0.0.1:8081", statusPorts.get(i));
+        servers.add(machines.get(i).submit(() -> run("Server", server)));
+      }
+      for (String status : statusPorts) {
+        await().atMost(PATIENCE).until(() -> isReady(status, servers));
+      }
+
+      run("Teller", teller);
+      stop(machines.get(0));
+      run("Teller", teller);
+    } finally {
+      for (ExecutorService machine : machines) {
+        stop(machine);
+      }
+    }
+
+    assertThat(output()).endsWith("bob has 30\nbob has 60");
+    assertThat(Files.readString(QuickStart.root().resolve(PAGE)))
+        .contains("`bob has 30`", "`bob has 60`");
+  }
+
+  /** Interrupts the main method, which then closes its replica. */
+  private static void stop(ExecutorService machine) throws InterruptedException {
+    machine.shutdownNow();
+    assertThat(machine.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  private static String freeAddress() {
+    return "127.0.0.1:" + Loopback.freePort();
+  }
+
+  /** Calls the main method with a file of these settings, and returns that file. */
+  private static Path run(String program, String settings) throws Exception {
+    Path file =
+        Files.writeString(Files.createTempFile(directory, program, ".properties"), settings);
+    Method main = loader.loadClass(program).getMethod("main", String[].class);
+    main.setAccessible(true);
+    main.invoke(null, (Object) new String[] {file.toString()});
+    return file;
+  }
+
+  private static boolean isReady(String status, List<Future<?>> servers) throws Exception {
+    for (Future<?> server : servers) {
+      if (server.isDone()) {
+        throw new AssertionError("a server has ended: " + server.get());
+      }
+    }
+    var probe =
+        (HttpURLConnection) URI.create("http://" + status + "/ready").toURL().openConnection();
+    try {
+      return probe.getResponseCode() == 200;
+    } catch (IOException notListeningYet) {
+      return false;
+    } finally {
+      probe.disconnect();
+    }
+  }
+
+  private static String output() throws ReflectiveOperationException {
+    Field lines = loader.loadClass("Output").getDeclaredField("LINES");
+    lines.setAccessible(true);
+    return ((Queue<?>) lines.get(null))
+        .stream().map(String::valueOf).collect(Collectors.joining("\n"));
+  }
+}
