@@ -128,7 +128,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>0b0a6a96</api.baseline>
+    <api.baseline>e21705e9</api.baseline>
 
     <!-- When the linters run; only -Dlint runs them. -->
     <lint.phase>none</lint.phase>

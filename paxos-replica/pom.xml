@@ -14,11 +14,6 @@
   <name>Multi-Paxos replica</name>
   <description>The one dependency of an application: a state machine made of records, and its replica.</description>
 
-  <properties>
-    <!-- The parent's commit has no such module. -->
-    <api.baseline>b45a719a</api.baseline>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
