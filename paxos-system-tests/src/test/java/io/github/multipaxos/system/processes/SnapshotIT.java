@@ -26,6 +26,12 @@ class SnapshotIT {
   private static final String OFTEN = "64KiB";
   private static final int FILLER_BYTES = 4096;
 
+  /** The bound of a data directory whose state has 2 MiB. */
+  private static final long MOST_DISK_BYTES = 24L << 20;
+
+  /** For so long after a transfer, a node keeps the snapshot and all of the log after it. */
+  private static final Duration KEEPS_A_SENT_SNAPSHOT = Duration.ofSeconds(10);
+
   @TempDir private Path directory;
 
   @Test
@@ -87,17 +93,22 @@ class SnapshotIT {
       KvProcess lagging =
           cluster.nodes().stream().filter(it -> it != leader).findFirst().orElseThrow();
       lagging.kill();
-      fill(leader, 5000, 500); // 20 MiB of commands
+      for (int part = 0; part < 8; part++) { // 32 MiB of commands
+        fill(leader, 1000, 500);
+        assertThat(diskBytes(leader)).as("while a member is down").isLessThan(MOST_DISK_BYTES);
+      }
 
       cluster.startAll();
       Awaitility.await("the lagging node to have a snapshot")
           .atMost(Duration.ofSeconds(60))
           .until(() -> snapshotSlot(lagging) > 0);
-      CrashIT.awaitProgress(workload, 300);
-      // The leader keeps a snapshot that it has sent, and the log after it, for ten more seconds.
-      Awaitility.await("the leader's directory to be small")
-          .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(diskBytes(leader)).isLessThan(24L << 20));
+      fill(lagging, 1, 1); // It answers when it has caught up, so every transfer has ended.
+      CrashIT.runFor(KEEPS_A_SENT_SNAPSHOT);
+      fill(leader, 1500, 500); // The next snapshots remove what was kept for the transfer.
+
+      for (KvProcess node : cluster.nodes()) {
+        assertThat(diskBytes(node)).as("node %d", node.id()).isLessThan(MOST_DISK_BYTES);
+      }
       CrashIT.verify(cluster, workload);
       probe.verify();
 
