@@ -154,7 +154,7 @@
     <excludedGroups>full,spec</excludedGroups>
     <!-- Fuzzers, sweeps and searches run one case in so many. A prime is out of step with sectors. -->
     <tests.oneIn>7</tests.oneIn>
-    <!-- True gives the searches of the simulator their nightly size. -->
+    <!-- True gives the searches of the simulator the size that they have in .ci/deep. -->
     <tests.full>false</tests.full>
     <!-- A module that repeats tests with another Netty or protobuf-java names them, and sets the
          phase to ${repeats.phase}, which -Pfull turns on. -->
@@ -845,7 +845,8 @@
         <executions>
           <execution>
             <!-- Sets what the module exports, as exported.packages and exported.sources. For -Dlint
-                 also the option "linter" and the regular expression unchecked.sources. -->
+                 also the option "linter" and the regular expression unchecked.sources. With
+                 -Dtests.in=DIRECTORY,… it turns off the tests and checks of all other modules. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
             <goals>
@@ -861,6 +862,18 @@
 
                 Properties properties = project.getProperties();
                 File module = project.getBasedir();
+                File root = module;
+                while (!new File(root, ".mvn").isDirectory()) {
+                  root = root.getParentFile();
+                }
+                String tested = session.getUserProperties().getProperty("tests.in");
+                String directory = root.toPath().relativize(module.toPath()).toString().replace("\\", "/");
+                if (tested != null && !Arrays.asList(tested.split(",")).contains(directory)) {
+                  for (String check : "maven.test japicmp maven.javadoc maven.source".split(" ")) {
+                    properties.setProperty(check + ".skip", "true");
+                  }
+                }
+
                 List packages = new ArrayList();
                 List sources = new ArrayList();
                 String descriptor = read(new File(module, "src/main/java/module-info.java"));
@@ -882,10 +895,6 @@
                   properties.setProperty("spotless.check.skip", "true");
                 }
 
-                File root = module;
-                while (!new File(root, ".mvn").isDirectory()) {
-                  root = root.getParentFile();
-                }
                 List unchecked = new ArrayList();
                 unchecked.add("generated-sources/.*");
                 for (String line : read(new File(root, ".mvn/unchecked-sources.txt")).split("\\R")) {
@@ -1184,7 +1193,7 @@
         <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
-        <excludedGroups>nightly,spec</excludedGroups>
+        <excludedGroups>spec</excludedGroups>
         <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
         <playground.phase>process-classes</playground.phase>
         <repeats.phase>test</repeats.phase>

@@ -45,7 +45,6 @@ class CommitCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts ten JVMs
   @Test
   void measuresEveryCoordinatorAndLeavesNoFiles() {

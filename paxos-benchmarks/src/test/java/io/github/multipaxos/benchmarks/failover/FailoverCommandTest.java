@@ -56,7 +56,6 @@ class FailoverCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @EnabledOnOs({OS.LINUX, OS.MAC})
   @Test
   void fillsARowAndLeavesNoFiles() {

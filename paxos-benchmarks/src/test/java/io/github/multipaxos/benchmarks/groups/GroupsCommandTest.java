@@ -47,7 +47,6 @@ class GroupsCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts seven JVMs
   @Test
   void fillsBothTablesAndLeavesNoFiles() {

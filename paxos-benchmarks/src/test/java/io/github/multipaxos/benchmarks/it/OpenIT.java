@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command {@code open} of the packaged jar. */
 @Tag("full")
-@Tag("nightly")
 class OpenIT {
 
   @TempDir private Path directory;

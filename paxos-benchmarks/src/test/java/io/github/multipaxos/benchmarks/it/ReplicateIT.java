@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command {@code replicate} of the packaged jar with real processes. */
 @Tag("full")
-@Tag("nightly")
 class ReplicateIT {
 
   private static final Path JAR = built("benchmarks.jar");

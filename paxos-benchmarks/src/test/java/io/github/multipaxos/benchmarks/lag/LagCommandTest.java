@@ -35,7 +35,6 @@ class LagCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Test
   void measuresARealClusterAndLeavesNoFiles(@TempDir Path directory) {
     StringWriter out = new StringWriter();

@@ -60,7 +60,6 @@ class LocksCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"zookeeper", "etcd"})
   void measuresAPeer(String peer) {
@@ -77,7 +76,6 @@ class LocksCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Test
   void measuresTimersHoldersAndSessions() {
     int code =

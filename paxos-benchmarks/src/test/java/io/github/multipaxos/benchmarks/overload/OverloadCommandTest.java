@@ -44,7 +44,6 @@ class OverloadCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Test
   void fillsARowAndLeavesNoFiles() {
     int code = run("overload --rows=client --loads=2 --seconds=1 --warmup=0");

@@ -56,7 +56,6 @@ class StateCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @Test
   void seesCopiesOnlyWhereStatesAreCompared(@TempDir Path directory) {
     String jvm = "--jvm=" + String.join(" ", Jvm.smallOptions(256));

@@ -28,7 +28,6 @@ class TransferCommandTest {
   }
 
   @Tag("full")
-  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theDataCrossesTheLineNoFasterThanItCarries(boolean isSnapshot, @TempDir Path directory)

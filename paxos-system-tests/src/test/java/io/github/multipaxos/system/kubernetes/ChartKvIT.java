@@ -7,7 +7,6 @@ import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -33,7 +32,6 @@ class ChartKvIT extends Procedures {
   }
 
   @Test
-  @Tag("nightly")
   void keepsItsKeysWhileItChanges() throws Exception {
     install();
 
@@ -41,7 +39,6 @@ class ChartKvIT extends Procedures {
   }
 
   @Test
-  @Tag("nightly")
   void keepsItsKeysWhileVolumesAreLost() throws Exception {
     install();
 
@@ -49,7 +46,6 @@ class ChartKvIT extends Procedures {
   }
 
   @Test
-  @Tag("nightly")
   void adoptsTheDataOfTheEarlierManifest() throws Exception {
     release.addMachines(3);
     createSecretsWithUris();

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.kubernetes.Programs.Result;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Operates the seats service and the coordination server with the chart. */
-@Tag("nightly")
 @EnabledIfSystemProperty(named = Programs.DIRECTORY, matches = ".+")
 class ChartLocksIT extends Procedures {
 

@@ -9,12 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Checks what the chart and the control plane permit. The pods have no processes. */
-@Tag("nightly")
 @EnabledIfSystemProperty(named = Programs.DIRECTORY, matches = ".+")
 class ChartRefusalsIT extends OnControlPlane {
 

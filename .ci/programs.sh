@@ -1,0 +1,138 @@
+# Finds or installs the programs that the parts of .ci/deep need. Source it after steps.sh.
+# For each PROGRAM there is a function has_PROGRAM and a function install_PROGRAM.
+# shellcheck shell=bash disable=SC2154
+
+# need PROGRAM...: installs those that are missing. Notes and returns a failure if it cannot.
+need() {
+  local program
+  for program in "$@"; do
+    "has_$program" >/dev/null && continue
+    printf '\n==> installing %s\n' "$program"
+    if ! { "install_$program" && "has_$program"; } >"$scratch/install.log" 2>&1; then
+      tail -5 "$scratch/install.log"
+      failures+=("$program is missing and could not be installed; see docs/contribute/testing.md")
+      return 1
+    fi
+  done
+}
+
+as_root() {
+  if [[ $EUID -eq 0 ]]; then
+    "$@"
+  else
+    sudo --non-interactive "$@"
+  fi
+}
+
+apt_as_root() {
+  as_root env DEBIAN_FRONTEND=noninteractive timeout 300 apt-get -qq "$@"
+}
+
+# from_conda_forge NAME PACKAGE...: installs into a directory that is removed at the end.
+from_conda_forge() {
+  timeout 600 micromamba create --yes --prefix "$scratch/$1" \
+    --override-channels --channel conda-forge "${@:2}"
+}
+
+has_postgresql() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' || command -v initdb
+}
+
+# The tests start their own servers, so the package must not create a cluster, which it would start.
+install_postgresql() {
+  local status=0 setting=/etc/postgresql-common/createcluster.d/multipaxos-build.conf
+  command -v apt-get || return
+  apt_as_root update || true
+  apt_as_root install --yes --no-install-recommends postgresql-common &&
+    as_root mkdir -p "${setting%/*}" &&
+    echo 'create_main_cluster = false' | as_root tee "$setting" || return
+  apt_as_root install --yes --no-install-recommends postgresql || status=$?
+  as_root rm "$setting"
+  return "$status"
+}
+
+has_mariadb() {
+  PATH=$PATH:/usr/sbin command -v mariadbd
+}
+
+# The core of mariadb-server has the program, and no service that could start. It would remove an
+# installed MySQL, which --no-remove prevents.
+install_mariadb() {
+  command -v apt-get && {
+    apt_as_root update || true
+    apt_as_root install --yes --no-install-recommends --no-remove mariadb-server-core
+  }
+}
+
+has_chromium() {
+  command -v chromium
+}
+
+install_chromium() {
+  command -v apt-get && {
+    apt_as_root update || true # the lists that are there may do
+    apt_as_root install --yes --no-install-recommends chromium
+  }
+}
+
+has_promtool() {
+  command -v promtool
+}
+
+# Only unpacks the package, because installing it would start a Prometheus server. Since Debian 13,
+# promtool has a package of its own.
+install_promtool() {
+  local package directory=$scratch/promtool
+  command -v apt-get && mkdir "$directory" || return
+  apt_as_root update || true
+  for package in promtool prometheus; do
+    if (cd "$directory" && timeout 300 apt-get -qq download "$package" &&
+      dpkg-deb --extract "$package"_*.deb . && usr/bin/promtool --version); then
+      PATH=$PATH:$directory/usr/bin
+      return
+    fi
+  done
+  return 1
+}
+
+has_etcd() {
+  command -v etcd
+}
+
+install_etcd() {
+  from_conda_forge etcd etcd && PATH=$PATH:$scratch/etcd/bin
+}
+
+# These programs stay out of the PATH, so that the tests cannot take those of a real cluster.
+kubernetes_bin=${KUBERNETES_BIN:-$scratch/kubernetes/bin}
+
+has_kubernetes() {
+  [[ $OSTYPE == linux* ]] && ls "$kubernetes_bin"/{kube-apiserver,kubectl,helm,etcd}
+}
+
+install_kubernetes() {
+  from_conda_forge kubernetes kubernetes-server kubernetes-client 'kubernetes-helm>=4' etcd
+}
+
+java_version() {
+  "$1" -XshowSettings:properties -version 2>&1 |
+    sed -n 's/^ *java\.specification\.version = //p'
+}
+
+# Prints the home of a JDK 25, if there is one in a usual place.
+has_jdk25() {
+  local home
+  for home in "${JAVA_HOME:-}" "${JAVA_HOME_25_X64:-}" "${JAVA_HOME_25_ARM64:-}" /usr/lib/jvm/*25* \
+    /opt/*jdk*25* "$HOME"/.sdkman/candidates/java/25* "$HOME"/.jdks/*25* \
+    /Library/Java/JavaVirtualMachines/*25*/Contents/Home "$scratch/jdk25/lib/jvm"; do
+    if [[ -x $home/bin/javac && $(java_version "$home/bin/java") == 25 ]]; then
+      echo "$home"
+      return
+    fi
+  done
+  return 1
+}
+
+install_jdk25() {
+  from_conda_forge jdk25 openjdk=25
+}
