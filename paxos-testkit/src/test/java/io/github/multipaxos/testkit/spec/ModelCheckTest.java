@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * rule switched off it does not, so that each rule is shown to matter and each invariant to look.
  */
 @Tag("spec")
+@Execution(ExecutionMode.CONCURRENT) // Each check is a process with one worker.
 class ModelCheckTest {
 
   private static final Path SPEC = Path.of("..", "docs", "spec");
