@@ -20,9 +20,12 @@ tree_state() {
 tree_before=$(tree_state)
 
 # Maven starts the JVMs of tests through this program, in the directory of their module. It notes the
-# CPU time of the JVM and of the processes that the JVM has waited for.
+# CPU time of the JVM and of the processes that the JVM has waited for. Maven points JAVA_HOME at
+# this program, so the program restores that variable first.
 cat >"$scratch/jdk/bin/java" <<EOF
 #!/usr/bin/env bash
+export JAVA_HOME=\$BUILD_JAVA_HOME
+[[ -n \$JAVA_HOME ]] || unset JAVA_HOME
 module=\$(pwd -P)
 TIMEFORMAT="%1U %1S \${module#$(printf %q "$(pwd -P)")/}"
 { time "\${JAVA_HOME:+\$JAVA_HOME/bin/}java" "\$@" 2>&3; } 3>&2 2>>$(printf %q "$scratch/cpu")
@@ -30,7 +33,8 @@ EOF
 chmod +x "$scratch/jdk/bin/java"
 
 in_build() {
-  env "$mark" MAVEN_OPTS="${MAVEN_OPTS:-} -Djava.io.tmpdir=$scratch/tmp -Djvm=$scratch/jdk/bin/java" "$@"
+  env "$mark" BUILD_JAVA_HOME="${JAVA_HOME:-}" \
+    MAVEN_OPTS="${MAVEN_OPTS:-} -Djava.io.tmpdir=$scratch/tmp -Djvm=$scratch/jdk/bin/java" "$@"
 }
 
 # Sets cpu to the seconds of CPU time that the finished commands of this script have used.
