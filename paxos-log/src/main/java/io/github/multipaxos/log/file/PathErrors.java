@@ -41,6 +41,7 @@ final class PathErrors {
     } else if (cause instanceof FileAlreadyExistsException) {
       return at + " is a file, not a directory; configure another path";
     } else if (reason != null && reason.equalsIgnoreCase("read-only file system")) {
+      // Java has no type for EROFS. This foreign text selects only the advice.
       return "the file system is read-only; mount it for writing, or configure another directory";
     }
     return FileErrors.reason(cause);

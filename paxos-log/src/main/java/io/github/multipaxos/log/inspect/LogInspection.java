@@ -103,7 +103,7 @@ public final class LogInspection {
   public void checkIsLog() throws IOException {
     List<String> names = directory.list();
     if (!names.contains(LogFormat.IDENTITY) && DataDirectoryFiles.segmentsIn(names).isEmpty()) {
-      throw new IOException(
+      throw new NoHistoryException(
           directory + " contains no log: it has neither an identity file nor segments");
     }
   }

@@ -194,7 +194,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   private String author() {
     return TextFormat.field("created at", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
         + TextFormat.field("by", System.getProperty("user.name") + " on " + host())
-        + TextFormat.field("as", "node " + node + " of cluster " + cluster);
+        + TextFormat.field("as", "node " + node + PastRecoveries.OF_CLUSTER + cluster);
   }
 
   private static String host() {

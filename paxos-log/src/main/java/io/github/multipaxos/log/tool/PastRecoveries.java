@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  */
 final class PastRecoveries {
 
-  private static final Pattern NAME = Pattern.compile(" of cluster (\\S+)");
+  /** Precedes each name in a report. Every release reads it, so it is part of the stored format. */
+  static final String OF_CLUSTER = " of cluster ";
+
+  private static final Pattern NAME = Pattern.compile(OF_CLUSTER + "(\\S+)");
 
   private final List<String> records = new ArrayList<>();
 

@@ -82,7 +82,7 @@ record RecoveryReport(SurvivingHistory history) {
     line(
         text,
         "  node",
-        survivor.identity().node() + " of cluster " + survivor.identity().cluster());
+        survivor.identity().node() + PastRecoveries.OF_CLUSTER + survivor.identity().cluster());
     line(
         text,
         "  epoch",

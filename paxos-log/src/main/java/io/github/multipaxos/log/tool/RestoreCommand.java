@@ -170,7 +170,11 @@ final class RestoreCommand implements Callable<Integer> {
     return TextFormat.field("backup", file + ", intact")
         + TextFormat.field(
             "taken at",
-            backup.taken() + " by node " + backup.node() + " of cluster " + backup.cluster())
+            backup.taken()
+                + " by node "
+                + backup.node()
+                + PastRecoveries.OF_CLUSTER
+                + backup.cluster())
         + TextFormat.field("contains", "everything through slot " + backup.slot());
   }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.file.StorageDirectory;
+import io.github.multipaxos.log.inspect.NoHistoryException;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
@@ -22,6 +23,11 @@ public final class SimulatedRecovery {
      */
     public Directory(StorageDirectory files) throws IOException {
       this.survivor = Survivor.in(files);
+    }
+
+    /** Returns whether a directory was refused only because it has nothing to recover. */
+    public static boolean lacksHistory(IOException refusal) {
+      return refusal instanceof NoHistoryException;
     }
   }
 

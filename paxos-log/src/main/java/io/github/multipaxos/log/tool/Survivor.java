@@ -8,6 +8,7 @@ import io.github.multipaxos.log.inspect.LogFormats;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.log.inspect.NoHistoryException;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import io.github.multipaxos.log.legacy.LegacyCheckpoint;
 import io.github.multipaxos.log.legacy.LegacyFormats;
@@ -232,7 +233,7 @@ final class Survivor implements LogVisitor {
 
   private void requireMember() throws IOException {
     if (!hasBeenMember()) {
-      throw new IOException(
+      throw new NoHistoryException(
           directory
               + " belongs to a node that has never been a member, or has lost the snapshot with"
               + " which it joined; name another directory");

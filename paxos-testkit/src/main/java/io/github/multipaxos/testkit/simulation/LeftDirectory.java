@@ -38,14 +38,11 @@ record LeftDirectory(NodeId node, SimulatedRecovery.Directory content, boolean i
       try {
         all.add(new LeftDirectory(node.id(), new SimulatedRecovery.Directory(copy), isIntact));
       } catch (IOException e) {
-        String reason = String.valueOf(e.getMessage());
         SimulationFailure.require(
-            !isIntact
-                || reason.contains("contains no log")
-                || reason.contains("has never been a member"),
+            !isIntact || SimulatedRecovery.Directory.lacksHistory(e),
             RecoveryCheck.INVARIANT,
             "recover refuses an intact directory: %s",
-            reason);
+            e.getMessage());
       }
     }
     return all;
