@@ -7,6 +7,7 @@ import io.github.multipaxos.protocol.step.AbandonsTransfer;
 import io.github.multipaxos.protocol.step.AwaitsUpgrade;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -52,7 +53,7 @@ public final class EventLogger {
     }
     if (notice instanceof Notice.StepsDown down) {
       // With any other reason, a candidate gives up, or the next line names the leader.
-      boolean isOwnFault = down.reason().equals("paused") || down.reason().endsWith("a quorum");
+      boolean isOwnFault = down.cause() == Cause.PAUSED || down.cause() == Cause.NO_QUORUM;
       return isOwnFault ? Level.INFO : Level.DEBUG;
     }
     if (notice instanceof Notice.LosesSnapshot

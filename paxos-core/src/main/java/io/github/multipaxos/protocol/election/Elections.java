@@ -16,6 +16,7 @@ import io.github.multipaxos.protocol.step.Clock;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.List;
@@ -261,12 +262,16 @@ public final class Elections {
   }
 
   /**
-   * Stops leading or campaigning. If this node was leading, it also refuses the forwarded commands
-   * in its queue.
+   * Stops leading or campaigning in favour of another ballot or epoch. If this node was leading, it
+   * also refuses the forwarded commands in its queue.
    */
   public void stepDown(String reason) {
+    stepDown(Cause.SUPERSEDED, reason);
+  }
+
+  private void stepDown(Cause cause, String reason) {
     boolean hasLed = proposer.leadership().isPresent();
-    proposer.stepDown(reason);
+    proposer.stepDown(cause, reason);
     if (hasLed) {
       forwardedCommands.end();
       timer.loseLeader(clock.tick());
@@ -369,7 +374,7 @@ public final class Elections {
       return;
     }
     if (!(proposer.state() instanceof Follower)) {
-      stepDown("paused");
+      stepDown(Cause.PAUSED, "paused");
     }
     timer.loseLeader(clock.tick());
   }
@@ -379,7 +384,7 @@ public final class Elections {
     boolean isActive = leadership.isQuorumActive(tick);
     boolean canMove = placement.isIsolated() && leadership.transfer().hasSuccessor(tick);
     if (!isActive || (canMove && placement.shouldStepDown(tick))) { // rules E4 and E7
-      stepDown(isActive ? "no links with a quorum" : "no contact with a quorum");
+      stepDown(Cause.NO_QUORUM, isActive ? "no links with a quorum" : "no contact with a quorum");
       return;
     }
     if (canMove && placement.shouldTransfer(tick)) {
@@ -404,7 +409,7 @@ public final class Elections {
     // Candidates whose guards end together still take turns: each would refuse the other (rule R5).
     boolean isFree = !guard.refusesSelf(tick - early.delayTicks());
     if (proposer.hasFailed(tick)) {
-      stepDown("not answered");
+      stepDown(Cause.UNANSWERED, "not answered");
       timer.backOff(tick);
     } else if ((isIdle || proposer.isAskingEarly())
         && timer.isExpired(isLast ? tick - 2L * config.timing().electionTicks() : tick)

@@ -16,6 +16,7 @@ import io.github.multipaxos.protocol.epoch.DivergenceDetector;
 import io.github.multipaxos.protocol.epoch.VoterClocks;
 import io.github.multipaxos.protocol.epoch.VotingRight;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.Optional;
@@ -266,9 +267,9 @@ public final class Proposer {
    * Stops leading or campaigning, so that this node sends no further requests in its ballot (rule
    * P10).
    */
-  public void stepDown(String reason) {
+  public void stepDown(Cause cause, String reason) {
     int openSlots = leadership().map(Leadership::openSlots).orElse(0);
-    ballot().ifPresent(mine -> outbox.notice(new Notice.StepsDown(mine, openSlots, reason)));
+    ballot().ifPresent(mine -> outbox.notice(new Notice.StepsDown(mine, openSlots, cause, reason)));
     state = Follower.INSTANCE;
   }
 

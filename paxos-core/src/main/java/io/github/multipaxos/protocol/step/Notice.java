@@ -105,9 +105,23 @@ public interface Notice {
    *
    * @param ballot the ballot in which the node led or campaigned
    * @param openSlots how many slots were proposed in that ballot and are not known to be chosen
+   * @param cause the reason, for the code
    * @param reason the reason, as text for operators
    */
-  record StepsDown(Ballot ballot, int openSlots, String reason) implements Notice {
+  record StepsDown(Ballot ballot, int openSlots, Cause cause, String reason) implements Notice {
+
+    /** The reasons that the code tells apart. */
+    public enum Cause {
+      /** The process was paused. */
+      PAUSED,
+      /** The leader does not reach a quorum (rules E4 and E7). */
+      NO_QUORUM,
+      /** The campaign has not been answered in time. */
+      UNANSWERED,
+      /** The node gives way to another ballot or epoch. */
+      SUPERSEDED
+    }
+
     @Override
     public String toString() {
       return "steps down ballot=" + ballot + " open_slots=" + openSlots + " reason=" + reason;

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.host.NoLeaderAlarm;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -22,12 +23,14 @@ class EventLoggerTest {
 
   @Test
   void logsNormalEventsOfARestartAsInfo() {
-    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "no contact with a quorum")))
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, Cause.NO_QUORUM, "alone")))
+        .isEqualTo(Level.INFO);
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, Cause.PAUSED, "asleep")))
         .isEqualTo(Level.INFO);
     assertThat(EventLogger.levelOf(new Notice.KeepsLeading(BALLOT, NodeId.NOBODY)))
         .isEqualTo(Level.INFO);
     assertThat(EventLogger.levelOf(new Notice.Campaigns(BALLOT))).isEqualTo(Level.DEBUG);
-    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "epoch ended")))
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, Cause.SUPERSEDED, "paused")))
         .isEqualTo(Level.DEBUG);
   }
 
@@ -38,12 +41,12 @@ class EventLoggerTest {
                 new Notice.Leads(BALLOT, 0, 0, 1),
                 new Notice.Follows(BALLOT),
                 new Notice.LosesLeader(BALLOT),
-                new Notice.StepsDown(BALLOT, 0, "promised " + BALLOT),
+                new Notice.StepsDown(BALLOT, 0, Cause.SUPERSEDED, "promised " + BALLOT),
                 new Notice.EntersEpoch(ClusterConfiguration.first(List.of(NODE)), 1)))
         .allMatch(it -> EventLogger.levelOf(it) == Level.DEBUG);
     assertThat(
             List.of(
-                new Notice.StepsDown(BALLOT, 0, "paused"),
+                new Notice.StepsDown(BALLOT, 0, Cause.PAUSED, "paused"),
                 new Notice.TransfersLeadership(BALLOT, NodeId.of(2))))
         .map(EventLogger::plainText)
         .containsExactly("steps down reason=\"paused\"", "transfers leadership to=2");

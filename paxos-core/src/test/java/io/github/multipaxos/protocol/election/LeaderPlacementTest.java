@@ -7,6 +7,7 @@ import static io.github.multipaxos.protocol.Samples.NODE_3;
 import static io.github.multipaxos.protocol.Samples.WINDOW_SLOTS;
 import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -79,8 +80,8 @@ class LeaderPlacementTest {
 
     assertThat(leader.core.role()).isEqualTo(Role.FOLLOWER);
     assertThat(leader.noticed(Notice.StepsDown.class))
-        .extracting(Notice.StepsDown::reason)
-        .containsExactly("no links with a quorum");
+        .extracting(Notice.StepsDown::cause, Notice.StepsDown::reason)
+        .containsExactly(tuple(Notice.StepsDown.Cause.NO_QUORUM, "no links with a quorum"));
   }
 
   /**

@@ -21,6 +21,7 @@ import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.Solo;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,16 +146,16 @@ class ProposerTest {
     assertThat(proposer.ballot()).contains(MINE);
 
     proposer.isDeposedBy(new Nack(MINE, ballot(9, 1)));
-    proposer.stepDown("test");
+    proposer.stepDown(Cause.SUPERSEDED, "test");
     proposer.campaign(MINE, 0, 0);
     assertThat(proposer.ballot()).contains(ballot(10, 2));
 
     proposer.onPreVoteResponse(NODE_1, new PreVoteResponse(MINE, 1, false, ballot(12, 1)));
-    proposer.stepDown("test");
+    proposer.stepDown(Cause.SUPERSEDED, "test");
     proposer.campaign(ballot(10, 2), 0, 0);
     assertThat(proposer.ballot()).contains(ballot(13, 2));
 
-    proposer.stepDown("test");
+    proposer.stepDown(Cause.SUPERSEDED, "test");
     proposer.campaign(ballot(20, 1), 0, 0);
     assertThat(proposer.ballot()).contains(ballot(21, 2));
   }
@@ -190,7 +191,7 @@ class ProposerTest {
   @Test
   void numbersItsAttempts() {
     proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 0);
-    proposer.stepDown("test");
+    proposer.stepDown(Cause.SUPERSEDED, "test");
     outbox.drain();
 
     proposer.startPreVote(PreVoteCause.TIMEOUT, PROMISED, 20);
@@ -243,18 +244,18 @@ class ProposerTest {
   void reportsTheBallotThatItGivesUp() {
     bringTo(State.LEADING);
 
-    proposer.stepDown("another node leads");
+    proposer.stepDown(Cause.SUPERSEDED, "another node leads");
 
     assertThat(state()).isEqualTo(State.FOLLOWING);
     assertThat(outbox.drain().notices())
-        .containsExactly(new Notice.StepsDown(MINE, 1, "another node leads"));
+        .containsExactly(new Notice.StepsDown(MINE, 1, Cause.SUPERSEDED, "another node leads"));
   }
 
   @Test
   void reportsNothingWhenItGivesUpAPreVote() {
     bringTo(State.PRE_VOTE);
 
-    proposer.stepDown("not answered");
+    proposer.stepDown(Cause.UNANSWERED, "not answered");
 
     assertThat(state()).isEqualTo(State.FOLLOWING);
     assertThat(outbox.drain().notices()).isEmpty();

@@ -12,6 +12,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Notice.StepsDown.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,7 +89,7 @@ final class DelayCheck {
       keepsCampaigningUntil = 0;
       pagesThrough.clear();
       lags.clear();
-    } else if (notice instanceof Notice.StepsDown down && down.reason().equals("not answered")) {
+    } else if (notice instanceof Notice.StepsDown down && down.cause() == Cause.UNANSWERED) {
       require(
           tick >= keepsCampaigningUntil,
           "I26",
