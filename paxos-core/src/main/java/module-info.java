@@ -11,6 +11,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
+  exports io.github.multipaxos.failure to
+      io.github.multipaxos.codec,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.files to
       io.github.multipaxos.host,
       io.github.multipaxos.log;
@@ -28,6 +31,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.message;
   exports io.github.multipaxos.model;
   exports io.github.multipaxos.node.base to
+      io.github.multipaxos.host,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.host to
       io.github.multipaxos.host,

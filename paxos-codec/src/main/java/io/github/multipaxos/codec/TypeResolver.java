@@ -1,6 +1,8 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.failure.UnstorableTypeException;
+import io.github.multipaxos.failure.UnstorableTypeException.Remedy;
 import io.github.multipaxos.watch.Feed;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodHandle;
@@ -244,13 +246,14 @@ final class TypeResolver {
           "the type "
               + declared.indefinite()
               + " is not a definite class; name the type arguments where the generic type is used,"
-              + " as in Result<String>, and pass such a type to CborCodec.ofType");
+              + " as in Result<String>, and pass such a type to CborCodec.ofType",
+          Remedy.TYPE_ARGUMENTS);
     }
     String problem =
         place.equals(type.getSimpleName())
             ? NO_VARIANT
             : "the type " + type.getTypeName() + " is not supported; ";
-    throw rejected(place, problem + WayOut.of(declared));
+    throw WayOut.of(declared, place, problem);
   }
 
   private VariantType variants(Declared type) {
@@ -281,7 +284,8 @@ final class TypeResolver {
           type.getName(),
           NO_VARIANT
               + WayOut.ofOwn(type)
-              + ", or make it a final class and pass a Converter for it");
+              + ", or make it a final class and pass a Converter for it",
+          Remedy.CONVERTER);
     }
   }
 
@@ -457,9 +461,9 @@ final class TypeResolver {
 
   private static IllegalArgumentException closed(Class<?> type) {
     if (!TypeResolver.class.getModule().isNamed()) { // then no descriptor can name the codec
-      return rejected(
+      return WayOut.orConverter(
           type.getName(),
-          "it is not accessible; start Java with --add-opens %s/%s=ALL-UNNAMED, or pass a Converter for it"
+          "it is not accessible; start Java with --add-opens %s/%s=ALL-UNNAMED"
               .formatted(type.getModule().getName(), type.getPackageName()));
     }
     return rejected(
@@ -482,6 +486,14 @@ final class TypeResolver {
   }
 
   static IllegalArgumentException rejected(String place, String problem) {
-    return new IllegalArgumentException("CborCodec cannot store " + place + ": " + problem);
+    return new IllegalArgumentException(cannotStore(place, problem));
+  }
+
+  static IllegalArgumentException rejected(String place, String problem, Remedy remedy) {
+    return new UnstorableTypeException(cannotStore(place, problem), remedy);
+  }
+
+  private static String cannotStore(String place, String problem) {
+    return "CborCodec cannot store " + place + ": " + problem;
   }
 }

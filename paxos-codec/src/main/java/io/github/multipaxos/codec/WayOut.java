@@ -1,6 +1,9 @@
 package io.github.multipaxos.codec;
 
+import static io.github.multipaxos.codec.TypeResolver.rejected;
+
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.failure.UnstorableTypeException.Remedy;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Map;
@@ -8,28 +11,41 @@ import java.util.Map;
 /** Says what to do about a class that cannot be stored. */
 final class WayOut {
 
-  private static final String CONVERTER = ", or pass a Converter for it";
-
   private WayOut() {}
 
-  static String of(Declared declared) {
+  /** Returns the rejection of a type, whose message continues {@code problem} with the advice. */
+  static IllegalArgumentException of(Declared declared, String place, String problem) {
     Class<?> type = declared.raw();
     if (type == Object.class || type == Record.class || type == Enum.class) {
-      return "declare a sealed interface of the records that it can be";
+      return rejected(place, problem + "declare a sealed interface of the records that it can be");
     } else if (Map.class.isAssignableFrom(type)
         || Collection.class.isAssignableFrom(type)
         || type == Iterable.class
         || type == Timers.class) {
       return declared.arguments().isEmpty() && type.getTypeParameters().length > 0
-          ? "give it type arguments, as in List<String>; where only a Class fits, put it into a"
-              + " record or call CborCodec.ofType"
-          : "declare it as List, Set, Map, Deque, SortedSet or SortedMap" + CONVERTER;
+          ? rejected(
+              place,
+              problem
+                  + "give it type arguments, as in List<String>; where only a Class fits, put it"
+                  + " into a record or call CborCodec.ofType",
+              Remedy.TYPE_ARGUMENTS)
+          : orConverter(
+              place, problem + "declare it as List, Set, Map, Deque, SortedSet or SortedMap");
     } else if (type.getName().startsWith("java.util.concurrent.atomic.")) {
-      return "only one thread uses the state, so declare the plain value and replace its record";
+      return rejected(
+          place,
+          problem
+              + "only one thread uses the state, so declare the plain value and replace its"
+              + " record");
     } else if (type.getName().startsWith("java.") || type.getName().startsWith("kotlin.")) {
-      return "use a record or a type that the Javadoc of CborCodec lists" + CONVERTER;
+      return orConverter(
+          place, problem + "use a record or a type that the Javadoc of CborCodec lists");
     }
-    return ofOwn(type) + CONVERTER;
+    return orConverter(place, problem + ofOwn(type));
+  }
+
+  static IllegalArgumentException orConverter(String place, String problem) {
+    return rejected(place, problem + ", or pass a Converter for it", Remedy.CONVERTER);
   }
 
   /** Returns how the application can change a class of its own. */

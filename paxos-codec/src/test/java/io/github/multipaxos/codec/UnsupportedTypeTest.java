@@ -122,7 +122,7 @@ class UnsupportedTypeTest {
   @MethodSource("unsupported")
   void isRejectedWhenTheCodecIsCreated(Class<?> type, String message) {
     assertThatThrownBy(() -> CborCodec.of(type))
-        .isExactlyInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("CborCodec cannot store ")
         .hasMessageContaining(message);
   }

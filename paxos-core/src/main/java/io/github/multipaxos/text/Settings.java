@@ -1,5 +1,6 @@
 package io.github.multipaxos.text;
 
+import io.github.multipaxos.failure.UnresolvedPlaceholderException;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -308,7 +309,7 @@ public final class Settings {
       Optional<String> refusal =
           Placeholders.refusal(given.name(), given.text(), key.endsWith("password"));
       if (refusal.isPresent() && !given.isLiteral()) {
-        throw new IllegalArgumentException(
+        throw new UnresolvedPlaceholderException(
             refusal.get()
                 + (key.equals("data")
                     ? ". If a directory of this very name holds data, move it first"

@@ -18,7 +18,8 @@ enum Layer {
   HANDSHAKE("spi.Handshake", "model", "spi", "node"),
   LOGGING("logging"),
   CONCURRENT("concurrent", "logging"),
-  TEXT("text"),
+  FAILURE("failure"),
+  TEXT("text", "failure"),
   /** The files in snapshots. */
   FILES("files", "model", "spi"),
   /** The API for applications: the root package, except for the entry class. */

@@ -5,6 +5,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.failure.UnstorableTypeException;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -49,22 +50,19 @@ record MachineTypes<S, C, R>(
     try {
       return examine.get();
     } catch (IllegalArgumentException e) {
-      String why = String.valueOf(e.getMessage());
       throw new IllegalArgumentException(
-          "the "
-              + part
-              + " of "
-              + machine
-              + " cannot be stored: "
-              + why
-              + (why.contains("Converter")
-                  ? ". A RecordMachine returns them from converters()"
-                  : "")
-              + (why.contains("ofType")
-                  ? ". A RecordMachine names them in its extends clause"
-                  : ""),
-          e);
+          "the " + part + " of " + machine + " cannot be stored: " + e.getMessage() + advice(e), e);
     }
+  }
+
+  private static String advice(IllegalArgumentException refusal) {
+    if (!(refusal instanceof UnstorableTypeException unstorable)) {
+      return "";
+    }
+    return switch (unstorable.remedy()) {
+      case CONVERTER -> ". A RecordMachine returns them from converters()";
+      case TYPE_ARGUMENTS -> ". A RecordMachine names them in its extends clause";
+    };
   }
 
   Codec<Object> events() {

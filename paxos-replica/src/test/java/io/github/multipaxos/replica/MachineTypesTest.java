@@ -105,4 +105,22 @@ class MachineTypesTest {
     assertThat(replies.decode(ByteBuffer.wrap(replies.encode(RefusedException.denied("no")))))
         .isInstanceOfSatisfying(RefusedException.class, it -> assertThat(it.isDenied()).isTrue());
   }
+
+  static final class Threads extends Log<Thread> {}
+
+  @SuppressWarnings("rawtypes") // the mistake under test
+  static final class RawLists extends Log<List> {}
+
+  record Converter(Object value) {}
+
+  static final class Converters extends Log<Converter> {}
+
+  @Test
+  void theAdviceFollowsTheRemedyAndNotTheWordsOfTheCodec() {
+    assertThatThrownBy(() -> new Threads().service()).hasMessageEndingWith("from converters()");
+    assertThatThrownBy(() -> new RawLists().service()).hasMessageEndingWith("its extends clause");
+    assertThatThrownBy(() -> new Converters().service())
+        .hasMessageContaining("Converter.value")
+        .hasMessageNotContaining("A RecordMachine");
+  }
 }

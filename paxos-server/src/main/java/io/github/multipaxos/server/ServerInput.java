@@ -1,5 +1,6 @@
 package io.github.multipaxos.server;
 
+import io.github.multipaxos.failure.UnresolvedPlaceholderException;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.Locale;
@@ -211,10 +212,9 @@ final class ServerInput {
         return false;
       }
       LOG.warn("{} is ignored, because the command line has the id; give it as a flag", name);
+    } catch (UnresolvedPlaceholderException e) {
+      throw e;
     } catch (IllegalArgumentException e) {
-      if (String.valueOf(e.getMessage()).contains("unresolved placeholder")) {
-        throw e;
-      }
       LOG.warn("a variable is ignored: {}", e.getMessage());
     }
     return true;

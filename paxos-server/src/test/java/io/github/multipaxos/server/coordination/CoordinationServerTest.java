@@ -337,6 +337,16 @@ class CoordinationServerTest {
   }
 
   @Test
+  void refusesAPlaceholderInAVariableButIgnoresAnotherMistake() throws IOException {
+    String[] line = {"--id=1", "--data=d", "--members=1=a:7001"};
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(Map.of("PAXOS_HEARTBEAT", "${BEAT}"), line))
+        .withMessageContaining("PAXOS_HEARTBEAT");
+    assertThat(read(Map.of("PAXOS_HEARTBEAT", " "), line)).isNotNull();
+  }
+
+  @Test
   void aFlagOrAnOptionFileOverridesAVariable() throws IOException {
     Path file = Files.writeString(directory.resolve("options"), "--set electionTimeout = 4 s\r\n");
     Map<String, String> variables =
