@@ -27,10 +27,11 @@ final class CommandPolicy implements RetryPolicy {
 
   private static final long MIN_ATTEMPT_NANOS = 50_000_000;
 
-  private static final String BEYOND_WINDOW = "too many commands of this session are in flight";
-
   private final ClusterClient<?, ?> cluster;
   private volatile boolean wasShed;
+
+  /** The latest failure for which the window of the session is to blame, and not the member. */
+  private volatile @Nullable RejectedException beyondWindow;
 
   private CommandPolicy(ClusterClient<?, ?> cluster) {
     this.cluster = cluster;
@@ -50,21 +51,22 @@ final class CommandPolicy implements RetryPolicy {
       Duration timeout,
       boolean mayBeApplied,
       CallQueue.@Nullable Call queued) {
+    CommandPolicy policy = new CommandPolicy(cluster);
     return Retry.begin(
         left ->
             cluster
                 .propose(command.get(), left)
                 .exceptionallyCompose(
                     it -> CompletableFuture.failedFuture(SessionAttempt.failure(it)))
-                .thenApply(CommandPolicy::unlessOverloaded),
-        new CommandPolicy(cluster),
+                .thenApply(policy::unlessOverloaded),
+        policy,
         timer,
         timeout,
         mayBeApplied,
         queued);
   }
 
-  private static <R> SessionReply<R> unlessOverloaded(SessionReply<R> reply) {
+  private <R> SessionReply<R> unlessOverloaded(SessionReply<R> reply) {
     if (reply instanceof SessionReply.Rejected<R> refused) {
       if (refused.reason() == RejectionCause.TOO_MANY_SESSIONS) {
         throw new RejectedException(
@@ -72,7 +74,11 @@ final class CommandPolicy implements RetryPolicy {
                 "too many sessions: the limit of SessionLimits is reached")
             .withCode(ErrorCodes.TOO_MANY_SESSIONS);
       } else if (refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT) {
-        throw new RejectedException(RejectionReason.OVERLOADED, BEYOND_WINDOW);
+        RejectedException failure =
+            new RejectedException(
+                RejectionReason.OVERLOADED, "too many commands of this session are in flight");
+        beyondWindow = failure;
+        throw failure;
       }
     }
     return reply;
@@ -99,7 +105,7 @@ final class CommandPolicy implements RetryPolicy {
 
   @Override
   public boolean isOverload(PaxosException failure) {
-    return Retry.isOverload(failure) && !BEYOND_WINDOW.equals(failure.getMessage());
+    return Retry.isOverload(failure) && !failure.equals(beyondWindow);
   }
 
   private boolean isFinal(PaxosException failure) {
