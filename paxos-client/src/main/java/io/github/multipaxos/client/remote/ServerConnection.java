@@ -10,6 +10,7 @@ import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.transport.netty.loop.TlsAlert;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.DecoderException;
@@ -346,7 +347,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       close(
           RefusedException.denied(
               "the client uses TLS, and the server does not; give both TLS, or neither"));
-    } else if (cause instanceof SSLException && message.contains("Received fatal alert")) {
+    } else if (TlsAlert.receivedIn(cause).isPresent()) {
       close(
           RefusedException.denied(
               "the server ends the TLS handshake; check that the clients' authority has"

@@ -224,12 +224,8 @@ public final class AttachedStore {
 
   private static Optional<String> lackOfRoomIn(StateMachineFailure failure) {
     for (Throwable e = failure.getCause(); e != null; e = e.getCause()) {
-      // Java has no type for ENOSPC and EDQUOT.
-      String message = String.valueOf(e.getMessage());
-      if (e instanceof ShortageException
-          || message.contains("No space left")
-          || message.contains("quota exceeded")) {
-        return Optional.of(message);
+      if (Shortages.isReportedBy(e)) {
+        return Optional.of(String.valueOf(e.getMessage()));
       }
     }
     return Optional.empty();

@@ -20,7 +20,6 @@ import io.github.multipaxos.node.state.AppliedMark.Past;
 import io.github.multipaxos.node.state.SkipAdvice.Suspect;
 import io.github.multipaxos.node.state.SlotCursor.Place;
 import io.github.multipaxos.node.state.SlotCursor.Running;
-import io.github.multipaxos.spi.ShortageException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -372,11 +371,7 @@ public final class BadCommands<C> {
             Optional.of(thrown), Optional::isPresent, it -> it.map(Throwable::getCause))
         .limit(MAX_CAUSES)
         .map(Optional::orElseThrow)
-        .anyMatch(
-            it ->
-                FailStop.isFatal(it)
-                    || it instanceof ShortageException
-                    || String.valueOf(it.getMessage()).contains("No space left on device"));
+        .anyMatch(it -> FailStop.isFatal(it) || Shortages.isReportedBy(it));
   }
 
   Suspect suspectOf(Running<C> command, TimerPolls polls) {

@@ -42,6 +42,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 import org.slf4j.LoggerFactory;
@@ -249,7 +250,8 @@ public final class RocksStore implements DiskState, Closeable {
   }
 
   private static boolean isFullDisk(RocksDBException e) {
-    return String.valueOf(e.getMessage()).contains("No space left");
+    Status status = e.getStatus();
+    return status != null && status.getSubCode() == Status.SubCode.NoSpace;
   }
 
   private IOException lackOfRoom() {

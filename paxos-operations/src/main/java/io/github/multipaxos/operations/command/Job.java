@@ -104,7 +104,7 @@ final class Job {
       return command.start();
     } catch (IOException e) {
       String cause = String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
-      boolean isMissing = cause.matches("(?s).*error(=|: )2\\b.*");
+      boolean isMissing = Shell.isMissing(command.command().get(0));
       throw new Failure(
           isMissing ? NOT_FOUND : NOT_EXECUTABLE,
           "cannot run '"

@@ -46,16 +46,23 @@ final class Shell {
    */
   static List<String> withAllSignals(List<String> words) {
     String program = words.get(0);
-    Stream<File> places =
-        program.contains("/")
-            ? Stream.of(new File(program))
-            : Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .map(it -> new File(it.isEmpty() ? "." : it, program));
     return UNBLOCKS
             && !program.contains("=")
-            && places.anyMatch(it -> it.isFile() && it.canExecute())
+            && placesOf(program).anyMatch(it -> it.isFile() && it.canExecute())
         ? concat(UNBLOCK, words)
         : words;
+  }
+
+  /** Returns whether no file has the name of this program, wherever it would be looked for. */
+  static boolean isMissing(String program) {
+    return program.isEmpty() || placesOf(program).noneMatch(File::exists);
+  }
+
+  private static Stream<File> placesOf(String program) {
+    return program.contains("/")
+        ? Stream.of(new File(program))
+        : Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
+            .map(it -> new File(it.isEmpty() ? "." : it, program));
   }
 
   static List<String> concat(List<String> first, List<String> second) {

@@ -1,6 +1,8 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.node.identity.RefusalReason;
+import io.netty.channel.unix.Errors;
+import java.io.IOException;
 import java.util.regex.Pattern;
 
 /**
@@ -11,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record CloseReason(Kind kind, String detail) {
 
-  /** The prefix that Netty adds to operating system error messages. */
+  /** The prefix that Netty adds to the text of the operating system. It is cut only for display. */
   private static final Pattern NATIVE_PREFIX =
       Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
@@ -21,6 +23,17 @@ record CloseReason(Kind kind, String detail) {
     return message == null
         ? error.getClass().getSimpleName()
         : NATIVE_PREFIX.matcher(message).replaceFirst("");
+  }
+
+  /**
+   * Returns whether the other end has reset a connection. The JDK has neither a type nor a number
+   * for that, so without epoll this reads a foreign text. It leads only to the hint that a peer is
+   * gone; without that hint, an election waits for its timeout.
+   */
+  static boolean isReset(Throwable error) {
+    return error instanceof Errors.NativeIoException failed
+        ? failed.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE
+        : error instanceof IOException && textOf(error).startsWith("Connection reset");
   }
 
   /** The kinds of reasons. */

@@ -10,7 +10,6 @@ import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.util.concurrent.Future;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -208,7 +207,7 @@ final class Dialler implements ConnectionEvents {
     }
     return cause instanceof ConnectException
         ? !(cause instanceof ConnectTimeoutException)
-        : cause instanceof IOException && CloseReason.textOf(cause).startsWith("Connection reset");
+        : CloseReason.isReset(cause);
   }
 
   private void endRedial(boolean isAbsent) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.transport.netty.loop.TlsAlert;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Translates TLS exceptions into messages for operators. */
 final class TlsFailure {
 
-  private static final String ALERT = "Received fatal alert: ";
-
   private TlsFailure() {}
 
   /** Returns the close reason for a TLS exception; empty for any other exception. */
@@ -23,12 +22,10 @@ final class TlsFailure {
       return Optional.empty();
     }
     String message = String.valueOf(cause.getMessage());
-    int alert = message.indexOf(ALERT); // newer JDKs write the name of the alert before it too
     return Optional.of(
-        alert >= 0
-            ? new CloseReason(
-                CloseReason.Kind.REFUSED_BY_PEER, alert(message.substring(alert + ALERT.length())))
-            : new CloseReason(CloseReason.Kind.REFUSED, detail(cause, message)));
+        TlsAlert.receivedIn(cause)
+            .map(it -> new CloseReason(CloseReason.Kind.REFUSED_BY_PEER, alert(it)))
+            .orElseGet(() -> new CloseReason(CloseReason.Kind.REFUSED, detail(cause, message))));
   }
 
   private static String alert(String alert) {
@@ -42,6 +39,7 @@ final class TlsFailure {
     if (failure instanceof NotSslRecordException) {
       return "this node uses TLS and the peer does not; start all members with TLS, or none";
     }
+    // The JDK has no type for this. Its foreign text selects only the advice.
     if (message.contains("Empty client certificate chain")) {
       return "the peer has no certificate that an authority of this node has issued; check the"
           + " certificate of the peer and the authorities of this node";

@@ -9,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,10 @@ import javax.net.ssl.TrustManager;
  * Immutable.
  */
 public final class Credentials {
+
+  private static final String ANY_USAGE = "2.5.29.37.0";
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
   private final PrivateKey key;
   private final List<X509Certificate> chain;
@@ -87,7 +92,7 @@ public final class Credentials {
               + files.authorities()
               + ": "
               + e.getMessage()
-              + nextStep(e, use),
+              + nextStep(e, own, use),
           e);
     }
   }
@@ -123,16 +128,31 @@ public final class Credentials {
     return Collections.max(matching, Chains.preference(now));
   }
 
-  private static String nextStep(Exception failure, Use use) {
+  private static String nextStep(Exception failure, X509Certificate own, Use use) {
     if (failure instanceof CertificateExpiredException
         || failure instanceof CertificateNotYetValidException) {
       return "; replace the certificate, or correct the clock of this machine";
     }
-    if (String.valueOf(failure.getMessage()).startsWith("Extended key usage")) {
+    if (lacksUsage(own, use)) {
       return "; issue one with the usage clientAuth" + (use == Use.BOTH ? " and serverAuth" : "");
     }
     return "; check that the authority that issued it is in the second file, and intermediate"
         + " certificates are in the first";
+  }
+
+  private static boolean lacksUsage(X509Certificate own, Use use) {
+    List<String> usages;
+    try {
+      usages = own.getExtendedKeyUsage();
+    } catch (CertificateParsingException e) {
+      return true;
+    }
+    if (usages == null || usages.contains(ANY_USAGE)) {
+      return false;
+    }
+    return usages.contains(CLIENT_AUTH)
+        ? use == Use.BOTH && !usages.contains(SERVER_AUTH)
+        : use != Use.EITHER || !usages.contains(SERVER_AUTH);
   }
 
   /** Checks a chain as the other end of a connection will. */
