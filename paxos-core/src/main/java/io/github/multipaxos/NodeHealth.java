@@ -152,6 +152,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   private static String notAMember(NodeStatus status) {
     int lastId = status.members().lastId();
     if (status.identity().node().value() <= lastId) {
+      // Released versions of "paxos members" look for "it was removed from the cluster".
       return "this node is not a member: it was removed from the cluster. Stop it when the change"
           + " is complete. To add it as a new member, give it an empty data directory and an id"
           + " above "

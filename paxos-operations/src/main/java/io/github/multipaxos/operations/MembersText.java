@@ -89,6 +89,7 @@ final class MembersText {
   private static String waiting(SortedSet<NodeId> joining, NodeStatus status) {
     SortedSet<NodeId> absent = new TreeSet<>(joining);
     absent.removeIf(it -> status.connected().getOrDefault(it, false));
+    // Released versions of "paxos members" look for the first word.
     return "waiting for new members to catch up: "
         + joining
         + (absent.isEmpty() ? "" : ", not connected: " + absent);

@@ -77,13 +77,9 @@ public final class Messages {
     long pause = Math.min(failure.getRetryAfterMillis(), MAX_RETRY_AFTER_MILLIS);
     String code = codeOf(failure);
     return switch (failure.getKind()) {
-      // A server that sends no codes names this limit only in words.
       case INVALID ->
           RefusedException.invalid(message)
-              .withCode(
-                  failure.getCode().isEmpty() && message.endsWith(", or raise maxWatches")
-                      ? ClientCodes.TOO_MANY_WATCHES
-                      : code);
+              .withCode(isOldWatchLimit(failure) ? ClientCodes.TOO_MANY_WATCHES : code);
       case DENIED -> RefusedException.denied(message).withCode(code);
       case REJECTED ->
           new RejectedException(
@@ -96,6 +92,14 @@ public final class Messages {
                   named(failure.getReason(), UnknownOutcomeReason.DEADLINE), message)
               .withCode(code);
     };
+  }
+
+  /**
+   * Released servers that send no codes name the limit on watches only in these words, which are
+   * therefore part of the wire format. Later servers send the code, and may use any words.
+   */
+  private static boolean isOldWatchLimit(Wire.Failure failure) {
+    return failure.getCode().isEmpty() && failure.getMessage().endsWith(", or raise maxWatches");
   }
 
   private static <T extends Enum<T>> T named(String name, T otherwise) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import java.time.Duration;
@@ -67,5 +68,19 @@ class MessagesTest {
 
   private static String codeOf(Wire.Failure.Builder failure) {
     return ((Coded) Messages.exception(failure.build())).code();
+  }
+
+  /** Released servers without codes send these words, so they must not change here. */
+  @Test
+  void theLimitOnWatchesOfAServerWithoutCodesGetsItsCode() {
+    Wire.Failure.Builder old =
+        Wire.Failure.newBuilder()
+            .setKind(Wire.Failure.Kind.INVALID)
+            .setMessage(
+                "cancel some, watch a shorter prefix in place of many, or raise maxWatches");
+
+    assertThat(((Coded) Messages.exception(old.build())).code())
+        .isEqualTo(ClientCodes.TOO_MANY_WATCHES);
+    assertThat(((Coded) Messages.exception(old.setCode("OWN").build())).code()).isEqualTo("OWN");
   }
 }

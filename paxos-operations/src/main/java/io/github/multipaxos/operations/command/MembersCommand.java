@@ -84,24 +84,23 @@ final class MembersCommand implements Callable<Integer> {
   }
 
   private void showProgressOfAll() throws Failure, IOException, InterruptedException {
-    String first = node.get("/members").body().lines().findFirst().orElse("");
     show(
-        first.startsWith("waiting")
-            ? first
-            : "waiting for the groups; 'paxos status' says what they need");
+        ProgressText.waitIn(node.get("/members").body())
+            .orElse("waiting for the groups; 'paxos status' says what they need"));
   }
 
   private void showProgress(String prefix) throws Failure, IOException, InterruptedException {
     HttpResponse<String> ready = node.get(prefix + "/ready");
-    show(
-        ready.statusCode() == 200
-            ? node.get(prefix + "/members").body().lines().findFirst().orElse("")
-            : whileNotReady(ready.body()));
+    if (ready.statusCode() == 200) {
+      ProgressText.waitIn(node.get(prefix + "/members").body()).ifPresent(this::show);
+    } else {
+      show(whileNotReady(ready.body()));
+    }
   }
 
   /** Prints what the change waits for, whenever that changes. */
   private void show(String progress) {
-    if (progress.startsWith("waiting") && !progress.equals(lastProgress)) {
+    if (!progress.equals(lastProgress)) {
       spec.commandLine().getErr().println(progress);
       spec.commandLine().getErr().flush();
       lastProgress = progress;
@@ -110,7 +109,7 @@ final class MembersCommand implements Callable<Integer> {
 
   /** A node is also not ready when the change has removed it, which is no reason for concern. */
   private static String whileNotReady(String health) {
-    return health.contains("it was removed from the cluster")
+    return ProgressText.saysRemoved(health)
         ? "waiting for the remaining members to confirm the change; this node has left the cluster"
         : "waiting for the cluster; the change may be made later, even if you end this command: "
             + health.lines().skip(1).collect(Collectors.joining("; "));

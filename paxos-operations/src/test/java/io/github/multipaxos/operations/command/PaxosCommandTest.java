@@ -148,6 +148,7 @@ class PaxosCommandTest {
     assertThat(change.join()).isEqualTo(76);
   }
 
+  /** Released commands depend on the words of the node that {@link ProgressText} reads. */
   @Test
   void reportsTheRemovalOfTheContactedNodeAsProgress() {
     cluster
