@@ -1,4 +1,5 @@
 /** Several state machines in one process, on shared threads and one port. */
+@SuppressWarnings("module") // the target modules of an export are compiled later
 module io.github.multipaxos.host {
   requires transitive io.github.multipaxos.log;
   requires transitive io.github.multipaxos.transport.netty;
@@ -6,4 +7,7 @@ module io.github.multipaxos.host {
   requires static org.jspecify;
 
   exports io.github.multipaxos.host;
+  exports io.github.multipaxos.host.warning to
+      io.github.multipaxos.operations,
+      io.github.multipaxos.spring;
 }

@@ -1,10 +1,14 @@
 package io.github.multipaxos.host;
 
+import static io.github.multipaxos.host.warning.HostWarning.Kind.FOUNDING;
+import static io.github.multipaxos.host.warning.HostWarning.Kind.JOINING;
+
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.GroupNote.Origin;
 import io.github.multipaxos.host.HostDirectory.Anew;
 import io.github.multipaxos.host.Report.Entry;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -12,7 +16,6 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.identity.FoundingGuard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -80,8 +83,8 @@ final class GroupKeeper {
   private Optional<String> restart = Optional.empty();
   private final AtomicLong granted = new AtomicLong();
   private volatile boolean isQuiet;
-  private volatile Optional<String> voteless = Optional.empty();
-  private volatile Optional<String> wait = Optional.empty();
+  private volatile Optional<HostWarning> voteless = Optional.empty();
+  private volatile Optional<HostWarning> wait = Optional.empty();
   private volatile Optional<String> warning = Optional.empty();
 
   GroupKeeper(
@@ -148,17 +151,17 @@ final class GroupKeeper {
   }
 
   /** Returns why the node has no replica. */
-  Optional<String> waiting() {
+  Optional<HostWarning> waiting() {
     return wait;
   }
 
   /** Returns why this first member of a fleet does not vote yet (rules F3 and F8). */
-  Optional<String> voteless() {
+  Optional<HostWarning> voteless() {
     return voteless;
   }
 
-  Optional<String> warning() {
-    return warning;
+  Optional<HostWarning> warning() {
+    return warning.map(HostWarning::other);
   }
 
   /** Returns whether nothing can be due before {@link #stir}. */
@@ -205,14 +208,15 @@ final class GroupKeeper {
     if (fleet != null && (hasLeader || !isEmpty)) {
       allowVoting();
       boolean isUnconfirmed = hasLeader && !status.awaited().isEmpty();
-      voteless = Optional.of("this host does not vote yet").filter(it -> isUnconfirmed);
+      voteless =
+          Optional.of(HostWarning.other("this host does not vote yet")).filter(it -> isUnconfirmed);
     }
     if (fleet != null && status.leader().isEmpty()) {
       hosts.addAll(founders);
       status.members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
     } else if (fleet != null) {
       pauseUnlessPlain(status.members());
-    } else if (status.failure().filter(FoundingGuard::isRefusal).isPresent()) {
+    } else if (tenant.slot().isSecondCluster()) {
       warning =
           Optional.of(
               ("the group '%s' has stopped, because another host has an earlier group of this name."
@@ -419,7 +423,7 @@ final class GroupKeeper {
       answers.led().ifPresent(this::pauseUnlessPlain);
     }
     if (isHeld && !Tenant.isWaiting(status)) {
-      voteless = answers.obstacleToVoting().map(it -> waitsTo("found", it));
+      voteless = answers.obstacleToVoting().map(it -> waitsTo(FOUNDING, it));
       if (voteless.isEmpty()) {
         allowVoting();
       }
@@ -492,12 +496,13 @@ final class GroupKeeper {
   }
 
   private void waitBecause(String why) {
-    wait = Optional.of(waitsTo(mustJoin() ? "join" : "found", why));
+    wait = Optional.of(waitsTo(mustJoin() ? JOINING : FOUNDING, why));
     voteless = Optional.empty();
   }
 
-  private String waitsTo(String verb, String why) {
-    return "waits to %s the group '%s': %s".formatted(verb, group, why);
+  private HostWarning waitsTo(HostWarning.Kind kind, String why) {
+    String verb = kind == JOINING ? "join" : "found";
+    return new HostWarning(kind, "waits to %s the group '%s': %s".formatted(verb, group, why));
   }
 
   private void open(Founding.Start start) {

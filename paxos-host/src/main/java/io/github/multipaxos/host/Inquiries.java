@@ -3,10 +3,12 @@ package io.github.multipaxos.host;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.host.Report.Entry;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,7 +83,7 @@ final class Inquiries {
   private volatile long roundNanos;
   private volatile boolean isDue;
   private volatile boolean isClosed;
-  private volatile Optional<String> unjoined = Optional.empty();
+  private volatile Optional<HostWarning> unjoined = Optional.empty();
   private volatile Optional<String> restart = Optional.empty();
 
   Inquiries(
@@ -175,14 +177,18 @@ final class Inquiries {
     keepers.values().forEach(it -> it.tenant().slot().end(failure));
   }
 
+  Optional<HostWarning> obstacleOf(String group) {
+    return Optional.ofNullable(keepers.get(group)).flatMap(it -> obstacleOf(it.tenant()));
+  }
+
   /** Returns why a node is not ready although its replica may be (rules F1 and F8). */
-  Optional<String> obstacleOf(Tenant tenant) {
+  Optional<HostWarning> obstacleOf(Tenant tenant) {
     Optional<GroupKeeper> keeper = Optional.ofNullable(keepers.get(tenant.group()));
     return keeper
         .flatMap(GroupKeeper::waiting)
         .or(() -> unjoined)
         .or(() -> keeper.flatMap(GroupKeeper::voteless))
-        .or(() -> whyUnlinked(tenant));
+        .or(() -> whyUnlinked(tenant).map(HostWarning::other));
   }
 
   /**
@@ -205,13 +211,15 @@ final class Inquiries {
     return keepers.values().stream().mapToLong(GroupKeeper::granted).sum();
   }
 
-  List<String> warnings() {
+  List<HostWarning> warnings() {
     return Stream.of(
-            options.fleet().flatMap(Fleet::problem).stream(),
+            options.fleet().flatMap(Fleet::problem).map(HostWarning::other).stream(),
             keepers.values().stream()
                 .flatMap(it -> it.waiting().or(it::warning).or(it::voteless).stream()),
             unjoined.stream(),
-            restart.map(it -> "this host restarts when no group needs its vote: " + it).stream())
+            restart.stream()
+                .map(it -> "this host restarts when no group needs its vote: " + it)
+                .map(HostWarning::other))
         .flatMap(it -> it)
         .distinct()
         .toList();
@@ -411,17 +419,19 @@ final class Inquiries {
   }
 
   /** Rule F8: a host that is ready lets Kubernetes take the next one's volume. */
-  private Optional<String> whyUnjoined(String group) {
+  private Optional<HostWarning> whyUnjoined(String group) {
     GroupKeeper keeper = keepers.get(group);
     if (keeper == null) {
       return Optional.of(
-          ("this host has not started the group '%s', which has data on other hosts; start it. If it"
-                  + " is not needed, delete its directory on every host, and then %s")
-              .formatted(group, directory.notesOf(group)));
+          HostWarning.other(
+              ("this host has not started the group '%s', which has data on other hosts; start"
+                      + " it. If it is not needed, delete its directory on every host, and then %s")
+                  .formatted(group, directory.notesOf(group))));
     }
+    String catchesUp = "this host catches up to join the group '" + group + "'";
     return keeper
         .waiting()
-        .or(() -> Optional.of("this host catches up to join the group '" + group + "'"))
+        .or(() -> Optional.of(HostWarning.other(catchesUp)))
         .filter(it -> !keeper.isPaused());
   }
 
@@ -437,9 +447,10 @@ final class Inquiries {
         && isRestarting
         && round.answers.headMap(options.id()).values().stream().noneMatch(Report::mustRestart)) {
       platform.fail(
-          "this host must restart, because "
-              + restart.orElseThrow()
-              + ". Its next start sets the old directory aside; nothing else is needed");
+          Stop.other(
+              "this host must restart, because "
+                  + restart.orElseThrow()
+                  + ". Its next start sets the old directory aside; nothing else is needed"));
     }
   }
 

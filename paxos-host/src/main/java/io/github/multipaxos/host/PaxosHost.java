@@ -7,6 +7,8 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
@@ -52,6 +54,21 @@ public final class PaxosHost implements AutoCloseable {
 
   /** The highest id of a host. */
   public static final int MAX_ID = ReplicaIds.HOSTS - 1;
+
+  static {
+    HostAccess.register(
+        new HostAccess() {
+          @Override
+          public List<HostWarning> warningsOf(Object host) {
+            return ((PaxosHost) host).running.warnings();
+          }
+
+          @Override
+          public Optional<HostWarning> obstacleOf(Object host, String group) {
+            return ((PaxosHost) host).running.obstacleOf(group);
+          }
+        });
+  }
 
   private final HostOptions options;
   private final Replicas replicas;
@@ -279,7 +296,7 @@ public final class PaxosHost implements AutoCloseable {
    * blocks.
    */
   public List<String> warnings() {
-    return running.warnings();
+    return running.warnings().stream().map(HostWarning::text).toList();
   }
 
   /** Returns false once the host is closing, or has {@linkplain #failure failed}. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.host;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Member;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.host.Guest;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,13 +42,13 @@ interface Platform extends AutoCloseable {
   void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer);
 
   /** Fails all nodes together. */
-  void fail(String why);
+  void fail(Stop why);
 
   /** Runs a task that never blocks after each period, until {@link #close}. */
   void repeat(Duration period, Runnable task);
 
   /** Returns why all nodes were failed together. */
-  Optional<String> fatal();
+  Optional<Stop> fatal();
 
   /** Returns whether the caller is doing work that closing would have to wait for. */
   boolean isCurrent();

@@ -5,8 +5,9 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.node.identity.FoundingGuard;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -135,7 +136,11 @@ final class RunningHost implements Tenant.Landlord {
 
   @Override
   public Optional<String> obstacleOf(Tenant tenant) {
-    return inquiries.obstacleOf(tenant);
+    return inquiries.obstacleOf(tenant).map(HostWarning::text);
+  }
+
+  Optional<HostWarning> obstacleOf(String group) {
+    return inquiries.obstacleOf(group);
   }
 
   @Override
@@ -213,7 +218,7 @@ final class RunningHost implements Tenant.Landlord {
     }
   }
 
-  List<String> warnings() {
+  List<HostWarning> warnings() {
     return Stream.concat(inquiries.warnings().stream(), upkeep.warnings().stream()).toList();
   }
 
@@ -222,7 +227,7 @@ final class RunningHost implements Tenant.Landlord {
   }
 
   Optional<String> failure() {
-    return platform.fatal();
+    return platform.fatal().map(Stop::reason);
   }
 
   Optional<String> awaitStop() throws InterruptedException {
@@ -280,9 +285,9 @@ final class RunningHost implements Tenant.Landlord {
       inquiries.close(failure());
       platform.closeNodes();
       inquiries.close(failure()); // a node may have given up its replica meanwhile
-      String reason = failure().orElse(null);
-      if (reason != null && FoundingGuard.isRefusal(reason)) {
-        directory.noteRefusal(reason);
+      Stop stop = platform.fatal().orElse(null);
+      if (stop != null && stop.isSecondCluster()) { // rule G1
+        directory.noteRefusal(stop.reason());
       }
     } catch (IOException e) {
       LOG.warn("could not write to directory={}", options.data(), e);

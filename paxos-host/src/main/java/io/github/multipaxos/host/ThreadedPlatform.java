@@ -5,6 +5,7 @@ import io.github.multipaxos.concurrent.SharedPool;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.model.Member;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.SharedThreads;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
@@ -110,7 +111,7 @@ final class ThreadedPlatform implements Platform {
   }
 
   @Override
-  public void fail(String why) {
+  public void fail(Stop why) {
     threads.failAll(why);
   }
 
@@ -121,7 +122,7 @@ final class ThreadedPlatform implements Platform {
   }
 
   @Override
-  public Optional<String> fatal() {
+  public Optional<Stop> fatal() {
     return threads.fatal();
   }
 

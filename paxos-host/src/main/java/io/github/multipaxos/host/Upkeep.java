@@ -5,6 +5,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.host.GroupNote.Origin;
 import io.github.multipaxos.host.LeaderSpread.Led;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Membership;
@@ -55,7 +56,7 @@ final class Upkeep {
   private final Duration period;
   private final LeaderSpread spread;
   private final Map<String, Boolean> spreads = new HashMap<>();
-  private final Map<String, Integer> warned = new HashMap<>();
+  private final Map<HostWarning, Integer> warned = new HashMap<>();
   private final Map<String, CompletableFuture<?>> requests = new HashMap<>();
 
   /** The groups with settings that no started group has matched. */
@@ -87,7 +88,7 @@ final class Upkeep {
   }
 
   /** Runs a round, which also logs those warnings of others that last. */
-  void run(List<String> others) {
+  void run(List<HostWarning> others) {
     try {
       SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
       SortedMap<String, NodeStatus> groups = statusOf(nodes);
@@ -190,25 +191,28 @@ final class Upkeep {
     return hosts;
   }
 
-  private void report(List<String> warnings) {
+  private void report(List<HostWarning> warnings) {
     warned.keySet().retainAll(warnings);
-    for (String warning : warnings) {
+    for (HostWarning warning : warnings) {
       int rounds = warned.merge(warning, 1, Integer::sum);
-      boolean isWait = warning.startsWith("waits to "); // as on the first pod of a healthy fleet
-      if (rounds == (isWait ? LONG_PATIENCE : PATIENCE)) {
-        LOG.warn("{}", warning);
-      } else if (isWait && rounds == 2) {
-        LOG.info("{}", warning);
+      if (rounds == (warning.isWait() ? LONG_PATIENCE : PATIENCE)) {
+        LOG.warn("{}", warning.text());
+      } else if (warning.isWait() && rounds == 2) {
+        LOG.info("{}", warning.text());
       }
     }
   }
 
   /** Called by any thread. */
-  List<String> warnings() {
+  List<HostWarning> warnings() {
     return warnings(statusOf(replicas.all()));
   }
 
-  private List<String> warnings(SortedMap<String, NodeStatus> groups) {
+  private List<HostWarning> warnings(SortedMap<String, NodeStatus> groups) {
+    return mistakes(groups).stream().map(HostWarning::other).toList();
+  }
+
+  private List<String> mistakes(SortedMap<String, NodeStatus> groups) {
     List<String> warnings = new ArrayList<>();
     for (String group : new TreeSet<>(unmatched)) {
       warnings.add(

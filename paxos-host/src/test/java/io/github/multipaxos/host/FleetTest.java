@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
@@ -81,6 +83,9 @@ class FleetTest {
 
     fleet.pass(ofMinutes(1));
     assertThat(fleet.reasons(1)).contains("waits to found the group 'main': the hosts [3] do not");
+    assertThat(HostAccess.get().warningsOf(fleet.host(1)))
+        .singleElement()
+        .matches(it -> it.isWait() && it.kind() == HostWarning.Kind.FOUNDING);
     assertThat(node.details().health().isLive()).isTrue();
     assertThat(fleet.data(1).resolve("identity")).doesNotExist();
     assertThatThrownBy(() -> late.getNow(0L)).hasMessageContaining("the hosts [3] do not answer");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -198,6 +199,37 @@ class FoundingTest {
             .isThrownBy(() -> hosts.start(1, group, "cluster=other"))
             .withMessageContaining("of cluster shop.a, not to host 1 of cluster other.a");
       }
+    }
+  }
+
+  /** Rule G1. */
+  @Test
+  void notesARefusalByItsKindAndNotByItsWords() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      hosts.start(1, "a");
+      hosts.platformAt(hosts.address(1)).fail(Stop.other("it must not found a second cluster"));
+      hosts.stop(1);
+
+      hosts.start(1, "a");
+      hosts.platformAt(hosts.address(1)).fail(new Stop(Stop.Kind.SECOND_CLUSTER, "any words"));
+      hosts.stop(1);
+
+      assertThatIOException()
+          .isThrownBy(() -> hosts.start(1, "a"))
+          .withMessageContaining("stopped after an earlier start: any words");
+    }
+  }
+
+  /** Rule G1. */
+  @Test
+  void explainsTheRefusalOfASingleGroupWhateverItsWordsAre() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 1)) {
+      PaxosHost host = hosts.start(1, "main a");
+
+      hosts.platformAt(hosts.address(1)).failLast(new Stop(Stop.Kind.SECOND_CLUSTER, "any words"));
+
+      hosts.until(() -> !host.warnings().isEmpty());
+      assertThat(host.warnings()).singleElement().asString().contains("an earlier group");
     }
   }
 }

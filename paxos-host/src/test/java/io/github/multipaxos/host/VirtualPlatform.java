@@ -5,6 +5,7 @@ import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.simulation.RandomSource;
@@ -37,7 +38,7 @@ final class VirtualPlatform implements Platform {
   private final List<DrivenNode> nodes = new ArrayList<>();
   private final List<Closeable> endedByCrash = new ArrayList<>();
   private boolean hasCrashed;
-  private Optional<String> fatal = Optional.empty();
+  private Optional<Stop> fatal = Optional.empty();
   private BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer;
   private boolean isOver;
 
@@ -83,12 +84,17 @@ final class VirtualPlatform implements Platform {
   }
 
   @Override
-  public void fail(String why) {
+  public void fail(Stop why) {
     if (fatal.isEmpty()) {
       fatal = Optional.of(why);
       nodes.forEach(it -> it.failWithHost(why));
       after(WATCHDOG_ROUND, onFatal);
     }
+  }
+
+  /** Fails only the replica that has started last. */
+  void failLast(Stop why) {
+    nodes.get(nodes.size() - 1).failWithHost(why);
   }
 
   /** Ends the process at once. Closing its host then only releases the host's lock. */
@@ -175,7 +181,7 @@ final class VirtualPlatform implements Platform {
   }
 
   @Override
-  public Optional<String> fatal() {
+  public Optional<Stop> fatal() {
     return fatal;
   }
 

@@ -2,9 +2,9 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.operations.HostView.Obstacle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,16 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Decides whether a host is live and ready, by the rules of {@link HostHealth}. Thread-safe. */
 final class HostProbes implements AutoCloseable {
 
   private static final int MAX_REASONS = 10;
   private static final int MAX_NAMES = 5;
-
-  /** Begins the warning of a group that no host of a fleet has yet. */
-  private static final String UNFOUNDED = "waits to found";
 
   private final HostView host;
   private final PerGroup<Replica> replicas;
@@ -35,24 +31,24 @@ final class HostProbes implements AutoCloseable {
     private boolean wasUnconfirmed;
     private boolean wasUnfounded;
 
-    Replica(PaxosNode<?, ?> node) {
+    Replica(PaxosNode<?, ?> node, Obstacle obstacle) {
       this.node = node;
       this.ready = node.whenReady();
-      note(node.details());
+      note(node.details(), obstacle);
     }
 
     /** In a fleet, a node gets its directory only when the other hosts have answered. */
-    private synchronized void note(NodeDetails details) {
+    private synchronized void note(NodeDetails details, Obstacle obstacle) {
       if (!hasDirectory) {
         hasDirectory = details.status().identity().incarnation() != 0;
         wasUnconfirmed = !details.status().awaited().isEmpty();
       }
-      wasUnfounded |= obstacles(details).anyMatch(it -> it.startsWith(UNFOUNDED));
+      wasUnfounded |= obstacle == Obstacle.UNFOUNDED;
     }
 
-    synchronized Seen see(String name) {
+    synchronized Seen see(String name, Obstacle obstacle) {
       NodeDetails details = node.details();
-      note(details);
+      note(details, obstacle);
       NodeHealth health = details.health();
       boolean isStopped = isStopped(details);
       boolean wasReady = health.isReady() || (ready.isDone() && !ready.isCompletedExceptionally());
@@ -64,13 +60,7 @@ final class HostProbes implements AutoCloseable {
           wasUnconfirmed || wasUnfounded,
           isStarting,
           isStarting && wasUnfounded,
-          obstacles(details).anyMatch(it -> !it.startsWith(UNFOUNDED)));
-    }
-
-    private static Stream<String> obstacles(NodeDetails details) {
-      return details.warnings().stream()
-          .filter(it -> it.code().equals(NodeWarning.NOT_JOINED))
-          .map(NodeWarning::message);
+          obstacle == Obstacle.OTHER);
     }
   }
 
@@ -98,7 +88,8 @@ final class HostProbes implements AutoCloseable {
 
   HostProbes(HostView host) {
     this.host = host;
-    this.replicas = PerGroup.of(host, (name, node) -> new Replica(node), replica -> {});
+    this.replicas =
+        PerGroup.of(host, (name, node) -> new Replica(node, host.obstacleOf(name)), replica -> {});
   }
 
   static boolean isStopped(NodeDetails details) {
@@ -106,7 +97,9 @@ final class HostProbes implements AutoCloseable {
   }
 
   private List<Seen> see() {
-    return replicas.all().entrySet().stream().map(it -> it.getValue().see(it.getKey())).toList();
+    return replicas.all().entrySet().stream()
+        .map(it -> it.getValue().see(it.getKey(), host.obstacleOf(it.getKey())))
+        .toList();
   }
 
   boolean isBlocked() {

@@ -37,6 +37,18 @@ interface HostView {
 
   List<String> warnings();
 
+  /** What keeps clients away from the node of a group, although its replica may be ready. */
+  enum Obstacle {
+    NONE,
+    /** No host of the fleet has the group yet. */
+    UNFOUNDED,
+    OTHER
+  }
+
+  default Obstacle obstacleOf(String group) {
+    return Obstacle.NONE;
+  }
+
   /** Returns how many ids this host has granted as a leader. */
   long grants();
 

@@ -4,6 +4,8 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.host.warning.HostAccess;
+import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.model.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,6 +68,14 @@ record PaxosHostView(PaxosHost host) implements HostView {
   @Override
   public List<String> warnings() {
     return host.warnings();
+  }
+
+  @Override
+  public Obstacle obstacleOf(String group) {
+    return HostAccess.get()
+        .obstacleOf(host, group)
+        .map(it -> it.kind() == HostWarning.Kind.FOUNDING ? Obstacle.UNFOUNDED : Obstacle.OTHER)
+        .orElse(Obstacle.NONE);
   }
 
   @Override

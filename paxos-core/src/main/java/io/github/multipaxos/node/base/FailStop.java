@@ -16,13 +16,15 @@ public final class FailStop {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  private static final String OUT_OF_MEMORY =
-      "a thread of the node ran out of memory; restart the process with a larger heap (java -Xmx)";
+  private static final Stop OUT_OF_MEMORY =
+      Stop.other(
+          "a thread of the node ran out of memory; restart the process with a larger heap"
+              + " (java -Xmx)");
 
-  private final AtomicReference<String> reason = new AtomicReference<>();
+  private final AtomicReference<Stop> reason = new AtomicReference<>();
   private volatile @Nullable StateMachineFailure ofMachine;
   private final String group;
-  private final @Nullable Consumer<String> host;
+  private final @Nullable Consumer<Stop> host;
 
   /** Creates the instance of a node without a host. */
   public FailStop() {
@@ -34,7 +36,7 @@ public final class FailStop {
    *
    * @param host stops all groups of the host for a reason; must not block
    */
-  public FailStop(String group, @Nullable Consumer<String> host) {
+  public FailStop(String group, @Nullable Consumer<Stop> host) {
     this.group = group;
     this.host = host;
   }
@@ -50,28 +52,36 @@ public final class FailStop {
   }
 
   /** Stops the other nodes of the host, if there is one (rule N13), and returns {@code why}. */
-  public String stopHost(String why) {
+  public Stop stopHost(Stop why) {
     if (host != null) {
-      host.accept(group.isEmpty() ? why : "the group " + group + " has stopped its host: " + why);
+      host.accept(
+          group.isEmpty()
+              ? why
+              : new Stop(
+                  why.kind(), "the group " + group + " has stopped its host: " + why.reason()));
     }
     return why;
   }
 
   /** Stops the node because its host stops. Needs no memory. */
-  public void failWithHost(String why) {
+  public void failWithHost(Stop why) {
     reason.compareAndSet(null, why);
   }
 
   /** Stops the node because of its state machine. */
   public void fail(StateMachineFailure failure) {
     ofMachine = failure;
-    fail(failure.getMessage(), failure.getCause());
+    fail(new Stop(failure.kind(), String.valueOf(failure.getMessage())), failure.getCause());
   }
 
   /** Stops the node unless it has stopped already. Called by any thread; returns at once. */
   public void fail(String why, Throwable cause) {
+    fail(Stop.other(why), cause);
+  }
+
+  private void fail(Stop why, @Nullable Throwable cause) {
     if (reason.compareAndSet(null, why)) {
-      log(why, cause);
+      log(why.reason(), cause);
     }
     if (cause instanceof OutOfMemoryError) {
       stopHost(why);
@@ -122,9 +132,12 @@ public final class FailStop {
 
   /** Stops the node for a failure that was not caused by an exception. */
   public void fail(String why) {
-    if (reason.compareAndSet(null, why)) {
-      log(why, null);
-    }
+    fail(Stop.other(why));
+  }
+
+  /** Stops the node for a cause on which its host or the simulator decides. */
+  public void fail(Stop why) {
+    fail(why, null);
   }
 
   public boolean hasFailed() {
@@ -141,6 +154,11 @@ public final class FailStop {
   }
 
   public Optional<String> reason() {
+    Stop why = reason.get();
+    return why == null ? Optional.empty() : Optional.of(why.reason());
+  }
+
+  public Optional<Stop> stop() {
     return Optional.ofNullable(reason.get());
   }
 }

@@ -203,7 +203,7 @@ public record NodeSettings<C, R>(
   public void requireSupport(Optional<ClusterConfiguration> recovered) throws IOException {
     Optional<String> problem = recovered.flatMap(it -> supported().whyTooOld(self, it.versions()));
     if (problem.isPresent()) {
-      throw new IOException(problem.get());
+      throw new StartRefusedException(new Stop(Stop.Kind.TOO_OLD, problem.get()));
     }
   }
 

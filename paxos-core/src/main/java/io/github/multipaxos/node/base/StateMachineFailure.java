@@ -10,6 +10,7 @@ public final class StateMachineFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final String summary;
+  private final Stop.Kind kind;
 
   public StateMachineFailure(String message, @Nullable Throwable cause) {
     this(message, "", cause);
@@ -19,6 +20,17 @@ public final class StateMachineFailure extends Exception {
   public StateMachineFailure(String summary, String details, @Nullable Throwable cause) {
     super(summary + details, cause);
     this.summary = summary;
+    this.kind = Stop.Kind.OTHER;
+  }
+
+  public StateMachineFailure(Stop stop) {
+    super(stop.reason(), null);
+    this.summary = stop.reason();
+    this.kind = stop.kind();
+  }
+
+  Stop.Kind kind() {
+    return kind;
   }
 
   String summary() {

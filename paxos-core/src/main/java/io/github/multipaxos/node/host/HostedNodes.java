@@ -2,6 +2,7 @@ package io.github.multipaxos.node.host;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class HostedNodes {
   /** One round in so many lets a node look for files to verify, even while others have some. */
   private static final int ROUNDS_PER_SEARCH = 4;
 
-  private final AtomicReference<@Nullable String> fatal = new AtomicReference<>();
+  private final AtomicReference<@Nullable Stop> fatal = new AtomicReference<>();
   private final FailStop ofWatchdog = new FailStop("", this::failAll);
 
   /** An array, so that all nodes can be stopped when no memory is left. */
@@ -33,12 +34,12 @@ final class HostedNodes {
   /** Runs the start of a node, unless the host has stopped. */
   <T> T admit(String group, Tenancy.Start<T> start) throws IOException {
     synchronized (this) {
-      String why = fatal.get();
+      Stop why = fatal.get();
       if (isClosed || why != null) {
         throw new IllegalStateException(
             "cannot start the group "
                 + group
-                + (why == null ? ": its host is closed" : ": " + why));
+                + (why == null ? ": its host is closed" : ": " + why.reason()));
       }
       starting++;
     }
@@ -64,7 +65,7 @@ final class HostedNodes {
       isLate = isClosed;
       AsyncLogger.countGroups(1);
     }
-    String why = fatal.get(); // read after adding, so that either this call or failAll stops it
+    Stop why = fatal.get(); // read after adding, so that either this call or failAll stops it
     if (why != null) {
       node.failWithHost(why);
     }
@@ -81,7 +82,7 @@ final class HostedNodes {
   }
 
   /** Stops all nodes, because of the failure of one (rule N13). Called by any thread. */
-  void failAll(String why) {
+  void failAll(Stop why) {
     if (fatal.compareAndSet(null, why)) {
       for (ThreadedNode<?, ?> node : running) {
         node.failWithHost(why);
@@ -92,11 +93,11 @@ final class HostedNodes {
   /** Stops all nodes, because the watchdog that they depend on has thrown. */
   void onError(Throwable error) {
     ofWatchdog.onError("watch", error);
-    ofWatchdog.reason().ifPresent(this::failAll);
+    ofWatchdog.stop().ifPresent(this::failAll);
   }
 
   /** Returns why all nodes were stopped; null if they were not. */
-  @Nullable String fatal() {
+  @Nullable Stop fatal() {
     return fatal.get();
   }
 

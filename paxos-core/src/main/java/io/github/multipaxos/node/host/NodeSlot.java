@@ -21,6 +21,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.group.LeaderTerms;
 import io.github.multipaxos.node.state.StartedMachines;
 import java.io.IOException;
@@ -194,8 +195,14 @@ public final class NodeSlot<C, R> {
     if (now == null) {
       end(Optional.of(why));
     } else {
-      now.failWithHost(why);
+      now.failWithHost(Stop.other(why));
     }
+  }
+
+  /** Returns whether rule N13 has stopped the replica. */
+  public boolean isSecondCluster() {
+    RunningNode<C, R> now = node;
+    return now != null && now.stop().filter(Stop::isSecondCluster).isPresent();
   }
 
   /** Returns the members, if the replica leads them and has had a decree chosen in their epoch. */

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.group.EpochTracker;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.group.HostResources;
@@ -132,7 +133,9 @@ final class PeerReceiver implements Transport.Receiver {
   @Override
   public void rejected(NodeId peer, String detail) {
     if (epochs.identities().mustStopFor(peer)) {
-      failStop.fail("node " + peer + " permanently rejects this node: " + detail);
+      failStop.fail(
+          new Stop(
+              Stop.Kind.REJECTED, "node " + peer + " permanently rejects this node: " + detail));
     }
   }
 }

@@ -18,6 +18,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.observe.EventLogger;
@@ -305,7 +306,12 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
   }
 
   /** Stops the node because another group of its host has failed (rule N13). */
-  public final void failWithHost(String why) {
+  public final void failWithHost(Stop why) {
     failStop.failWithHost(why);
+  }
+
+  /** Returns why the node has failed. */
+  public final Optional<Stop> stop() {
+    return failStop.stop();
   }
 }

@@ -5,6 +5,7 @@ import io.github.multipaxos.concurrent.SharedPool;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.HostedWork;
 import io.github.multipaxos.node.base.SharedLimits;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -125,10 +126,10 @@ public final class SharedThreads implements AutoCloseable {
       nodes.onRound();
       pools.forEach(SharedPool::check);
       AsyncLogger.writeSummaries(roundNanos);
-      String fatal = nodes.fatal();
+      Stop fatal = nodes.fatal();
       if (fatal != null && !hasReportedFatal) {
         hasReportedFatal = true;
-        onFatal.accept(fatal);
+        onFatal.accept(fatal.reason());
       }
     } catch (Throwable e) { // the rounds must go on, because they shut the nodes down
       nodes.onError(e);
@@ -136,12 +137,12 @@ public final class SharedThreads implements AutoCloseable {
   }
 
   /** Fails all nodes, and refuses further ones. */
-  public void failAll(String why) {
+  public void failAll(Stop why) {
     nodes.failAll(why);
   }
 
   /** Returns why all nodes were failed. It is known up to a round before the call of onFatal. */
-  public Optional<String> fatal() {
+  public Optional<Stop> fatal() {
     return Optional.ofNullable(nodes.fatal());
   }
 

@@ -6,8 +6,8 @@ import io.github.multipaxos.logging.LogContext;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.HostedWork;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
-import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.observe.EventLogger;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class Tenancy<N> {
   }
 
   private final @Nullable SharedThreads host;
-  private final Consumer<String> stopHost;
+  private final Consumer<Stop> stopHost;
   private final String group;
   private final boolean isShared;
   private final Guest<N> guest;
@@ -47,13 +47,13 @@ public final class Tenancy<N> {
    *
    * @param stopHost stops all groups of the host for a reason (rule N13)
    */
-  public static <N> Tenancy<N> simulated(String group, Guest<N> guest, Consumer<String> stopHost) {
+  public static <N> Tenancy<N> simulated(String group, Guest<N> guest, Consumer<Stop> stopHost) {
     return new Tenancy<>(null, stopHost, group, false, guest);
   }
 
   private Tenancy(
       @Nullable SharedThreads host,
-      Consumer<String> stopHost,
+      Consumer<Stop> stopHost,
       String group,
       boolean isShared,
       Guest<N> guest) {
@@ -151,7 +151,7 @@ public final class Tenancy<N> {
     return new FailStop(
         group,
         why -> {
-          if (!FoundingGuard.isRefusal(why) || guest.isRefusedWithHost()) {
+          if (!why.isSecondCluster() || guest.isRefusedWithHost()) {
             stopHost.accept(why);
           }
         });

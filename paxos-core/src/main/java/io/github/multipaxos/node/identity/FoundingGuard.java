@@ -9,6 +9,8 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Event;
@@ -83,7 +85,7 @@ public final class FoundingGuard {
     configuration = recovered.configuration().orElse(ClusterConfiguration.UNKNOWN);
     boolean wasStopped = isAsFounded() && notes.of(self.node()).isPresent();
     if (wasStopped && mayFound) {
-      throw new IOException(failStop.stopHost(whyStoppedBefore()));
+      throw new StartRefusedException(failStop.stopHost(whyStoppedBefore()));
     }
     // The tool that restored a directory has had its first boot.
     boolean isFirstStart = isUnused() || (isAsRestored() && self.boot() <= 2);
@@ -110,11 +112,13 @@ public final class FoundingGuard {
     }
   }
 
-  private String whyStoppedBefore() {
-    return "the cluster knows another data directory of node "
-        + self.node()
-        + ", as a peer said after an earlier start"
-        + explanation(notes.of(self.node()).orElseThrow().incarnation());
+  private Stop whyStoppedBefore() {
+    return new Stop(
+        Stop.Kind.SECOND_CLUSTER,
+        "the cluster knows another data directory of node "
+            + self.node()
+            + ", as a peer said after an earlier start"
+            + explanation(notes.of(self.node()).orElseThrow().incarnation()));
   }
 
   /** Returns whether this is a first member whose log contains no promise and no decree. */
@@ -216,12 +220,14 @@ public final class FoundingGuard {
     if (isUnused() || (cameLater(itsFirstMembers) && mayBeSecondCluster(named))) {
       notes.put(new KnownPeer(self.node(), expected, 1, 0, LogPosition.NONE), () -> {});
       failStop.fail(
-          "node "
-              + caller
-              + " permanently rejects this node: it knows another data directory of node "
-              + self.node()
-              + explanation(expected));
-      failStop.reason().ifPresent(failStop::stopHost);
+          new Stop(
+              Stop.Kind.SECOND_CLUSTER,
+              "node "
+                  + caller
+                  + " permanently rejects this node: it knows another data directory of node "
+                  + self.node()
+                  + explanation(expected)));
+      failStop.stop().ifPresent(failStop::stopHost);
     }
   }
 
@@ -248,11 +254,6 @@ public final class FoundingGuard {
     return node.equals(self.node())
         ? self.incarnation()
         : notes.of(node).map(KnownPeer::incarnation).orElse(0L);
-  }
-
-  /** Returns whether this is the reason for which rule N13 has stopped a node. */
-  public static boolean isRefusal(String reason) {
-    return reason.contains("must not found a second cluster");
   }
 
   private String explanation(long expected) {

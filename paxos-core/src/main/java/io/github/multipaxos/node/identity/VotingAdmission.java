@@ -5,6 +5,8 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.spi.PeerMemory;
 import java.io.IOException;
 import java.util.Collections;
@@ -62,13 +64,15 @@ public final class VotingAdmission {
    */
   public static void requireNotRejected(NodeId self, PeerMemory memory) throws IOException {
     if (memory.isRejected()) {
-      throw new IOException(
-          "the data directory of node "
-              + self
-              + " was permanently rejected by a peer, because it is a copy or an older version;"
-              + " start the node with its own latest directory, or leave it stopped and replace"
-              + " it by a new member. The replacement needs a quorum of the other members; if that"
-              + " is permanently lost, see 'paxos recover'");
+      throw new StartRefusedException(
+          new Stop(
+              Stop.Kind.REJECTED,
+              "the data directory of node "
+                  + self
+                  + " was permanently rejected by a peer, because it is a copy or an older version;"
+                  + " start the node with its own latest directory, or leave it stopped and replace"
+                  + " it by a new member. The replacement needs a quorum of the other members; if"
+                  + " that is permanently lost, see 'paxos recover'"));
     }
   }
 
@@ -78,24 +82,26 @@ public final class VotingAdmission {
   }
 
   /**
-   * Returns an error message if a configuration names another data directory for this node's id
+   * Returns why the node stops if a configuration names another data directory for this node's id
    * (rule N10). This directory can then never vote, whatever its peers have confirmed.
    */
-  public Optional<String> otherDirectoryIn(ClusterConfiguration configuration) {
+  public Optional<Stop> otherDirectoryIn(ClusterConfiguration configuration) {
     long named = NamedDirectories.namedIn(configuration, self.node());
     if (named == 0 || named == self.incarnation()) {
       return Optional.empty();
     }
     return Optional.of(
-        "the cluster knows another data directory of node "
-            + self.node()
-            + " (incarnation "
-            + Long.toHexString(named)
-            + ") than this one (incarnation "
-            + Long.toHexString(self.incarnation())
-            + "), which lacks its promises and votes; check that the right volume is mounted and"
-            + " start the node with its own directory, or leave it stopped and replace it by a new"
-            + " member");
+        new Stop(
+            Stop.Kind.OTHER_DIRECTORY,
+            "the cluster knows another data directory of node "
+                + self.node()
+                + " (incarnation "
+                + Long.toHexString(named)
+                + ") than this one (incarnation "
+                + Long.toHexString(self.incarnation())
+                + "), which lacks its promises and votes; check that the right volume is mounted"
+                + " and start the node with its own directory, or leave it stopped and replace it"
+                + " by a new member"));
   }
 
   /**

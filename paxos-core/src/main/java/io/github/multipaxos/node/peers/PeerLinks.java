@@ -3,6 +3,8 @@ package io.github.multipaxos.node.peers;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.identity.KnownCluster;
 import io.github.multipaxos.node.identity.NamedDirectories;
@@ -71,9 +73,9 @@ public record PeerLinks(
    * @throws IOException if it names another data directory for this node (rule N10)
    */
   public boolean onRecovered(ClusterConfiguration recovered) throws IOException {
-    Optional<String> misplaced = admission.otherDirectoryIn(recovered);
+    Optional<Stop> misplaced = admission.otherDirectoryIn(recovered);
     if (misplaced.isPresent()) {
-      throw new IOException(misplaced.get());
+      throw new StartRefusedException(misplaced.get());
     }
     directories.onConfiguration(recovered);
     cluster.onConfiguration(recovered);

@@ -17,6 +17,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.spi.ShortageException;
@@ -432,7 +433,7 @@ public final class ReplicatedState<C, R> {
   private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
     Optional<String> problem = supported.whyTooOld(self, next.versions());
     if (problem.isPresent()) {
-      throw new StateMachineFailure(problem.get(), null);
+      throw new StateMachineFailure(new Stop(Stop.Kind.TOO_OLD, problem.get()));
     }
   }
 

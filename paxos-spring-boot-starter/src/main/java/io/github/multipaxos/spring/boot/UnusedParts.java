@@ -6,6 +6,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
@@ -25,9 +26,9 @@ record UnusedParts(Connection connection, Settings settings, ConfigurableListabl
         .host()
         .ifPresent(
             host ->
-                host.warnings().stream()
-                    .filter(it -> !it.startsWith("waits to ")) // the host logs a wait that lasts
-                    .forEach(UnusedParts::warn));
+                HostAccess.get().warningsOf(host).stream()
+                    .filter(it -> !it.isWait()) // the host logs a wait that lasts
+                    .forEach(it -> warn(it.text())));
     if (connection.isMember()) {
       Declared.candidates(RecordMachine.class, beans).forEach(this::warnOfService);
     }

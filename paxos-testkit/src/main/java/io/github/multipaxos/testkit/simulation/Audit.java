@@ -91,7 +91,7 @@ final class Audit {
     try {
       open(node);
     } catch (IOException e) {
-      boolean isRefused = String.valueOf(e.getMessage()).contains(" verify ");
+      boolean isRefused = SimulatedNode.isDamage(e);
       node.storage().crash(false);
       if (!isRefused || !node.storage().repairLog()) {
         throw e;

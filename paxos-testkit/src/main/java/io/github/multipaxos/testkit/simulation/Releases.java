@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Decree.Noop;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Learnt;
 import io.github.multipaxos.record.LogRecord.Voted;
@@ -113,11 +114,15 @@ final class Releases {
   }
 
   /**
-   * Returns whether a node does not run because its release is too old for the cluster, as the
-   * reason says. Its operator then installs the newest one.
+   * Returns whether a node does not run because its release is too old for the cluster. Its
+   * operator then installs the newest one. A transport does not tell in a type why a peer rejects
+   * the node, so a rejection counts if the node lacks the versions that the cluster uses.
    */
-  boolean isReplaced(NodeId node, String reason) {
-    boolean isTooOld = !of(node).equals(newest) && reason.contains("has been upgraded to");
+  boolean isReplaced(NodeId node, Stop.Kind kind, Versions used) {
+    boolean isTooOld =
+        !of(node).equals(newest)
+            && (kind == Stop.Kind.TOO_OLD
+                || (kind == Stop.Kind.REJECTED && of(node).whyTooOld(node, used).isPresent()));
     if (isTooOld) {
       coverage.mark("older release refused");
       upgrade(node);

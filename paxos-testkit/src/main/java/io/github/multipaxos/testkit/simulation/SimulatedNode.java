@@ -1,8 +1,11 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +37,6 @@ final class SimulatedNode<C, R> {
 
   /** Two windows of votes, and one window of decrees for which a leader has counted votes. */
   private static final int MOST_WINDOWS_HELD = 3;
-
-  private static final String ANOTHER_DIRECTORY = "the cluster knows another data directory";
 
   private final World<C, R> world;
   private final NodeId id;
@@ -178,13 +179,13 @@ final class SimulatedNode<C, R> {
 
   private void onDidNotStart(IOException e) {
     world.trace().add(id, "does not start: " + e.getMessage());
-    if (world.votingRights().hasForgotten(id)
-        && e.getMessage().contains("was permanently rejected")) {
+    Stop.Kind kind = StartRefusedException.kindOf(e);
+    if (world.votingRights().hasForgotten(id) && kind == Stop.Kind.REJECTED) {
       world.coverage().mark("rejected node not started");
       onRejected();
       return;
     }
-    boolean isRepaired = String.valueOf(e.getMessage()).contains(" verify ") && storage.repairLog();
+    boolean isRepaired = isDamage(e) && storage.repairLog();
     if (isRepaired) {
       world.coverage().mark("corrupt log refused");
     }
@@ -192,8 +193,8 @@ final class SimulatedNode<C, R> {
         mayFail
             || storage.isPowerLost()
             || isRepaired
-            || (world.votingRights().hasForgotten(id) && e.getMessage().contains(ANOTHER_DIRECTORY))
-            || world.releases().isReplaced(id, String.valueOf(e.getMessage())),
+            || (world.votingRights().hasForgotten(id) && isOfAnotherDirectory(kind))
+            || isUpgradedAfter(kind),
         "I18",
         "node %s does not start on a healthy disk: %s",
         id,
@@ -202,6 +203,20 @@ final class SimulatedNode<C, R> {
     storage.crash(storage.isPowerLost());
     mayFail = false;
     startAfter(random.tailed(100 * MILLIS, 500 * MILLIS));
+  }
+
+  /** Returns whether a log has refused to open because it is damaged. */
+  static boolean isDamage(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof DamagedLogException || isDamage(failure.getCause()));
+  }
+
+  private boolean isUpgradedAfter(Stop.Kind kind) {
+    return world.releases().isReplaced(id, kind, world.epochs().latest().versions());
+  }
+
+  private static boolean isOfAnotherDirectory(Stop.Kind kind) {
+    return kind == Stop.Kind.OTHER_DIRECTORY || kind == Stop.Kind.SECOND_CLUSTER;
   }
 
   /** Closes the node, if it runs, and then ends its process. */
@@ -236,12 +251,13 @@ final class SimulatedNode<C, R> {
    * Checks invariant I18 when the node has stopped itself. It may do so only because its disk
    * failed, or because its disk lacks promises that it has made.
    */
-  void onHalted(String reason) {
+  void onHalted(Stop stop) {
+    String reason = stop.reason();
     world.coverage().mark("node halted");
     world.trace().add(id, "stops: " + reason);
-    boolean isRefused = reason.contains("permanently rejects this node");
+    boolean isRefused = stop.kind() == Stop.Kind.REJECTED || stop.isSecondCluster();
     boolean hasForgotten = world.votingRights().hasForgotten(id);
-    boolean isMisplaced = hasForgotten && reason.contains(ANOTHER_DIRECTORY);
+    boolean isMisplaced = hasForgotten && isOfAnotherDirectory(stop.kind());
     if (diskReplacement.wasUnmounted() && (isRefused || isMisplaced)) {
       // Its own disk is refused too, by a peer that does not know the configuration yet.
       world.coverage().mark(hasForgotten ? "empty mount point refused" : "mounted disk refused");
@@ -255,7 +271,7 @@ final class SimulatedNode<C, R> {
       return;
     }
     SimulationFailure.require(
-        mayFail || storage.isPowerLost() || world.releases().isReplaced(id, reason),
+        mayFail || storage.isPowerLost() || isUpgradedAfter(stop.kind()),
         "I18",
         "node %s stopped: %s",
         id,

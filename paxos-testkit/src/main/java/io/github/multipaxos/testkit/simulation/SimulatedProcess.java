@@ -9,6 +9,7 @@ import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.host.SteppedNode;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
@@ -373,7 +374,7 @@ final class SimulatedProcess<C, R> {
       throw new SimulationFailure("I18", "node " + machine.id() + " throws " + e.getMessage(), e);
     }
     observeTerm();
-    Optional<String> failure = node.failure();
+    Optional<Stop> failure = node.stop();
     if (failure.isPresent() && !isOver) {
       machine.onHalted(failure.get());
     }

@@ -6,6 +6,8 @@ import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.LocalFacts;
@@ -84,8 +86,10 @@ final class WatchedLog implements DurableLog {
     }
     if (found.stream().anyMatch(record -> !world.releases().canRead(node, record))) {
       log.close();
-      throw new IOException(
-          "the log has a record of a cluster that has been upgraded to a later level");
+      throw new StartRefusedException(
+          new Stop(
+              Stop.Kind.TOO_OLD,
+              "the log has a record of a cluster that has been upgraded to a later level"));
     }
     found.forEach(replay);
     return identity;

@@ -15,9 +15,11 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -119,6 +121,20 @@ class SimulationTest {
     assertThat(marksOfSeeds(tier, faults))
         .contains("notice EntersEpoch", "older release refused", "fault UPGRADE")
         .contains("flat list stored command by command", "flat list sent command by command");
+  }
+
+  /** A run fails if the simulator mistakes the cause for which a node stops or does not start. */
+  @ParameterizedTest
+  @CsvSource({"UPGRADE, older release refused", "LOG_ROT, corrupt log refused"})
+  void knowsWhyANodeRefusesToRun(Fault fault, String mark) {
+    Faults faults = Faults.none().with(fault, 1).with(Fault.ROLLING_RESTART, 1);
+
+    assertThat(
+            LongStream.rangeClosed(1, 20)
+                .mapToObj(
+                    it -> counters(3).seed(it).tier(Tier.FULL).duration(SHORT).faults(faults).run())
+                .anyMatch(it -> it.coverage().counts().containsKey(mark)))
+        .isTrue();
   }
 
   /** A transfer takes seconds, during which commands are chosen and other transfers begin. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.engine;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.SteppedNode;
 import io.github.multipaxos.node.host.Tenancy;
@@ -158,7 +159,7 @@ public final class DrivenNode {
   }
 
   /** Fails the node because another group of its host has (rule N13). */
-  public void failWithHost(String why) {
+  public void failWithHost(Stop why) {
     if (isRunning()) {
       stepped().failWithHost(why);
       wake();

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.Guest;
@@ -95,7 +96,7 @@ public final class Driver implements Executor, TimeSource {
       PaxosNode.Builder<?, ?> builder,
       String group,
       Guest<PaxosNode<?, ?>> guest,
-      Consumer<String> stopHost) {
+      Consumer<Stop> stopHost) {
     Tenancy.simulated(group, guest, stopHost).assignTo(builder);
     return place(builder);
   }

@@ -74,7 +74,7 @@ final class LedgerNode {
     process.onFailure(
         why -> {
           threads.runPendingNow(); // a node that stops closes its log
-          machine.onStopped("stops: " + why);
+          machine.onStopped(process.stepped().stop().orElseThrow().kind(), "stops: " + why);
         });
     node = builder.start();
     machine.directory().onOpened(node().status().identity().incarnation());

@@ -3,6 +3,8 @@ package io.github.multipaxos.testkit.simulation.identity;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.StartRefusedException;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.testkit.simulation.engine.Site;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * node again when it has stopped.
  */
 final class Machine {
-
-  private static final String SECOND_CLUSTER = "must not found a second cluster";
 
   private final Machines site;
   private final Member self;
@@ -104,7 +104,7 @@ final class Machine {
     try {
       started.start();
     } catch (IOException e) {
-      onStopped("does not start: " + e.getMessage());
+      onStopped(StartRefusedException.kindOf(e), "does not start: " + e.getMessage());
     }
   }
 
@@ -166,13 +166,13 @@ final class Machine {
   /**
    * Checks invariant I18 when the node has stopped by itself: no mistake elsewhere stops a voter.
    */
-  void onStopped(String problem) {
+  void onStopped(Stop.Kind kind, String problem) {
     if (!problem.equals(lastProblem)) {
       site.tell(this + " " + problem);
     }
     lastProblem = problem;
     site.count(directory.isUsurper() ? "usurper stopped" : "other node stopped");
-    boolean isTold = problem.contains(SECOND_CLUSTER);
+    boolean isTold = kind == Stop.Kind.SECOND_CLUSTER;
     if (isTold && usurpation != null) {
       usurpation.onTold();
     } else if (isTold && directory.equals(own) && mayBeMistakenForUsurper()) {

@@ -11,6 +11,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.testkit.Stateless;
@@ -208,7 +209,7 @@ class DriverTest {
     DrivenNode process = driver.place(builder, "orders", guest, why -> {});
     assertThat(builder.start().group()).contains("orders");
 
-    process.failWithHost("with the host");
+    process.failWithHost(Stop.other("with the host"));
     driver.settle();
 
     assertThat(story).contains("stopped with the host");

@@ -1,0 +1,31 @@
+package io.github.multipaxos.host.warning;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the warnings of a {@code PaxosHost}, which this package does not know. A public method of
+ * the host would become part of the API, so its class registers this access when it is initialized.
+ */
+public abstract class HostAccess {
+
+  private static volatile @Nullable HostAccess registered;
+
+  protected HostAccess() {}
+
+  public static void register(HostAccess access) {
+    registered = access;
+  }
+
+  public static HostAccess get() {
+    return Objects.requireNonNull(registered, "no host has been created");
+  }
+
+  /** Returns the warnings whose texts {@code PaxosHost.warnings()} returns. */
+  public abstract List<HostWarning> warningsOf(Object host);
+
+  /** Returns what the node of a group reports with the code {@code NOT_JOINED}. */
+  public abstract Optional<HostWarning> obstacleOf(Object host, String group);
+}
