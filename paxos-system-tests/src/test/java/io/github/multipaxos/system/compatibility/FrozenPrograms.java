@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import javax.tools.ToolProvider;
 
 /**
@@ -26,15 +29,27 @@ public final class FrozenPrograms {
     this.classes = classes;
   }
 
-  /** Compiles some programs of a release, and the classes that they use, into a directory. */
+  /** Returns the source file of a program. */
+  static Path sourceOf(String release, String program) {
+    return RecordedLines.ROOT.resolve(release).resolve("programs").resolve(program + ".java");
+  }
+
+  /**
+   * Compiles some programs of a release, and the classes that they use, into a directory. A name
+   * such as {@code tutorial/Tutorial} means a program that has a directory for its own classes.
+   */
   public static FrozenPrograms compile(
       String release, String classPath, Path classes, String... programs) {
-    Path sources = RecordedLines.ROOT.resolve(release).resolve("programs");
+    Set<String> sources = new LinkedHashSet<>();
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
-    arguments.addAll(List.of("-classpath", classPath, "-sourcepath", sources.toString()));
     for (String program : programs) {
-      arguments.add(sources.resolve(program + ".java").toString());
+      Path source = sourceOf(release, program);
+      arguments.add(source.toString());
+      sources.add(source.getParent().toString());
     }
+    sources.add(sourceOf(release, "Check").getParent().toString());
+    arguments.addAll(List.of("-classpath", classPath));
+    arguments.addAll(List.of("-sourcepath", String.join(File.pathSeparator, sources)));
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
 
     int exitCode =

@@ -14,7 +14,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compiles the programs of earlier releases with this one, and runs them. */
+/**
+ * Compiles the programs of earlier releases with this one, and runs them. Each gets an empty
+ * directory, three members, and the directory of its source. The starter's tests run the program
+ * that needs Spring.
+ */
 @Execution(ExecutionMode.CONCURRENT) // the programs mostly wait, with their default timers
 class FrozenProgramsTest {
 
@@ -29,7 +33,10 @@ class FrozenProgramsTest {
     "022ffe1c, StateOnDisk",
     "022ffe1c, Transfer",
     "0b0a6a96, Warehouses",
-    "0b0a6a96, JakartaTransfer"
+    "0b0a6a96, JakartaTransfer",
+    "e21705e9, readme/QuickStart",
+    "e21705e9, tutorial/Tutorial",
+    "e21705e9, fleet/FleetSettings"
   })
   void runs(String release, String program, @TempDir Path classes, @TempDir Path data)
       throws Exception {
@@ -39,9 +46,11 @@ class FrozenProgramsTest {
         Stream.of(1, 2, 3)
             .map(id -> id + "=127.0.0.1:" + Loopback.freePort())
             .collect(joining(","));
-    Object arguments = new String[] {data.toString(), members};
+    Path sources = FrozenPrograms.sourceOf(release, program).getParent();
+    Object arguments = new String[] {data.toString(), members, sources.toString()};
     try (URLClassLoader loader = compiled.onThisRelease()) {
-      Method main = loader.loadClass(program).getMethod("main", String[].class);
+      String name = program.substring(program.indexOf('/') + 1);
+      Method main = loader.loadClass(name).getMethod("main", String[].class);
 
       assertThatNoException()
           .as(FrozenPrograms.ADVICE)
