@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Renders the chart without a control plane. */
 @EnabledIfSystemProperty(named = Programs.DIRECTORY, matches = ".+")
@@ -64,6 +66,22 @@ class ChartIT {
                 .run("helm lint --strict", Programs.CHART, "--values", values)
                 .orFail())
         .contains("0 chart(s) failed");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.github.multipaxos.system.kubernetes.FrozenValues#files")
+  void givesTheValuesOfEarlierReleasesTheirEffects(Path values) throws IOException {
+    String output =
+        new Programs(site)
+            .run("helm template kv --namespace=shop", Programs.CHART, "--values", values)
+            .orFail();
+
+    Map<String, String> rendered = FrozenValues.rendered(output);
+    Map<String, String> effects = FrozenValues.effectsOf(values);
+    assertThat(effects).isNotEmpty();
+    Map<String, String> found = new TreeMap<>();
+    effects.keySet().forEach(it -> found.put(it, rendered.getOrDefault(it, FrozenValues.ABSENT)));
+    assertThat(found).as(FrozenValues.ADVICE).containsAllEntriesOf(effects);
   }
 
   @Test

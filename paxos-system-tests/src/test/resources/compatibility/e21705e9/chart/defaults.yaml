@@ -1,0 +1,70 @@
+# ../../operate/deploying.md has the procedures.
+
+# The number of pods, and of voters.
+replicas: 3
+
+# kv-server, coordination-server, or application: your image, which takes PAXOS_… variables as settings.
+program: kv-server
+
+# ../Containerfile builds the image of both servers. Any image needs sh, mkdir and sleep.
+image: kv-server:0.1.0
+
+# The port for clients. Default: 6379, 7101, or 8080 for an application.
+port: null
+
+# More arguments and variables. A variable is a text, or a valueFrom such as {secretKeyRef: {name: a, key: b}}.
+args: []
+env: {}
+
+# A secret with tls.crt, tls.key and ca.crt, and one with the passwords clients and status.
+# Default: RELEASE-tls and RELEASE-passwords, which helm install creates unless they exist.
+tlsSecret: ""
+passwordsSecret: ""
+
+# Both are stored with the data. Default: RELEASE.NAMESPACE and RELEASE-{}.RELEASE.NAMESPACE.svc:7001.
+cluster: ""
+address: ""
+
+# false: empty volumes never found a cluster. true: also fewer than three do.
+bootstrap: null
+
+# How long your name servers keep an answer. A pod that is told to stop votes for this long and five
+# seconds more, until the others have found the pod that was replaced before it.
+nameCacheSeconds: 30
+
+spread:
+  machines: required # one pod on each. preferred lets one machine hold the majority
+  zones: preferred # required leaves pods pending until there are three zones
+
+storage:
+  size: 20Gi
+  className: ""
+
+# The servers take 60 % for the heap. All limits of the coordination server at once need 3Gi.
+resources:
+  requests:
+    cpu: "1"
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+# More fields of the pod's spec, such as imagePullSecrets, nodeSelector and tolerations.
+pod:
+  automountServiceAccountToken: false
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    runAsGroup: 10001
+    fsGroup: 10001
+    seccompProfile:
+      type: RuntimeDefault
+
+# true: the pods have their volumes and run nothing, for a recovery.
+idle: false
+
+# true: Kubernetes itself refuses unsafe changes, for tools that use helm template, in which the chart can refuse none.
+# It needs Kubernetes 1.30, and the right to create admission policies.
+admissionPolicy: false
+
+# The word that a refusal names. It overrides the refusals of that one upgrade.
+force: ""

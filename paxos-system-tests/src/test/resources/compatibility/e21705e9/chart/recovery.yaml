@@ -1,0 +1,2 @@
+# The pods have their volumes and run nothing.
+idle: true
