@@ -1,4 +1,4 @@
-package io.github.multipaxos.system.formats;
+package io.github.multipaxos.examples.counter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

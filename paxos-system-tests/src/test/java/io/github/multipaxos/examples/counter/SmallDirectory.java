@@ -1,9 +1,8 @@
-package io.github.multipaxos.system.formats;
+package io.github.multipaxos.examples.counter;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.examples.counter.Counter;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.transport.netty.Loopback;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.system.groups;
+package io.github.multipaxos.examples.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
