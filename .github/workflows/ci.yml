@@ -17,7 +17,7 @@ jobs:
   verify:
     name: verify on JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
@@ -31,7 +31,6 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2 # .ci/kubernetes installs its programs with it
       - run: .ci/run
       - name: keep the reports of a failure
         if: failure()
@@ -40,6 +39,49 @@ jobs:
           name: reports-jdk${{ matrix.java }}
           path: |
             **/target/surefire-reports/
+            **/target/failsafe-reports/
+            **/hs_err_pid*.log
+          if-no-files-found: ignore
+          retention-days: 14
+
+  parts:
+    name: list the deep checks
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        run: echo "names=$(.ci/deep --status | cut -d' ' -f1 | jq -cRn '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  deep:
+    name: deep ${{ matrix.part }}
+    needs: parts
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the part "upgrades" builds earlier commits
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2 # some parts install their programs with it
+      - run: .ci/deep --here ${{ matrix.part }}
+      - name: keep the reports of a failure
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-${{ matrix.part }}
+          path: |
+            **/target/**/surefire-reports/
             **/target/failsafe-reports/
             **/hs_err_pid*.log
           if-no-files-found: ignore

@@ -14,7 +14,7 @@ permissions:
 jobs:
   release:
     runs-on: ubuntu-latest
-    timeout-minutes: 230
+    timeout-minutes: 330
     environment: release
     steps:
       - uses: actions/checkout@v7
@@ -32,7 +32,7 @@ jobs:
       - name: make a signing key for the rehearsal
         if: github.event_name != 'push'
         run: gpg --batch --pinentry-mode loopback --passphrase rehearsal --quick-generate-key rehearsal@example.org ed25519 sign 1d
-      - uses: mamba-org/setup-micromamba@v2 # .ci/kubernetes installs its programs with it
+      - uses: mamba-org/setup-micromamba@v2 # .ci/deep installs programs with it
       - run: .ci/run --all
       - name: build, compare, sign and pack
         env:
