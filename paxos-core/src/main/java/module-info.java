@@ -65,4 +65,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.replica;
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.watch;
+  exports io.github.multipaxos.wrapper to
+      io.github.multipaxos.commit,
+      io.github.multipaxos.replica;
 }

@@ -21,10 +21,12 @@ public record Versions(int level, int commands) {
    * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
    * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, level 5 {@linkplain
    * #hasFileSnapshots snapshots with files}, level 6 {@linkplain #hasNames announced names}, level
-   * 7 {@linkplain #hasStateChecks checks of the state}, and level 8 {@linkplain #hasWideSessions
-   * wide sessions}.
+   * 7 {@linkplain #hasStateChecks checks of the state}, level 8 {@linkplain #hasWideSessions wide
+   * sessions}, and level 9 {@linkplain #hasKinds the kind of state machine in snapshots},
+   * {@linkplain #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a
+   * state}.
    */
-  public static final int NEWEST_LEVEL = 8;
+  public static final int NEWEST_LEVEL = 9;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -42,6 +44,7 @@ public record Versions(int level, int commands) {
   private static final int NAMES_LEVEL = 6;
   private static final int STATE_LEVEL = 7;
   private static final int WIDE_LEVEL = 8;
+  private static final int KIND_LEVEL = 9;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -124,6 +127,36 @@ public record Versions(int level, int commands) {
    */
   public boolean hasWideSessions() {
     return level >= WIDE_LEVEL;
+  }
+
+  /**
+   * Returns whether the snapshots of a cluster that uses these versions say which kind of state
+   * machine has written them.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasKinds() {
+    return level >= KIND_LEVEL;
+  }
+
+  /**
+   * Returns whether the members of a cluster that uses these versions compare the order of the maps
+   * and sets in their states.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasOrderChecks() {
+    return level >= KIND_LEVEL;
+  }
+
+  /**
+   * Returns whether every member of a cluster that uses these versions can read a snapshot in which
+   * a text has half of a surrogate pair.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasAnyText() {
+    return level >= KIND_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */

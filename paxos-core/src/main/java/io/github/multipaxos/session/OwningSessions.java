@@ -6,6 +6,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.retry.StoredResults;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -44,6 +45,11 @@ public final class OwningSessions<C, R>
 
   /** "OWN1", which no snapshot of a {@link SessionMachine} begins with. */
   private static final int FORMAT = 0x4f574e31;
+
+  static {
+    Wrapper.register(
+        OwningSessions.class, it -> new Wrapper("owning-sessions", it.machine, it::digestAround));
+  }
 
   private final OwningStateMachine<C, R> machine;
   private final SessionMachine<C, R> sessions;
@@ -187,7 +193,11 @@ public final class OwningSessions<C, R>
 
   @Override
   public long digest() {
-    long inner = sessions.digest();
+    return digestAround(machine.digest());
+  }
+
+  private long digestAround(long own) {
+    long inner = sessions.digestAround(own);
     return inner == NO_DIGEST ? NO_DIGEST : new HashMixer().add(inner).add(sessionMillis).value();
   }
 

@@ -14,6 +14,7 @@ import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -42,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionMachine<C, R>
     implements StateMachine<SessionCommand<C>, SessionReply<R>> {
+
+  static {
+    Wrapper.register(
+        SessionMachine.class, it -> new Wrapper("sessions", it.machine, it::digestAround));
+  }
 
   private final StateMachine<C, R> machine;
   private final Codec<R> resultCodec;
@@ -259,7 +265,10 @@ public final class SessionMachine<C, R>
    */
   @Override
   public long digest() {
-    long own = machine.digest();
+    return digestAround(machine.digest());
+  }
+
+  long digestAround(long own) {
     return own == NO_DIGEST
         ? NO_DIGEST
         : new HashMixer().add(own).add(table.countersDigest()).value();

@@ -28,9 +28,12 @@ enum Layer {
   WATCH("watch", "", "logging"),
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
+  /** What the node knows of the library's own wrappers of state machines. */
+  WRAPPER("wrapper", ""),
   /** The only layer that runs threads of the library. */
   NODE(
       "node",
+      "wrapper",
       "watch",
       "task",
       "retry",
@@ -54,7 +57,7 @@ enum Layer {
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
    */
-  SESSION("session", "model", "", "text", "logging", "retry"),
+  SESSION("session", "model", "", "text", "logging", "retry", "wrapper"),
   /**
    * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
    */

@@ -10,6 +10,7 @@ import io.github.multipaxos.commit.participant.ParticipantCommand.Kind;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParticipantMachine<C, R>
     implements OwningStateMachine<ParticipantCommand<C>, ParticipantReply<R>> {
+
+  static {
+    Wrapper.register(
+        ParticipantMachine.class, it -> new Wrapper("participant", it.machine, it::digestAround));
+  }
 
   private final Participant<C, R> machine;
   private final @Nullable OwningStateMachine<C, R> owner;
@@ -202,7 +208,10 @@ public final class ParticipantMachine<C, R>
   /** Returns the participant's digest combined with that of the branches, if it has one. */
   @Override
   public long digest() {
-    long inner = machine.digest();
+    return digestAround(machine.digest());
+  }
+
+  private long digestAround(long inner) {
     return inner == NO_DIGEST ? NO_DIGEST : inner * 0x9e3779b97f4a7c15L + branches.digest();
   }
 

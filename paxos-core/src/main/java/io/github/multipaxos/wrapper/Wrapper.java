@@ -1,0 +1,36 @@
+package io.github.multipaxos.wrapper;
+
+import io.github.multipaxos.StateMachine;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Describes a state machine of the library that wraps another one, and so has its own part in the
+ * commands, the snapshots and the digest.
+ *
+ * <p>The wrappers are exported classes, whose public methods would become API. Each therefore
+ * registers its description when its class is initialized.
+ *
+ * @param kind the word for the format of its commands and snapshots. It is stored and sent, so it
+ *     never changes
+ * @param wrapped the state machine inside
+ * @param digestAround computes the digest of the wrapper from that of the wrapped state machine
+ */
+public record Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
+
+  private static final Map<Class<?>, Function<Object, Wrapper>> BY_CLASS =
+      new ConcurrentHashMap<>();
+
+  /** Says how to describe the instances of a final class. */
+  public static <T> void register(Class<T> type, Function<T, Wrapper> describe) {
+    BY_CLASS.put(type, it -> describe.apply(type.cast(it)));
+  }
+
+  /** Returns the description of a state machine; empty if it is no wrapper of the library. */
+  public static Optional<Wrapper> of(StateMachine<?, ?> machine) {
+    return Optional.ofNullable(BY_CLASS.get(machine.getClass())).map(it -> it.apply(machine));
+  }
+}
