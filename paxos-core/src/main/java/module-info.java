@@ -32,6 +32,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.model;
   exports io.github.multipaxos.node.base to
       io.github.multipaxos.host,
+      io.github.multipaxos.replica,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.host to
       io.github.multipaxos.host,

@@ -43,7 +43,7 @@ public final class NodeWarning {
   public static final String NOT_COMPARED = "NOT_COMPARED";
 
   /**
-   * The last snapshot has failed or is put off, so the log grows.
+   * The last snapshot has failed or is put off, or the next one would fail, so the log grows.
    *
    * @since 0.1.0
    */
@@ -66,7 +66,8 @@ public final class NodeWarning {
 
   /**
    * The state has a part that a restarted replica would have in another way, such as the order of a
-   * hash map; or the only replica has replayed its log to another state.
+   * hash map; or its maps and sets have another order than those of another replica; or the only
+   * replica has replayed its log to another state.
    *
    * @since 0.1.0
    */

@@ -22,10 +22,11 @@ import java.io.InputStream;
  * differs from the majority stops and reports the slot. Without a {@code digest}, differing states
  * are detected only when {@code apply} returns different results. The following results are hashed:
  * null, a string, a boxed primitive, an enum, an array, or a record, list, set, map or optional of
- * these. Results of other types are ignored. Only the first 16 elements of a list or an array are
- * hashed, but byte arrays are hashed in full. For a set or map with more than 16 elements, only the
- * size is hashed. Implement {@code digest} if replicas with different states could still return the
- * same results, for instance because {@code apply} always returns null.
+ * these. A queue counts as a list if the result type declares a {@code Queue} or a {@code Deque}.
+ * Results of other types are ignored. Only the first 16 elements of a list or an array are hashed,
+ * but byte arrays are hashed in full. For a set or map with more than 16 elements, only the size is
+ * hashed. Implement {@code digest} if replicas with different states could still return the same
+ * results, for instance because {@code apply} always returns null.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec

@@ -1,5 +1,7 @@
 package io.github.multipaxos.codec;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A whole value that is no record, such as a {@code Boolean} or a {@code Map}. It is stored as the
  * only component of a record, so it has names like any other value and can become a record later.
@@ -22,9 +24,24 @@ record BareType(StoredType holder) implements StoredType {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // null only where a null was given
   public Object read(CborReader in) {
-    return ((Value<?>) holder.read(in)).value();
+    return valueIn(holder.read(in));
+  }
+
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    return valueIn(holder.readBack(captured, path));
+  }
+
+  @Override
+  public Object adopt(Object value, @Nullable Object previous) {
+    return valueIn(
+        holder.adopt(new Value<>(value), previous == null ? null : new Value<>(previous)));
+  }
+
+  @SuppressWarnings("NullAway") // null only where a null was given
+  private static Object valueIn(Object holder) {
+    return ((Value<?>) holder).value();
   }
 
   @Override

@@ -1,17 +1,12 @@
 package io.github.multipaxos.codec;
 
-import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.Spliterator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes a {@link LinkedHashMap} that works as a cache. No method tells that, and a restored
@@ -32,43 +27,13 @@ final class CacheMaps {
 
   private CacheMaps() {}
 
-  /** Returns the map behind the wrappers of {@code Collections}, which only serialization shows. */
-  static Object unwrapped(Object collection) {
-    Object[] inner = {collection};
-    if (isWrapper(collection)) {
-      try (ObjectOutputStream out =
-          new ObjectOutputStream(OutputStream.nullOutputStream()) {
-            {
-              enableReplaceObject(true);
-            }
-
-            @Override
-            protected @Nullable Object replaceObject(Object part) {
-              if (part instanceof LinkedHashMap) {
-                inner[0] = part;
-              }
-              return isWrapper(part) ? part : null;
-            }
-          }) {
-        out.writeObject(collection);
-      } catch (IOException e) {
-        // Not every wrapper is serializable.
-      }
-    }
-    return inner[0];
-  }
-
-  private static boolean isWrapper(Object value) {
-    return value.getClass().getNestHost() == Collections.class;
-  }
-
   /** A set that needs neither eviction nor access order would be a {@code LinkedHashSet}. */
   static boolean isSetOfOne(Set<?> set) {
     return set.getClass().getName().equals("java.util.Collections$SetFromMap")
         && set.spliterator().hasCharacteristics(Spliterator.ORDERED);
   }
 
-  static boolean evicts(Map<?, ?> map) {
+  static boolean evicts(Object map) {
     return map instanceof LinkedHashMap && EVICTS.get(map.getClass());
   }
 
@@ -76,7 +41,7 @@ final class CacheMaps {
    * Returns whether a read moves a key, also through a view. It takes two keys to tell. The map has
    * its order again afterwards, and the answer no takes constant time.
    */
-  static boolean movesKeys(Map<?, ?> map) {
+  private static boolean movesKeys(Map<?, ?> map) {
     if (map.size() < 2
         || !(map instanceof LinkedHashMap || map.getClass().getClassLoader() == null)) {
       return false; // a read of another class may load or count

@@ -89,6 +89,10 @@ final class CborReader {
   }
 
   String readText() {
+    if (path.hasAnyText() && follows(Wtf8.TAG)) {
+      position += Wtf8.TAG.length;
+      return Wtf8.decode(readBytes(), path);
+    }
     int length = readLength(MajorType.TEXT, "a text");
     if (length > remaining()) {
       return text(readContent(length), 0, length);
@@ -213,6 +217,8 @@ final class CborReader {
       default -> {
         if (first == MajorType.DOUBLE) {
           readDouble();
+        } else if (follows(Wtf8.TAG)) {
+          readText();
         } else if (!skipNull()) {
           readBoolean();
         }

@@ -13,7 +13,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Set;
-import java.util.function.LongSupplier;
 
 /**
  * Writes and reads the snapshots of a state machine whose state is a record:
@@ -51,6 +50,11 @@ import java.util.function.LongSupplier;
  */
 public final class CborSnapshots<T> {
 
+  /** Ends an error about a level that the cluster has not reached. */
+  static final String UPGRADE =
+      "; once all members run this release of the library, wait for upgradeDelay or run 'paxos"
+          + " members upgrade'";
+
   private final Class<?> type;
   private final StoredType stored;
   private final Set<String> names;
@@ -78,32 +82,39 @@ public final class CborSnapshots<T> {
    * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
    *
    * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
-   *     or null while the cluster of the calling node is below level 7
+   *     or null while the cluster of the calling node is below level 7. Below level 9, writing the
+   *     snapshot throws it for a text with half of a surrogate pair
    */
   public Snapshot capture(T state) {
-    return capture(state, ValuePath.Order.CANONICAL);
+    return capture(state, ValuePath.Order.CANONICAL, /* isReadBack= */ false);
   }
 
-  Snapshot capture(T state, ValuePath.Order order) {
+  /**
+   * Captures a state.
+   *
+   * @param isReadBack whether writing the snapshot fails unless a restore gives the same content
+   */
+  Snapshot capture(T state, ValuePath.Order order, boolean isReadBack) {
     SnapshotContext context = SnapshotContext.current();
     // A node that asks about uses or nulls needs the answer now, and for every element.
     boolean isSharing = context == null || (context.hasNulls() && context.uses() == null);
     ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
     Object captured = stored.capture(state, path);
     if (context != null && path.firstNull() != null && !context.hasNulls()) {
-      throw path.error(
-          path.firstNull()
-              + " has a null, which needs level 7; once all members run this release of the"
-              + " library, wait for upgradeDelay or run 'paxos members upgrade'");
+      throw path.error(path.firstNull() + " has a null, which needs level 7" + UPGRADE);
     }
+    boolean hasAnyText = context == null || context.hasAnyText();
     return out -> {
-      ValuePath writing = new ValuePath("write a snapshot of", type).withNulls(true);
+      ValuePath writing = statePath("write a snapshot of").withAnyText(hasAnyText);
       CborWriter writer = new CborWriter(writing.inOrder(order).sharing(isSharing), out);
       try {
         stored.write(captured, writer);
         writer.flush();
       } catch (UncheckedIOException e) {
         throw e.getCause();
+      }
+      if (isReadBack) { // another order is only warned of
+        var unused = new StateSample(this, captured, isSharing).readBack(hasAnyText);
       }
     };
   }
@@ -117,7 +128,11 @@ public final class CborSnapshots<T> {
     if (context != null) {
       context.onPart(names);
     }
-    return new ValuePath(action, type).withNulls(true).within(context);
+    return statePath(action).within(context);
+  }
+
+  ValuePath statePath(String action) {
+    return new ValuePath(action, type).forState();
   }
 
   /**
@@ -134,16 +149,19 @@ public final class CborSnapshots<T> {
    * @since 0.1.0
    */
   public long digest(T value) {
-    return digestLater(value, ValuePath.Order.CANONICAL).getAsLong();
+    return hash(captureToHash(value), ValuePath.Order.CANONICAL, /* isSharing= */ true);
   }
 
-  LongSupplier digestLater(T value, ValuePath.Order order) {
-    ValuePath path = new ValuePath("hash", type).withNulls(true).forDigest().sharing(true);
-    Object captured = stored.capture(value, path.inOrder(order));
-    return () -> hash(captured, path);
+  StateSample sample(Object value) {
+    return new StateSample(this, captureToHash(value), /* isSharing= */ true);
   }
 
-  private long hash(Object captured, ValuePath path) {
+  private Object captureToHash(Object value) {
+    return stored.capture(value, statePath("hash").sharing(true));
+  }
+
+  long hash(Object captured, ValuePath.Order order, boolean isSharing) {
+    ValuePath path = statePath("hash").forDigest().inOrder(order).sharing(isSharing);
     MessageDigest sha;
     try {
       sha = MessageDigest.getInstance("SHA-256");

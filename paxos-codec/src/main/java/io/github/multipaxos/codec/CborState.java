@@ -60,7 +60,7 @@ public final class CborState<S> {
   public S initial(S value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
-      snapshots.capture(value, ValuePath.Order.DEFINED).writeTo(bytes);
+      snapshots.capture(value, ValuePath.Order.DEFINED, /* isReadBack= */ false).writeTo(bytes);
       return restore(new ByteArrayInputStream(bytes.toByteArray()));
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
@@ -68,13 +68,29 @@ public final class CborState<S> {
   }
 
   /**
+   * Returns the state that replaces another one, with mutable copies in place of {@code Map.of()}
+   * and other read-only collections, as a restored state has. This covers the components of the
+   * state and of the records in it, but not the elements of collections. All other objects stay.
+   *
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // a record is replaced only by one of its class
+  public S adopt(S next, S previous) {
+    try {
+      return (S) snapshots.stored().adopt(next, previous);
+    } catch (IllegalArgumentException e) {
+      return next; // no restore accepts this state, which a sample or a snapshot reports
+    }
+  }
+
+  /**
    * Returns a snapshot as {@link CborSnapshots#capture} does, with the present order of all maps
-   * and sets.
+   * and sets. Writing it fails unless the state can be {@linkplain StateSample#readBack read back}.
    *
    * @throws IllegalArgumentException if the state cannot be stored
    */
   public Snapshot capture(S state) {
-    return snapshots.capture(state, ValuePath.Order.PRESENT);
+    return snapshots.capture(state, ValuePath.Order.PRESENT, /* isReadBack= */ true);
   }
 
   /**
@@ -97,14 +113,15 @@ public final class CborState<S> {
   }
 
   /**
-   * Returns the {@linkplain #size(Object, long) size} without a limit, and in the same pass looks
-   * for an {@link #unordered} collection.
+   * Returns the {@linkplain #size(Object, long) size} without a limit, and looks for an {@link
+   * #unordered} collection.
    *
    * @param unordered gets the path of the first one, if there is any
    * @since 0.1.0
    */
   public long size(S state, Consumer<String> unordered) {
-    return StateWalk.size(snapshots.stored(), state, path -> unordered.accept(name + path));
+    unordered(state, Long.MAX_VALUE).ifPresent(unordered);
+    return size(state, Long.MAX_VALUE);
   }
 
   /**
@@ -114,7 +131,7 @@ public final class CborState<S> {
    * @throws IllegalArgumentException if the state cannot be stored
    */
   public long digest(S state) {
-    return digestLater(state).getAsLong();
+    return sample(state).digest();
   }
 
   /**
@@ -133,7 +150,17 @@ public final class CborState<S> {
    * @throws IllegalArgumentException if the state cannot be stored; the supplier may throw it too
    */
   public LongSupplier digestLater(S state) {
-    return snapshots.digestLater(state, ValuePath.Order.ALWAYS_CANONICAL);
+    return sample(state)::digest;
+  }
+
+  /**
+   * Copies the state, so that another thread can hash it and check that a restore brings it back.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   * @since 0.1.0
+   */
+  public StateSample sample(S state) {
+    return snapshots.sample(state);
   }
 
   /**
@@ -149,13 +176,24 @@ public final class CborState<S> {
   }
 
   /**
-   * Returns the path of a mutable collection that an earlier part of the state has too. A restored
-   * state has two collections there.
+   * Returns the path of a mutable collection that an earlier part of the state has too, also behind
+   * a wrapper of {@code Collections}. A restored state has two collections there.
    *
    * @param limit about how many entries to look at
    */
   public Optional<String> shared(S state, long limit) {
     return StateWalk.shared(snapshots.stored(), state, limit).map(path -> name + path);
+  }
+
+  /**
+   * Returns the path of a collection that shows a part of another one, such as a {@code subList} or
+   * a {@code keySet}. A restored state has a copy there.
+   *
+   * @param limit about how many entries to look at
+   * @since 0.1.0
+   */
+  public Optional<String> view(S state, long limit) {
+    return StateWalk.view(snapshots.stored(), state, limit).map(path -> name + path);
   }
 
   /**

@@ -116,10 +116,23 @@ final class CborWriter {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     // getBytes replaces half of a surrogate pair by a question mark, and nothing else.
     if (!new String(utf8, StandardCharsets.UTF_8).equals(text)) {
-      throw path.error("the text contains half of a surrogate pair, which UTF-8 cannot represent");
+      writeHalfPairs(text);
+      return;
     }
     writeHead(MajorType.TEXT, utf8.length);
     writeEncoded(utf8);
+  }
+
+  private void writeHalfPairs(String text) {
+    if (!path.hasAnyText()) {
+      throw path.error(
+          "the text contains half of a surrogate pair, which "
+              + (path.isState()
+                  ? "needs level 9" + CborSnapshots.UPGRADE
+                  : "UTF-8 cannot represent"));
+    }
+    writeEncoded(Wtf8.TAG);
+    writeBytes(Wtf8.encode(text));
   }
 
   private static boolean isAscii(String text) {

@@ -14,7 +14,8 @@ import java.lang.annotation.Target;
  * and the types of {@code java.time} that {@link CborCodec} supports. Optionals, collections and
  * maps need no default: they are empty.
  *
- * <p>The value decides what old commands do, so it must never change.
+ * <p>The value decides what old commands do, so it must never change. A release that changes it
+ * stops.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -58,6 +58,14 @@ record Element(StoredType type, Nulls nulls) {
     }
   }
 
+  @Nullable Object readBack(@Nullable Object captured, ValuePath path) {
+    if (captured == null || !isShared(path)) {
+      return captured == null ? null : type.readBack(captured, path);
+    }
+    Object value = type.readBack(type.capture(captured, path), path);
+    return value.equals(captured) ? captured : value;
+  }
+
   /** Returns whether values are captured only when they are written, which shortens the pause. */
   private boolean isShared(ValuePath path) {
     return path.isSharing() && type.isImmutable();

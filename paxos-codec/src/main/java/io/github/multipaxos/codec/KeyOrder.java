@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -9,7 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
-import java.util.concurrent.ConcurrentMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +49,8 @@ enum KeyOrder {
           "the collection is sorted, but its declared type is not, so it would add new keys at the"
               + " end; declare it as SortedMap or SortedSet, or begin with Map.of() or Set.of()");
     }
-    Object inner = CacheMaps.unwrapped(collection);
-    if (inner instanceof Map<?, ?> map && CacheMaps.evicts(map)) {
+    Object inner = new Views().unwrapped(collection);
+    if (CacheMaps.evicts(inner)) {
       throw path.error(
           "the map evicts entries, which a restored one would not; remove them in apply()");
     } else if (inner instanceof Map<?, ?> map && CacheMaps.willMoveKeys(map)) {
@@ -77,6 +78,20 @@ enum KeyOrder {
             || (this == ENCODED && path.order() == ValuePath.Order.CANONICAL));
   }
 
+  /** Returns the keys in their own order if they have one, and else in that of their bytes. */
+  static Collection<?> inDefinedOrder(Element key, Set<?> keys) {
+    if (keys.size() < 2 || isDefined(keys)) {
+      return keys;
+    }
+    CborWriter out = new CborWriter(new ValuePath("sort", keys.getClass()).forState());
+    Map<byte[], Object> byBytes = new TreeMap<>(Arrays::compareUnsigned);
+    for (Object each : keys) {
+      key.write(key.capture(each, out.path()), out);
+      byBytes.put(out.take(), each);
+    }
+    return byBytes.size() == keys.size() ? byBytes.values() : keys;
+  }
+
   private static boolean isDefined(Object collection) {
     return isOfEnums(collection)
         || keys(collection).spliterator().hasCharacteristics(Spliterator.ORDERED);
@@ -94,7 +109,11 @@ enum KeyOrder {
     int traits = keys.spliterator().characteristics();
     boolean isInserted =
         (traits & (Spliterator.ORDERED | Spliterator.SORTED)) == Spliterator.ORDERED;
-    boolean mayGrow = collection instanceof Cloneable || collection instanceof ConcurrentMap;
+    Views.Form form = Views.formOf(collection);
+    boolean mayGrow =
+        collection instanceof Cloneable
+            || (collection.getClass().getClassLoader() == null
+                && (form == Views.Form.OTHER || form == Views.Form.WRAPPER));
     return !isInserted && (keys.size() > 1 || mayGrow);
   }
 
@@ -157,9 +176,10 @@ enum KeyOrder {
     } catch (NullPointerException e) {
       throw path.error("the collection cannot have a stored key: it is null, or has a null", e);
     }
-    if (!isNew && this != ENCODED) {
+    if (!isNew && (this != ENCODED || path.isState())) {
       throw path.error(
-          "two stored keys count as the same; if equals or compareTo was changed, restore it");
+          "two stored keys count as the same, so one would be lost; if a List has become a Set, or"
+              + " equals or compareTo was changed, undo that");
     }
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Spliterator;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Function;
@@ -33,7 +34,8 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
 
   @Override
   public boolean losesOrder(Object value) {
-    return value instanceof Queue && isSpecialQueue(value);
+    return value instanceof Queue<?> queue
+        && (isSpecialQueue(value) || !queue.spliterator().hasCharacteristics(Spliterator.ORDERED));
   }
 
   private static boolean isSpecialQueue(Object value) {
@@ -77,11 +79,36 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
       list.add(element.read(in));
     }
     in.end();
-    try {
-      return create.apply(list);
-    } catch (NullPointerException e) {
-      throw in.path().error("an ArrayDeque cannot have the stored null; declare a Deque", e);
+    return create(list, in.path());
+  }
+
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    List<@Nullable Object> list = new ArrayList<>();
+    for (Object each : (Object[]) captured) {
+      list.add(element.readBack(each, path));
     }
+    return create(list, path);
+  }
+
+  private Object create(List<@Nullable Object> elements, ValuePath path) {
+    try {
+      return create.apply(elements);
+    } catch (NullPointerException e) {
+      throw path.error("an ArrayDeque cannot have the stored null; declare a Deque", e);
+    }
+  }
+
+  @Override
+  public Object adopt(Object value, @Nullable Object previous) {
+    return Views.isOnlyReadOnly(value, empty())
+        ? create.apply(new ArrayList<>((Collection<?>) value))
+        : value;
+  }
+
+  @Override
+  public String sets() {
+    return element.type().sets().isEmpty() ? "" : "[" + element.type().sets() + "]";
   }
 
   @Override

@@ -56,10 +56,11 @@ record MapType(
   public void write(Object captured, CborWriter out) {
     Object[] pairs = (Object[]) captured;
     out.startMap(pairs.length / 2);
-    byte[][] sorted =
-        order.isSortedAtWrite(pairs.length / 2, out.path())
-            ? KeyOrder.sort(key, pairs, 2, out.path())
-            : null;
+    byte[][] sorted = null;
+    if (order.isSortedAtWrite(pairs.length / 2, out.path())) {
+      pairs = pairs.clone(); // a sample is also written in its own order
+      sorted = KeyOrder.sort(key, pairs, 2, out.path());
+    }
     for (int i = 0; i < pairs.length; i += 2) {
       if (sorted == null) {
         key.write(pairs[i], out);
@@ -76,18 +77,51 @@ record MapType(
     int count = in.startMap();
     Map<@Nullable Object, @Nullable Object> map = create.get();
     for (int i = 0; i < count; i++) {
-      Object readKey = key.read(in);
-      Object readValue = value.read(in);
-      int before = map.size();
-      order.add(
-          () -> {
-            map.put(readKey, readValue);
-            return map.size() > before;
-          },
-          in.path());
+      put(map, key.read(in), value.read(in), in.path());
     }
     in.end();
     return isReadOnly ? Collections.unmodifiableMap(map) : map;
+  }
+
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    Object[] pairs = (Object[]) captured;
+    Map<@Nullable Object, @Nullable Object> map = create.get();
+    for (int i = 0; i < pairs.length; i += 2) {
+      put(map, key.readBack(pairs[i], path), value.readBack(pairs[i + 1], path), path);
+    }
+    return map;
+  }
+
+  private void put(
+      Map<@Nullable Object, @Nullable Object> map,
+      @Nullable Object readKey,
+      @Nullable Object readValue,
+      ValuePath path) {
+    int before = map.size();
+    order.add(
+        () -> {
+          map.put(readKey, readValue);
+          return map.size() > before;
+        },
+        path);
+  }
+
+  @Override
+  public Object adopt(Object live, @Nullable Object previous) {
+    Map<@Nullable Object, @Nullable Object> map = create.get();
+    if (!Views.isOnlyReadOnly(live, map)) {
+      return live;
+    }
+    Map<?, ?> given = (Map<?, ?>) live;
+    KeyOrder.inDefinedOrder(key, given.keySet()).forEach(it -> map.put(it, given.get(it)));
+    return map;
+  }
+
+  @Override
+  public String sets() {
+    String parts = key.type().sets() + "=" + value.type().sets();
+    return parts.length() == 1 ? "" : "{" + parts + "}";
   }
 
   @Override
@@ -115,6 +149,6 @@ record MapType(
   public boolean losesOrder(Object map) {
     return (order == KeyOrder.ENCODED && KeyOrder.isLost(map, create.get()))
         || (order != KeyOrder.NATURAL
-            && (CacheMaps.evicts((Map<?, ?>) map) || CacheMaps.movesKeys((Map<?, ?>) map)));
+            && (CacheMaps.evicts(map) || CacheMaps.willMoveKeys((Map<?, ?>) map)));
   }
 }

@@ -1,8 +1,10 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.TypeGraph;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +99,7 @@ record RecordField(
     return isCollection && ((Object[]) captured).length == 0 ? null : captured;
   }
 
-  private @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
+  @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
     try {
       return (Object) getter.invokeExact(record);
     } catch (Throwable e) {
@@ -132,7 +134,36 @@ record RecordField(
     path.onNull();
     path.moveTo(outer);
     boolean isImplied = element.nulls() == Element.Nulls.DECLARED || !path.hasNulls();
-    return whenMissing == null && (isImplied || path.isDigest()) ? null : NULL;
+    return whenMissing == null && isImplied ? null : NULL;
+  }
+
+  /** Returns whether a captured value is written. A digest leaves out every null that it can. */
+  boolean isWritten(@Nullable Object captured, ValuePath path) {
+    return captured != null && !(path.isDigest() && whenMissing == null && isNull(captured));
+  }
+
+  /** Returns what {@link #read} would return for the bytes of a captured value. */
+  Object readBack(Object captured, ValuePath path) {
+    if (isNull(captured)) {
+      return captured;
+    }
+    String outer = path.moveTo(place);
+    Object value = type().readBack(captured, path);
+    path.moveTo(outer);
+    return optional == null ? value : optional.wrap(value);
+  }
+
+  /**
+   * Returns the word for what decides the meaning of the bytes, beyond their types: the value that
+   * is not stored, or the collections that drop equal elements. Empty if there is neither.
+   */
+  String meaning() {
+    if (whenMissing == null || optional != null || type().empty() != null) {
+      return type().sets();
+    }
+    CborWriter out = new CborWriter(new ValuePath("encode", DefaultValue.class).forState());
+    type().encode(whenMissing, out);
+    return TypeGraph.DEFAULT + HexFormat.of().formatHex(out.finish());
   }
 
   /** Returns {@link #whenMissing}, but never the same mutable collection twice. */

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record, stored as a map from the names of its components to their values. Components can
@@ -84,12 +86,12 @@ final class RecordType implements StoredType {
   public void write(Object captured, CborWriter out) {
     Object[] values = (Object[]) captured;
     int count = 0;
-    for (Object each : values) {
-      count += each == null ? 0 : 1;
+    for (int i = 0; i < fields.length; i++) {
+      count += fields[i].isWritten(values[i], out.path()) ? 1 : 0;
     }
     out.startMap(count);
     for (int i = 0; i < fields.length; i++) {
-      if (values[i] != null) {
+      if (fields[i].isWritten(values[i], out.path())) {
         fields[i].write(values[i], out);
       }
     }
@@ -132,6 +134,55 @@ final class RecordType implements StoredType {
       addMissing(values, in.path());
     }
     return create(values, in.path());
+  }
+
+  /** Also notes a component that the constructor, or a converter below it, may have changed. */
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    Object[] stored = (Object[]) captured;
+    Object[] values = new Object[fields.length];
+    for (int i = 0; i < fields.length; i++) {
+      if (stored[i] != null) {
+        values[fields[i].index()] = fields[i].readBack(stored[i], path);
+      }
+    }
+    addMissing(values, path);
+    Object value = create(values, path);
+    for (int i = 0; i < fields.length; i++) {
+      if (!Objects.deepEquals(stored[i], fields[i].captureIn(value, path))) {
+        path.onChange(fields[i].place());
+      }
+    }
+    return value;
+  }
+
+  @Override
+  public Object adopt(Object value, @Nullable Object previous) {
+    if (isImmutable) {
+      return value;
+    }
+    @Nullable Object[] values = new Object[fields.length];
+    boolean isSame = true;
+    for (RecordField field : fields) {
+      Object part = field.valueIn(value, null);
+      Object before = previous == null ? null : field.valueIn(previous, null);
+      boolean isNew = part != null && field.optional() == null && !Copies.isSame(part, before);
+      values[field.index()] =
+          part != null && isNew && !wrapsSibling(part, value)
+              ? field.type().adopt(part, before)
+              : part;
+      isSame &= Copies.isSame(values[field.index()], part);
+    }
+    return isSame ? value : create(values, new ValuePath("copy", type));
+  }
+
+  /** A copy of a read-only view of another component would no longer follow its changes. */
+  private boolean wrapsSibling(Object part, Object record) {
+    if (Views.formOf(part) != Views.Form.READ_ONLY_WRAPPER) {
+      return false;
+    }
+    Object inner = new Views().unwrapped(part);
+    return Arrays.stream(fields).anyMatch(it -> Copies.isSame(it.valueIn(record, null), inner));
   }
 
   private void readByName(CborReader in, Object[] values) {
@@ -186,7 +237,7 @@ final class RecordType implements StoredType {
     return type.getSimpleName();
   }
 
-  private Object create(Object[] values, ValuePath path) {
+  private Object create(@Nullable Object[] values, ValuePath path) {
     try {
       return (Object) constructor.invokeExact(values);
     } catch (Error e) {
@@ -220,6 +271,9 @@ final class RecordType implements StoredType {
               names.add("optional", label, field.type().describe(names), own);
               String fact = TypeGraph.ALIAS + (field.isOptional() ? "optional" : "required");
               names.add(fact, label, own, field.name());
+            }
+            if (!field.meaning().isEmpty()) {
+              names.add(TypeGraph.MEANING, label, field.meaning(), field.name());
             }
             if (field.whenMissing() != null) {
               names.addNullable(label, field.element(), field.name());

@@ -35,7 +35,7 @@ record SetType(
       return;
     }
     out.startArray(elements.length);
-    for (byte[] each : KeyOrder.sort(element, elements, 1, out.path())) {
+    for (byte[] each : KeyOrder.sort(element, elements.clone(), 1, out.path())) {
       out.writeEncoded(each);
     }
     out.end();
@@ -51,6 +51,31 @@ record SetType(
     }
     in.end();
     return isReadOnly ? Collections.unmodifiableSet(set) : set;
+  }
+
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    Set<@Nullable Object> set = create.get();
+    for (Object stored : (Object[]) captured) {
+      Object each = element.readBack(stored, path);
+      order.add(() -> set.add(each), path);
+    }
+    return set;
+  }
+
+  @Override
+  public Object adopt(Object value, @Nullable Object previous) {
+    Set<@Nullable Object> set = create.get();
+    if (!Views.isOnlyReadOnly(value, set)) {
+      return value;
+    }
+    set.addAll(KeyOrder.inDefinedOrder(element, (Set<?>) value));
+    return set;
+  }
+
+  @Override
+  public String sets() {
+    return "set[" + element.type().sets() + "]";
   }
 
   @Override

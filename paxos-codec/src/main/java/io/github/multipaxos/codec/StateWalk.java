@@ -1,17 +1,15 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.codec.Views.Form;
 import io.github.multipaxos.model.Bytes;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at a live state without copying it, up to a number of entries. Used once. */
@@ -28,7 +26,6 @@ final class StateWalk implements StoredType.Parts {
   private long entries;
   private int depth;
   private @Nullable String found;
-  private boolean losesOrder;
 
   private StateWalk(long limit, @Nullable BiPredicate<StoredType, Object> wanted) {
     this.limit = limit;
@@ -41,31 +38,51 @@ final class StateWalk implements StoredType.Parts {
     return walk.entries > limit ? limit + 1 : walk.entries; // where it stopped depends on the order
   }
 
-  /** Walks a second time, for the path, only if there is an unordered collection. */
-  static long size(StoredType type, Object state, Consumer<String> unordered) {
-    StateWalk walk = new StateWalk(Long.MAX_VALUE, null);
-    walk.visit(null, type, state);
-    if (walk.losesOrder) {
-      unordered(type, state, Long.MAX_VALUE).ifPresent(unordered);
-    }
-    return walk.entries;
-  }
-
   static Optional<String> unordered(StoredType type, Object state, long limit) {
-    return find(type, state, limit, StoredType::losesOrder);
-  }
-
-  /** Of the JDK's collections, those that can be cloned can be changed. */
-  static Optional<String> shared(StoredType type, Object state, long limit) {
-    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Views views = new Views();
     return find(
         type,
         state,
         limit,
         (stored, part) ->
-            (stored instanceof ListType || stored instanceof SetType || stored instanceof MapType)
-                && part instanceof Cloneable
-                && !seen.add(part));
+            stored.losesOrder(part)
+                || (Views.formOf(part) == Form.WRAPPER
+                    && views.layersOf(part).stream().anyMatch(it -> losesOrder(stored, it))));
+  }
+
+  /** A set may wrap a map. */
+  private static boolean losesOrder(StoredType type, Object wrapped) {
+    return wrapped instanceof Map == type instanceof MapType && type.losesOrder(wrapped);
+  }
+
+  /** Finds a collection that is in two places, if it can be changed through one of them. */
+  static Optional<String> shared(StoredType type, Object state, long limit) {
+    Views views = new Views();
+    IdentityHashMap<Object, Boolean> canChange = new IdentityHashMap<>();
+    return find(
+        type,
+        state,
+        limit,
+        (stored, part) -> {
+          Object inner = views.unwrapped(part);
+          // Of another library's classes, only those that can be cloned are known to be mutable.
+          boolean isKnown =
+              inner.getClass().getClassLoader() == null
+                  || inner instanceof Cloneable
+                  || inner instanceof Timers;
+          if (!isKnown || Views.formOf(inner) == Form.VALUE) {
+            return false;
+          }
+          boolean isWritable = !Views.formOf(part).isReadOnly();
+          Boolean before = canChange.put(inner, isWritable);
+          return before != null && (before || isWritable);
+        });
+  }
+
+  static Optional<String> view(StoredType type, Object state, long limit) {
+    Views views = new Views();
+    return find(
+        type, state, limit, (stored, part) -> Views.formOf(views.unwrapped(part)) == Form.VIEW);
   }
 
   private static Optional<String> find(
@@ -84,23 +101,31 @@ final class StateWalk implements StoredType.Parts {
     }
     if (part == null || entries > limit) {
       return entries <= limit;
+    }
+    boolean goesOn;
+    if (wanted != null && isCollection(type) && wanted.test(type, part)) {
+      found = "";
+      goesOn = false;
     } else if (type instanceof ScalarType
         || type instanceof TimersType
         || (type instanceof ArrayType array && array.component().isPrimitive())) {
       entries += wanted != null ? 0 : bytes(part) / ENTRY_BYTES;
       return entries <= limit;
+    } else {
+      goesOn = ++depth <= MAX_DEPTH && type.visitParts(part, this);
+      depth--;
     }
-    if (wanted == null) {
-      losesOrder |= type.losesOrder(part);
-    } else if (wanted.test(type, part)) {
-      found = "";
-    }
-    boolean goesOn = found == null && ++depth <= MAX_DEPTH && type.visitParts(part, this);
-    depth--;
     if (found != null && step != null) { // keys stay out of it, since operators see the path
       found = (step instanceof RecordField field ? field.step() : "[*]") + found;
     }
     return goesOn;
+  }
+
+  private static boolean isCollection(StoredType type) {
+    return type instanceof ListType
+        || type instanceof SetType
+        || type instanceof MapType
+        || type instanceof TimersType;
   }
 
   private static long bytes(Object value) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** How the values of one Java type are stored. Implementations are immutable. */
@@ -21,6 +22,33 @@ interface StoredType {
 
   /** Reads a value of this type. */
   Object read(CborReader in);
+
+  /**
+   * Returns the value that a restore would make of what {@link #capture} has returned. A type with
+   * parts reads them back one by one, so that the bytes of a whole state are never in the heap. An
+   * immutable value that comes back equal is returned itself, for the same reason.
+   */
+  default Object readBack(Object captured, ValuePath path) {
+    CborWriter out = new CborWriter(path);
+    write(captured, out);
+    Object value = read(new CborReader(ByteBuffer.wrap(out.finish()), path));
+    return isImmutable() && value.equals(captured) ? captured : value;
+  }
+
+  /**
+   * Returns a live value whose outermost collections can be changed, as those of a restored one
+   * can. The value is returned itself if they already can.
+   *
+   * @param previous the value that it replaces, whose collections were treated so before
+   */
+  default Object adopt(Object value, @Nullable Object previous) {
+    return value;
+  }
+
+  /** Returns which of the collections in a value, down to the next record, are sets. */
+  default String sets() {
+    return "";
+  }
 
   /** Receives the parts of a value. */
   interface Parts {

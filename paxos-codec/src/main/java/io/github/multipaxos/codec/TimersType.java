@@ -25,6 +25,11 @@ record TimersType(StoredType deadlines) implements StoredType {
     return of((Map<?, ?>) deadlines.read(in));
   }
 
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    return of((Map<?, ?>) deadlines.readBack(captured, path));
+  }
+
   @SuppressWarnings({"unchecked", "rawtypes"}) // the compiler has checked that keys are comparable
   static Timers<?> of(Map<?, ?> deadlinesMillis) {
     Timers timers = new Timers();

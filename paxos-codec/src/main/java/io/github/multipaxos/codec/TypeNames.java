@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  * nullable TYPE - NAME    omitted TYPE ITS-TYPE NAME
  * removed TYPE - NAME
  * alias-of-required TYPE ALIAS NAME    alias-of-optional TYPE ALIAS NAME
+ * meanings    meaning TYPE WORD NAME
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
@@ -30,6 +31,10 @@ import java.util.function.Consumer;
  * their null is not stored. {@code removed} names a variant or constant that was given up on
  * purpose. An alias is the name in Kotlin of a component with a {@link StoredName}, which earlier
  * releases of the library have stored. For their sake, both names are also listed as optional.
+ *
+ * <p>{@code meaning} names the {@link DefaultValue} of a component, or which of its collections are
+ * sets, since the same bytes are another value without them. {@code meanings} says that these facts
+ * are complete; earlier releases of the library state none.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
@@ -54,6 +59,7 @@ final class TypeNames {
   static Set<String> of(StoredType root, boolean isState) {
     TypeNames names = new TypeNames(isState);
     names.add("root", root.describe(names));
+    names.add(TypeGraph.MEANINGS);
     return Collections.unmodifiableSet(names.facts);
   }
 

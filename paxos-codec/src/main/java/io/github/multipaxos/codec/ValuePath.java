@@ -36,6 +36,9 @@ final class ValuePath {
   private int depth;
   private boolean hasNulls;
   private boolean isDigest;
+  private boolean isState;
+  private boolean hasAnyText;
+  private @Nullable String firstChange;
   private boolean isSharing;
   private String part = "";
   private @Nullable SnapshotContext context;
@@ -84,6 +87,35 @@ final class ValuePath {
     context = calling;
     uses = calling == null ? null : calling.uses();
     return this;
+  }
+
+  /** Marks the value as a state, which may have a null anywhere, and any text. */
+  ValuePath forState() {
+    isState = true;
+    return withNulls(true).withAnyText(true);
+  }
+
+  boolean isState() {
+    return isState;
+  }
+
+  /** Says whether a text may have half of a surrogate pair, and returns this path. */
+  ValuePath withAnyText(boolean isAllowed) {
+    hasAnyText = isAllowed;
+    return this;
+  }
+
+  boolean hasAnyText() {
+    return hasAnyText;
+  }
+
+  /** Notes a component that may not have been read back as it was stored. */
+  void onChange(String place) {
+    firstChange = firstChange == null ? place : firstChange;
+  }
+
+  @Nullable String firstChange() {
+    return firstChange;
   }
 
   /** Marks the value as one that is only hashed, and returns this path. */

@@ -30,9 +30,6 @@ final class VariantType implements StoredType {
   /** A record or enum, and its stored name in CBOR. */
   private record Variant(Class<?> owner, EncodedName encodedName, String use, StoredType type) {}
 
-  /** A captured value of a variant. */
-  private record Captured(Variant variant, Object value) {}
-
   /**
    * Creates the stored form of a sealed interface.
    *
@@ -69,6 +66,7 @@ final class VariantType implements StoredType {
                 .toArray(Variant[]::new);
   }
 
+  /** Returns the variant, followed by its captured value. */
   @Override
   public Object capture(Object value, ValuePath path) {
     Variant variant = requireVariant(value, path);
@@ -76,16 +74,28 @@ final class VariantType implements StoredType {
     String outer = path.usePart(variant.use()); // a converter may make it a scalar
     Object captured = variant.type().capture(value, path);
     path.usePart(outer);
-    return new Captured(variant, captured);
+    return new Object[] {variant, captured};
   }
 
   @Override
   public void write(Object captured, CborWriter out) {
-    Variant variant = ((Captured) captured).variant();
+    Variant variant = (Variant) ((Object[]) captured)[0];
     out.startArray(ELEMENTS);
     out.writeName(variant.encodedName());
-    variant.type().write(((Captured) captured).value(), out);
+    variant.type().write(((Object[]) captured)[1], out);
     out.end();
+  }
+
+  @Override
+  public Object readBack(Object captured, ValuePath path) {
+    return ((Variant) ((Object[]) captured)[0]).type().readBack(((Object[]) captured)[1], path);
+  }
+
+  @Override
+  public Object adopt(Object value, @Nullable Object previous) {
+    Variant variant = isImmutable ? null : variantOf(value);
+    boolean isSameClass = previous != null && previous.getClass() == value.getClass();
+    return variant == null ? value : variant.type().adopt(value, isSameClass ? previous : null);
   }
 
   @Override

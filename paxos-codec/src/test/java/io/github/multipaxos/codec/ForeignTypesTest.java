@@ -135,6 +135,7 @@ class ForeignTypesTest {
     assertThat(CborCodec.of(Old.Order.class).names())
         .containsExactlyInAnyOrder(
             "root Order",
+            "meanings",
             "sealed Order",
             "variant Order Order#2 Order",
             "record Order#2",

@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Membership;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.StateHash;
@@ -265,6 +266,11 @@ public final class ProtocolCore {
   /** Returns the parts of this node's state that are not compared with a majority (rule L10). */
   public Set<HashPart> uncompared() {
     return roles.states().uncompared();
+  }
+
+  /** Returns the nodes whose states have another order; {@link NodeId#NOBODY} is the leader. */
+  public Set<NodeId> otherOrders() {
+    return roles.states().otherOrders();
   }
 
   /** Returns the leader as callers may know it: none during the founding (rule M12). */

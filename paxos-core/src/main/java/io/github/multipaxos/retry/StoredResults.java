@@ -1,6 +1,6 @@
 package io.github.multipaxos.retry;
 
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps the results that sessions store for retries out of what replicas compare, from level 7 on
@@ -43,10 +43,10 @@ public final class StoredResults {
   }
 
   /** Computes a digest that leaves out how many results were stored. */
-  public long uncounted(LongSupplier digest) {
+  public <T> T uncounted(Supplier<T> digest) {
     isUncounted = true;
     try {
-      return digest.getAsLong();
+      return digest.get();
     } finally {
       isUncounted = false;
     }

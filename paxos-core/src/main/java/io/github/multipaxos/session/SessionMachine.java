@@ -14,6 +14,7 @@ import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
+import io.github.multipaxos.wrapper.CodecNames;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -70,7 +71,7 @@ public final class SessionMachine<C, R>
   public SessionMachine(StateMachine<C, R> machine, Codec<R> resultCodec, SessionLimits limits) {
     this.machine = machine;
     this.resultCodec = resultCodec.withNulls();
-    this.resultNames = resultCodec.names().stream().mapToInt(String::hashCode).sum();
+    this.resultNames = CodecNames.versionOf(resultCodec.names());
     this.limits = limits;
     this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);

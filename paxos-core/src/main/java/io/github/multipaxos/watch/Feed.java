@@ -35,6 +35,7 @@ public final class Feed<E> {
   private final transient List<Ring.Keyed<E>> published = new ArrayList<>();
   private final transient RareWarning sizeWarning = new RareWarning(Feed.class);
   private transient long publishedBytes;
+  private transient boolean hasGap;
   private transient @Nullable Thread applying;
   private transient volatile boolean isDriven;
 
@@ -77,6 +78,17 @@ public final class Feed<E> {
     }
     published.add(keyed);
     publishedBytes += (long) EVENT_BYTES + key.length() + sizeOf(event);
+  }
+
+  /**
+   * Says that an event of the present command is missing, because it cannot be made. Every watch
+   * gets a {@link Update.Gap} at the end of the slot. Call it only where {@link #publish} may be
+   * called.
+   *
+   * @since 0.1.0
+   */
+  public void publishGap() {
+    hasGap = isDriven;
   }
 
   private int sizeOf(@Nullable E event) {
@@ -183,6 +195,11 @@ public final class Feed<E> {
     long bytes = publishedBytes;
     published.clear();
     publishedBytes = 0;
-    ring.add(at, events, bytes);
+    if (hasGap) {
+      hasGap = false;
+      ring.restart(at);
+    } else {
+      ring.add(at, events, bytes);
+    }
   }
 }

@@ -160,7 +160,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       events.clear();
       reply = onOwn.get();
       List<Event> published = List.copyOf(events);
-      StateComparison.hazard(types.state(), machine().state(), Long.MAX_VALUE)
+      StateWarnings.hazardIn(types.state(), machine().state())
           .or(escapes::changed)
           .ifPresent(it -> report("after " + step + ", " + it));
       escapes.onResult(reply, machine().state());
@@ -262,8 +262,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
 
   /** Keeps the node from stopping with a worse message. */
   @Override
-  public long digest() {
-    return problem.get() == null ? super.digest() : NO_DIGEST;
+  long ownDigest() {
+    return problem.get() == null ? super.ownDigest() : NO_DIGEST;
   }
 
   @Override

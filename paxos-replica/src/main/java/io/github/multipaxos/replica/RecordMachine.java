@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,11 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
       Feed.retaining(FEED_BYTES, event -> types().events().encode(event).length);
   private final S initial;
   private @Nullable S state;
+
+  /** The state before the last {@link #setState}, until its successor has been adopted. */
+  private @Nullable S replaced;
+
+  private final transient RareWarning lostEvents = new RareWarning(Replica.class);
   private transient volatile @Nullable MachineTypes<S, C, R> types;
   private transient BiConsumer<String, Object> onEvent = (key, event) -> {};
 
@@ -72,8 +78,8 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    * result must depend only on the state, the command and {@code at}: no clock, no random numbers,
    * no I/O. Collections in the result are copied, so it may contain parts of the state.
    *
-   * @throws RefusedException to fail only the caller, before anything was changed. Any other
-   *     exception stops every replica
+   * @throws RefusedException to fail only the caller, before anything was changed. In {@code
+   *     onTime} and {@code onSessionEnd} it is only logged. Any other exception stops every replica
    */
   @Override
   public abstract R apply(C command, Moment at);
@@ -85,13 +91,21 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
   protected S state() {
     if (state == null) { // not in the constructor, where converters() could not use its fields
       state = types().state().initial(initial);
+    } else if (replaced != null) { // only now, as apply() may fill a collection after setState()
+      state = types().state().adopt(state, replaced);
+      replaced = null;
     }
     return state;
   }
 
-  /** Replaces the state, as a record without collections needs. Call it only in {@code apply}. */
+  /**
+   * Replaces the state, as a record without collections needs. Call it only in {@code apply}. As in
+   * the initial state, a component that is {@code Map.of()} or {@code List.of()} becomes mutable.
+   */
   protected void setState(S next) {
-    state = Objects.requireNonNull(next, "the state must not be null");
+    Objects.requireNonNull(next, "the state must not be null");
+    replaced = replaced != null ? replaced : Objects.requireNonNullElseGet(state, this::state);
+    state = next;
   }
 
   /**
@@ -103,7 +117,15 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    */
   protected void publish(String key, Object event) {
     onEvent.accept(key, event);
-    feed.publish(key, types().state().detach(event));
+    Object copy;
+    try {
+      copy = types().state().detach(event);
+    } catch (RuntimeException e) { // it must not interrupt apply(), which has changed the state
+      lostEvents.log("an event cannot be copied, so all watches get a gap; correct the event", e);
+      feed.publishGap();
+      return;
+    }
+    feed.publish(key, copy);
   }
 
   /** Returns the type of {@linkplain #publish events}; by default {@code String}. */
@@ -174,6 +196,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
 
   @Override
   public void restore(InputStream in) throws IOException {
+    replaced = null;
     state = initial; // so that the heap need not hold two
     state = types().state().restore(in);
   }

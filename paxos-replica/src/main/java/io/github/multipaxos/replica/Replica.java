@@ -229,6 +229,9 @@ public final class Replica<S, C, R> implements AutoCloseable {
                 return result.completeExceptionally(failure);
               }
               Object reply = ((SessionReply.Applied<Object>) answer.reply()).result();
+              if (reply instanceof UncopiedResult uncopied) {
+                return result.completeExceptionally(uncopied.failure());
+              }
               return reply instanceof RefusedException refusal
                   ? result.completeExceptionally(refusal)
                   : result.complete((R) reply);

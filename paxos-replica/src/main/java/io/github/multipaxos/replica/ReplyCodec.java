@@ -34,6 +34,8 @@ final class ReplyCodec implements Codec<Object> {
       String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
+    } else if (reply instanceof UncopiedResult uncopied) {
+      throw uncopied.cause();
     }
     return results.encode(reply);
   }

@@ -8,13 +8,18 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A {@link RecordMachine} as its endpoint runs it: a refusal becomes a result, nothing of the live
@@ -25,17 +30,25 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
+class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampler.Owner {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
+  private final StateWarnings warnings = new StateWarnings(it -> LOG.warn("{}", it));
   private final StateComparison<S> comparison;
+  private final RareWarning refusals = new RareWarning(Replica.class);
 
   ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
     this.type = types.state();
-    this.comparison =
-        new StateComparison<>(type, () -> machine.digestOnlyVersion() + type.digestVersion());
+    this.comparison = new StateComparison<>(type, machine::state, this::ownDigest, warnings);
+  }
+
+  @Override
+  public final Sampler sampler() {
+    return comparison;
   }
 
   final RecordMachine<S, C, R> machine() {
@@ -48,7 +61,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
   }
 
   final List<NodeWarning> warnings() {
-    return comparison.warnings();
+    return warnings.all();
   }
 
   @Override
@@ -61,16 +74,23 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
     return run(command, session, at);
   }
 
-  /** Returns the result of a command, or its {@link RefusedException}. */
+  /**
+   * Returns the result of a command, its {@link RefusedException}, or an {@link UncopiedResult}.
+   */
   Object run(C command, @Nullable SessionId session, Moment at) {
     comparison.onChange();
+    R result;
     try {
-      return type.detach(
-          session == null ? machine.apply(command, at) : machine.apply(command, session, at));
+      result = session == null ? machine.apply(command, at) : machine.apply(command, session, at);
     } catch (RefusedException refusal) {
       return refusal;
     } catch (Exception | AssertionError e) { // Kotlin throws checked ones too
       throw new NotARefusal(e);
+    }
+    try {
+      return type.detach(result);
+    } catch (RuntimeException e) { // the command has taken effect, and the state is intact
+      return new UncopiedResult(e);
     }
   }
 
@@ -108,27 +128,49 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object> {
   @Override
   public void onTime(Moment at) {
     comparison.onTime(at);
-    machine.onTime(at);
+    while (true) {
+      TimerPolls polls = TimerPolls.current();
+      long fired = polls.fired();
+      try {
+        machine.onTime(at);
+        return;
+      } catch (RefusedException refusal) {
+        refusals.log("onTime() has refused, which no caller is told", refusal);
+      }
+      // The refusal has ended the loop over the timers, but the other due ones must fire too.
+      if (polls.fired() == fired) {
+        return;
+      }
+    }
   }
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-    machine.onSessionEnd(session, hasExpired, at);
+    try {
+      machine.onSessionEnd(session, hasExpired, at);
+    } catch (RefusedException refusal) {
+      refusals.log("onSessionEnd() has refused, which no caller is told", refusal);
+    }
   }
 
+  /** Returns the digest of the present state, for snapshots. The node asks the sampler. */
   @Override
-  public long digest() {
-    return comparison.digest(machine.digest(), machine.state());
+  public final long digest() {
+    long own = ownDigest();
+    return own == StateComparison.LARGE ? NO_DIGEST : own;
+  }
+
+  long ownDigest() {
+    return machine.digest();
   }
 
   @Override
   public final int digestOnlyVersion() {
-    return comparison.version();
+    return machine.digestOnlyVersion() + type.digestVersion();
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    comparison.onRestore();
     machine.restore(in);
   }
 

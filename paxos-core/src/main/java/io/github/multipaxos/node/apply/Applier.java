@@ -96,6 +96,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private volatile boolean isClosed;
   private volatile boolean isHashDue;
   private long slotBytes;
+  private boolean isInline;
+
+  /**
+   * Not null while the hash of the last slot is left to the apply thread, because it takes too long
+   * for the protocol thread. The value says whether that hash is wanted or only periodic.
+   */
+  private volatile @Nullable Boolean owedHash;
 
   /** What was read from the log and is not begun, because a turn has ended. */
   private List<Decree> readAhead = List.of();
@@ -175,6 +182,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return next != null
         && !state.isInSlot()
         && readAhead.isEmpty()
+        && !isHashDue
+        && owedHash == null
         && !state.isSpared()
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
@@ -258,6 +267,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   public boolean isUpToDate() {
     return queue.isEmpty()
         && state.slot() >= chosenThrough
+        && owedHash == null
         && !snapshotStart.isDue()
         && (isClosed || !state.isSpared());
   }
@@ -287,10 +297,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    * yet, the caller has to retry shortly.
    *
    * @param beganNanos when the turn of the calling thread began
+   * @param isInline whether the calling thread is the protocol thread
    * @throws IOException if the log cannot be read
    * @throws StateMachineFailure if the state machine threw
    */
-  boolean runOnce(long beganNanos) throws IOException, StateMachineFailure {
+  boolean runOnce(long beganNanos, boolean isInline) throws IOException, StateMachineFailure {
+    this.isInline = isInline;
     turn.begin(beganNanos);
     try {
       boolean isDone = doNext();
@@ -319,6 +331,14 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       }
       return true;
     }
+    Boolean isWanted = owedHash;
+    if (isWanted != null) {
+      if (!isClosed) {
+        hash(isWanted);
+      }
+      owedHash = null;
+      return true;
+    }
     if (toInstall.slot() > state.slot()) {
       readAhead = List.of();
       return restorePaced(this::install);
@@ -332,7 +352,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
           ? !isClosed && restorePaced(this::restoreSpared)
           : preview();
     }
-    if (isHashDue && !isClosed) {
+    if (isHashDue && !isClosed && !isInline) {
       isHashDue = false;
       hash(true);
       observers.afterHash();
@@ -584,6 +604,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private void hash(boolean isWanted) throws StateMachineFailure {
+    if (!state.prepareHash(isWanted, /* mayTakeTime= */ !isInline)) {
+      owedHash = isWanted;
+      return;
+    }
     StateHash hash = state.hashed(isWanted).orElse(null);
     if (hash != null) {
       if (hash.slot() == replayCheck.slot()) {

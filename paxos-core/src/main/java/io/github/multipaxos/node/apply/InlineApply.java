@@ -61,7 +61,7 @@ public final class InlineApply {
   public boolean runOnce() {
     applyLock.lock();
     try {
-      return runOnce("apply", time.nanos());
+      return runOnce(/* isInline= */ false, time.nanos());
     } finally {
       applyLock.unlock();
     }
@@ -73,7 +73,7 @@ public final class InlineApply {
    * first, another thread could continue with a state machine in an undefined state, and might
    * write that state to a snapshot.
    */
-  private boolean runOnce(String thread, long beganNanos) {
+  private boolean runOnce(boolean isInline, long beganNanos) {
     if (failStop.hasFailed()) {
       return false;
     }
@@ -83,14 +83,14 @@ public final class InlineApply {
     }
     boolean isOutermost = Wakeups.FOR_REPLIES.hold();
     try {
-      boolean isDone = applier.runOnce(beganNanos);
+      boolean isDone = applier.runOnce(beganNanos, isInline);
       stopwatch.applyEnds(before, applier.appliedThrough());
       isTimingSlot = applier.isInSlot() && applier.appliedThrough() == before;
       return isDone;
     } catch (StateMachineFailure e) {
       failStop.fail(e);
     } catch (Error e) {
-      failStop.onError(thread, e);
+      failStop.onError(isInline ? "protocol" : "apply", e);
       scheduler.onUnexpected(e);
     } catch (Throwable e) {
       failStop.fail("cannot apply commands after slot " + applier.appliedThrough() + ": " + e, e);
@@ -144,7 +144,7 @@ public final class InlineApply {
         && !budget.isExceeded(began)
         && !failStop.hasFailed()) {
       boolean isLarge = isLarge(applier.nextBytes());
-      runOnce("protocol", began);
+      runOnce(/* isInline= */ true, began);
       began += Math.min(latest - began, applier.creditNanos()); // quick commands do not count
       hasYielded = isLarge && isLarge(applier.nextBytes()) && !inbox.isEmpty();
     }

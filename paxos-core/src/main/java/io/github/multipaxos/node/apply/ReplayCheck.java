@@ -5,6 +5,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.epoch.OrderComparison;
 import io.github.multipaxos.spi.LocalFacts;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -18,6 +19,13 @@ import org.slf4j.Logger;
  */
 public final class ReplayCheck {
 
+  /** Says what follows from states that differ only in their order, and what causes that. */
+  public static final String ORDER_ADVICE =
+      "The content is the same, but replicas answer differently if apply() or a query iterates over"
+          + " them. The order of Map.of, Set.of and Set.copyOf differs in every process: look for"
+          + " one that is copied into a LinkedHashMap or LinkedHashSet, also in the initial state or"
+          + " in the constructor of a command (docs/use/replica.md#what-a-restart-changes)";
+
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final String FACT = "agreed";
   private static final byte FORMAT = 1;
@@ -29,6 +37,8 @@ public final class ReplayCheck {
 
   /** This process may be the wrong application, so its hashes must not replace the stored one. */
   private volatile @Nullable String contradiction;
+
+  private volatile @Nullable String otherOrder;
 
   ReplayCheck(@Nullable LocalFacts facts) {
     this.facts = facts;
@@ -80,7 +90,16 @@ public final class ReplayCheck {
    *     another replica would
    */
   void check(StateHash own, boolean isProof) throws StateMachineFailure {
-    Set<HashPart> differing = HashPart.differing(own, expected);
+    Set<HashPart> differing =
+        HashPart.differing(
+            OrderComparison.withoutOrder(own), OrderComparison.withoutOrder(expected));
+    if (OrderComparison.differ(own, expected)) {
+      otherOrder =
+          "the replay of the log gives a state whose maps or sets have another order than before"
+              + " the restart. "
+              + ORDER_ADVICE;
+      LOG.warn("{}", otherOrder);
+    }
     if (HashPart.DIGEST.isComparable(own, expected)) {
       differing.remove(HashPart.RESULTS);
     }
@@ -106,7 +125,7 @@ public final class ReplayCheck {
 
   /** Returns the warning of a node that goes on with another state. Called by any thread. */
   public Optional<NodeWarning> warning() {
-    return Optional.ofNullable(contradiction)
+    return Optional.ofNullable(contradiction != null ? contradiction : otherOrder)
         .map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it));
   }
 }

@@ -10,6 +10,7 @@ public final class TimerPolls {
 
   private boolean hasFired;
   private boolean isFiring;
+  private long fired;
 
   private TimerPolls() {}
 
@@ -23,12 +24,18 @@ public final class TimerPolls {
     TimerPolls polls = current();
     polls.hasFired |= isDue;
     polls.isFiring = isDue;
+    polls.fired += isDue ? 1 : 0;
   }
 
   /** Forgets the polls of the previous command. */
   public void reset() {
     hasFired = false;
     isFiring = false;
+  }
+
+  /** Returns how many timers the polls of this thread have ever returned. */
+  public long fired() {
+    return fired;
   }
 
   /** Returns whether any poll has returned a timer. */

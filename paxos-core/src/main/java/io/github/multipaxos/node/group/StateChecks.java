@@ -1,7 +1,10 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.apply.Applier;
+import io.github.multipaxos.node.apply.ReplayCheck;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import java.util.List;
@@ -9,12 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * Has a state that rests compared with those of the other replicas, stores their hash, and reports
  * what is not compared (rule L10). Called by the protocol thread.
  */
 final class StateChecks {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final Applier<?, ?> applier;
   private final int patienceTicks;
@@ -24,6 +30,7 @@ final class StateChecks {
   private long comparedTick;
   private long rememberTick;
   private volatile Set<HashPart> uncompared = Set.of();
+  private volatile Set<NodeId> otherOrders = Set.of();
 
   StateChecks(Applier<?, ?> applier, int patienceTicks) {
     this.applier = applier;
@@ -50,13 +57,32 @@ final class StateChecks {
     }
     // A majority for one part may come a little later than that for another.
     uncompared = tick - comparedTick >= patienceTicks ? parts : Set.of();
+    boolean wasAlike = otherOrders.isEmpty();
+    otherOrders = core.otherOrders();
+    if (wasAlike) {
+      otherOrder().ifPresent(it -> LOG.warn("{}", it.message()));
+    }
   }
 
   /** Called by any thread. */
   List<NodeWarning> warnings(boolean isDigestSampled) {
-    return Stream.concat(
-            applier.replayCheck().warning().stream(), uncompared(isDigestSampled).stream())
+    return Stream.of(applier.replayCheck().warning(), otherOrder(), uncompared(isDigestSampled))
+        .flatMap(Optional::stream)
         .toList();
+  }
+
+  private Optional<NodeWarning> otherOrder() {
+    Set<NodeId> others = otherOrders;
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        NodeWarning.of(
+            NodeWarning.UNSAFE_STATE,
+            "the maps or sets in the state of this replica have another order than those of "
+                + (others.contains(NodeId.NOBODY) ? "the leader" : "the members " + others)
+                + ". "
+                + ReplayCheck.ORDER_ADVICE));
   }
 
   private Optional<NodeWarning> uncompared(boolean isDigestSampled) {

@@ -18,6 +18,7 @@ public final class AppliedResults {
   /** The number of slots after which the result hash is reset. */
   static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
 
+  private final boolean hashesQueues;
   private long version;
   private final RollingHash hash = new RollingHash();
   private boolean isComplete = true;
@@ -28,8 +29,10 @@ public final class AppliedResults {
    *
    * @param hashing the version of the library's hash algorithm, {@link ResultHash#VERSION}
    * @param application the state machine's {@code digestVersion()}
+   * @param hashesQueues see {@link ResultHash#of}
    */
-  AppliedResults(int hashing, int application) {
+  AppliedResults(int hashing, int application, boolean hashesQueues) {
+    this.hashesQueues = hashesQueues;
     use(hashing, application);
   }
 
@@ -59,7 +62,7 @@ public final class AppliedResults {
   public record Mark(long version, boolean isComplete, long hash) {}
 
   void add(@Nullable Object result) {
-    hash.add(isSparse() ? ResultHash.sparse(result) : ResultHash.of(result));
+    hash.add(ResultHash.of(isSparse(), hashesQueues).hash(result));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.TypeGaps.Gap;
 import io.github.multipaxos.node.state.TypeGaps.Kind;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,7 @@ public final class MachineSnapshots {
 
   private final NodeId self;
   private final StateMachine<?, ?> machine;
+  private final @Nullable Sampler sampler;
   private final int digestVersion;
   private final boolean hasStore;
   private final ReleaseNames own;
@@ -51,6 +53,7 @@ public final class MachineSnapshots {
     this.settings = settings;
     this.self = settings.self();
     this.machine = machine;
+    this.sampler = Sampler.inside(settings.machine()).orElse(null);
     this.digestVersion = settings.machine().digestOnlyVersion();
     this.hasStore = hasStore;
     Set<String> commands = settings.isWitness() ? Set.of() : settings.codec().names();
@@ -61,7 +64,7 @@ public final class MachineSnapshots {
   /** Learns the names of the state from a snapshot of the machine, which is still empty. */
   private Set<String> probe() {
     SnapshotContext context =
-        SnapshotContext.ofCapture(/* hasNulls= */ true, /* needsUses= */ false);
+        SnapshotContext.ofCapture(SnapshotContext.NEWEST, /* needsUses= */ false);
     try {
       write(context.around(machine::snapshot), context, OutputStream.nullOutputStream());
       return context.parts().isEmpty() ? Set.of() : namesWith(context, machine.digest());
@@ -78,7 +81,7 @@ public final class MachineSnapshots {
 
   /** Returns the names of a state, given the digest that it has just returned. */
   private Set<String> namesWith(SnapshotContext context, long digest) {
-    boolean hasDigest = digest != StateMachine.NO_DIGEST || isSampled();
+    boolean hasDigest = digest != StateMachine.NO_DIGEST || sampler != null || isSampled();
     return StateNames.of(
         context.parts(), hasDigest ? Optional.of(digestVersion) : Optional.empty());
   }
@@ -126,7 +129,8 @@ public final class MachineSnapshots {
     boolean isMixed =
         library.names().releases().values().stream()
             .anyMatch(it -> !it.state().isEmpty() && !it.state().equals(own.state()));
-    SnapshotContext context = SnapshotContext.ofCapture(hasChecks, isMixed);
+    SnapshotContext context =
+        SnapshotContext.ofCapture(library.configuration().versions(), isMixed);
     Snapshot application = context.around(machine::snapshot);
     if (application == Snapshot.NONE && !hasStore) { // the log would be compacted for nothing
       throw new IllegalStateException(
@@ -242,7 +246,16 @@ public final class MachineSnapshots {
                 + gap.what()
                 + ", which would be empty; start this node with that release or a later one, or "
                 + gap.repair());
+      } else if (gap.kind() == Kind.MISREAD) {
+        throw new IOException(
+            "this release would misread "
+                + gap.what()
+                + ". The data is intact: start this node with the previous release, or "
+                + gap.repair());
       }
+    }
+    if (sampler != null) {
+      sampler.onRestored("");
     }
     if (context.dropped() != null) {
       if (machine.digest() != written.digest()) {
@@ -254,6 +267,32 @@ public final class MachineSnapshots {
       }
       LOG.info(
           "leaves out what a later release has added to the state, such as {}", context.dropped());
+    } else if (!converts && StateNames.haveOneDigest(written.names(), own.state())) {
+      requireDigest(library);
     }
+  }
+
+  /**
+   * Checks that the restored state has the digest that the snapshot has recorded, if both exist.
+   */
+  private void requireDigest(Checkpoint library) throws IOException {
+    long recorded = library.written().digest();
+    long digest = recorded == StateMachine.NO_DIGEST ? recorded : machine.digest();
+    if (digest == recorded || digest == StateMachine.NO_DIGEST || isSampled()) {
+      return;
+    }
+    String problem =
+        "the restored state has another digest than the state of slot "
+            + library.slot()
+            + " had when the snapshot was taken. The snapshot is intact. If this is a new release,"
+            + " go back to the previous one. Otherwise a constructor, a converter or restore()"
+            + " changes what it reads: correct it. If only digest() has changed, or to accept the"
+            + " restored state, raise digestVersion()";
+    // Without a peer, nothing has shown that an application's digest is the same in every process.
+    if (library.configuration().membership().leaders().size() > 1
+        || (sampler != null && sampler.isPortable())) {
+      throw new IOException(problem);
+    }
+    LOG.warn("unless the digest differs between processes, {}", problem);
   }
 }

@@ -53,6 +53,15 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
                         + ". If restore() converts that state, first take a snapshot on this node with the previous release");
   }
 
+  /** Returns why this release must not apply the commands of one with other names (rule C7). */
+  Optional<String> misreading(NodeId origin, Set<String> written) {
+    List<Gap> gaps =
+        TypeGaps.between(new TypeGraph(written), new TypeGraph(commands)).stream()
+            .filter(it -> it.kind() == TypeGaps.Kind.MISREAD)
+            .toList();
+    return gaps.isEmpty() ? Optional.empty() : Optional.of(Check.text("commands", origin, gaps));
+  }
+
   private record Check(
       ReleaseNames release, NodeId self, MemberNames known, ClusterConfiguration members) {
 

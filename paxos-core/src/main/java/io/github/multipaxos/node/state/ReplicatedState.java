@@ -21,6 +21,8 @@ import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +30,9 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +50,7 @@ public final class ReplicatedState<C, R> {
 
   private final NodeSettings<C, R> settings;
   private final UserCode userCode;
-  private final StateMachine<C, R> machine;
+  private final WatchedMachine<C, R> machine;
   private final boolean isWitness;
   private final boolean isWrapped;
   private final NodeId self;
@@ -54,6 +58,7 @@ public final class ReplicatedState<C, R> {
   private final Codec<C> codec;
   private final RollingHash hash = new RollingHash();
   private final StateHashes hashes;
+  private final @Nullable Sampler sampler;
   private final AppliedResults results;
   private final MachineSnapshots snapshots;
   private final @Nullable AttachedStore store;
@@ -64,11 +69,13 @@ public final class ReplicatedState<C, R> {
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
   private volatile MemberNames names = MemberNames.NONE;
+  private MemberNames comparedNames = MemberNames.NONE;
+  private final Map<NodeId, String> misread = new HashMap<>();
   private volatile long storedThrough;
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
-  private AwaitedDigest awaited = new AwaitedDigest(StateHash.NONE);
+  private StateHash awaited = StateHash.NONE;
   private long secondBefore;
   private boolean isNewSecond;
   private @Nullable OpenSlot unfinished;
@@ -123,6 +130,7 @@ public final class ReplicatedState<C, R> {
     this.codec = settings.codec();
     this.hashes = new StateHashes(settings.machine(), codec.names());
     this.results = hashes.results();
+    this.sampler = Sampler.inside(settings.machine()).orElse(null);
     this.snapshots =
         snapshots != null ? snapshots : new MachineSnapshots(settings, machine, store != null);
     hashes.onState(this.snapshots.names().state());
@@ -395,6 +403,7 @@ public final class ReplicatedState<C, R> {
 
     private void begin(CommandRun run) throws StateMachineFailure {
       isApplied = !isWitness;
+      requireSameMeaning(run.origin());
       if (store != null && isBehindStore()) {
         store.onSkipped(run);
         bad.mark().onApplied(at.slot(), at.slot());
@@ -422,6 +431,26 @@ public final class ReplicatedState<C, R> {
           outcomes.applied(run, index, apply(run, index, at, cursor));
         }
       }
+    }
+  }
+
+  /** Stops before a command that this release would decode to another value than its origin has. */
+  @SuppressWarnings("ReferenceEquality") // the names are immutable, and replaced when they change
+  private void requireSameMeaning(NodeId origin) throws StateMachineFailure {
+    if (names != comparedNames) {
+      comparedNames = names;
+      misread.clear();
+      names
+          .all()
+          .forEach(
+              (member, its) ->
+                  snapshots
+                      .names()
+                      .misreading(member, its)
+                      .ifPresent(it -> misread.put(member, it)));
+    }
+    if (!misread.isEmpty() && misread.containsKey(origin)) {
+      throw new StateMachineFailure(misread.get(origin), null);
     }
   }
 
@@ -474,16 +503,47 @@ public final class ReplicatedState<C, R> {
 
   /** Sets the hash that the replay of the log is checked against. */
   public void awaitHash(StateHash agreed) {
-    awaited = new AwaitedDigest(agreed);
+    awaited = agreed;
   }
 
-  /** Returns whether the digest during the replay is known to be the same in every process. */
+  /** Returns whether the digest is known to be the same in every process. */
   public boolean isDigestPortable() {
-    return awaited.isPortable();
+    return sampler != null && sampler.isPortable();
   }
 
-  private long digest() {
-    return awaited.at(slot, machine::digest);
+  /**
+   * Takes the sample of a large state, if {@link #hashed(boolean)} needs one. That is work of the
+   * library, so the watchdog does not report it as a slow call of the application.
+   *
+   * @param mayTakeTime false on the thread that sends heartbeats
+   * @return false if it must be called again on another thread, before anything else is applied
+   */
+  public boolean prepareHash(boolean isWanted, boolean mayTakeTime) {
+    return sampler == null
+        || !isHashDue(isWanted)
+        || sampler.prepare(
+            new Sampler.Request(
+                mayTakeTime,
+                isWanted,
+                configuration.versions().hasAnyText(),
+                sample -> slot <= awaited.slot() && hashes.namesSample(awaited, sample)));
+  }
+
+  private boolean isHashDue(boolean isWanted) {
+    boolean isDue =
+        slot % StateHash.EVERY_SLOTS == 0
+            || ((isWanted || isNewSecond) && configuration.versions().hasStateChecks());
+    return isDue && !isWitness && !isBehindStore();
+  }
+
+  private Sampler.Digest digest() {
+    if (sampler == null) {
+      return new Sampler.Digest(Sampler.PRESENT, machine.digest(), StateMachine.NO_DIGEST);
+    }
+    Sampler.Digest inner = machine.watched(sampler::digest);
+    Wrapper sessions = Wrapper.of(settings.machine()).orElseThrow();
+    return new Sampler.Digest(
+        inner.slot(), sessions.digestAround().applyAsLong(inner.content()), inner.order());
   }
 
   /** Returns whether replicas often lack each other's digests. Called by any thread. */
@@ -493,15 +553,12 @@ public final class ReplicatedState<C, R> {
 
   /** Returns the hash as {@link #hashed()} does, and from level 7 on also if it is wanted. */
   public Optional<StateHash> hashed(boolean isWanted) throws StateMachineFailure {
-    boolean isDue =
-        slot % StateHash.EVERY_SLOTS == 0
-            || ((isWanted || isNewSecond) && configuration.versions().hasStateChecks());
-    if (isWitness || !isDue || isBehindStore()) {
+    if (!isHashDue(isWanted)) {
       return Optional.empty();
     }
     try {
-      long digest =
-          results.isSparse() ? StoredResults.current().uncounted(this::digest) : machine.digest();
+      Sampler.Digest digest =
+          results.isSparse() ? StoredResults.current().uncounted(this::digest) : digest();
       return Optional.of(hashes.of(slot, hash.value(), skips().hash(), digest));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);

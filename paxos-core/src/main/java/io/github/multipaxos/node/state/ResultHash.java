@@ -12,7 +12,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +52,14 @@ final class ResultHash {
   /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
 
-  private static final ResultHash FULL = new ResultHash(false);
-  private static final ResultHash SPARSE = new ResultHash(true);
+  /** By whether they are sparse, and then by whether they hash queues. */
+  private static final ResultHash[][] ALL = {
+    {new ResultHash(false, false), new ResultHash(false, true)},
+    {new ResultHash(true, false), new ResultHash(true, true)}
+  };
 
   private final boolean isSparse;
+  private final boolean hashesQueues;
   private final ClassValue<Hasher> hashers =
       new ClassValue<>() {
         @Override
@@ -62,8 +68,20 @@ final class ResultHash {
         }
       };
 
-  private ResultHash(boolean isSparse) {
+  private ResultHash(boolean isSparse, boolean hashesQueues) {
     this.isSparse = isSparse;
+    this.hashesQueues = hashesQueues;
+  }
+
+  /**
+   * Returns the hash function of a state machine.
+   *
+   * @param isSparse whether the hash stays the same if a record gains a component that is empty
+   * @param hashesQueues whether a queue is hashed like a list. It must be where a result declares a
+   *     queue, because that may be a {@code LinkedList} on one replica and not on another
+   */
+  static ResultHash of(boolean isSparse, boolean hashesQueues) {
+    return ALL[isSparse ? 1 : 0][hashesQueues ? 1 : 0];
   }
 
   /** Hashes the values of one class; {@code levels} limits the depth of nested values. */
@@ -72,16 +90,7 @@ final class ResultHash {
   }
 
   /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
-  static long of(@Nullable Object result) {
-    return FULL.hash(result);
-  }
-
-  /** Returns a hash that stays the same if a record gains a component that is empty. */
-  static long sparse(@Nullable Object result) {
-    return SPARSE.hash(result);
-  }
-
-  private long hash(@Nullable Object result) {
+  long hash(@Nullable Object result) {
     try {
       return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
@@ -116,6 +125,8 @@ final class ResultHash {
       return (value, levels) -> 31 + hash(((Optional<?>) value).orElse(null), levels - 1);
     } else if (List.class.isAssignableFrom(type)) {
       return (value, levels) -> hashInOrder((List<?>) value, levels);
+    } else if (hashesQueues && Queue.class.isAssignableFrom(type)) {
+      return (value, levels) -> hashQueue((Queue<?>) value, levels);
     } else if (Set.class.isAssignableFrom(type)) {
       return (value, levels) -> hashInAnyOrder((Set<?>) value, levels);
     } else if (Map.class.isAssignableFrom(type)) {
@@ -146,6 +157,13 @@ final class ResultHash {
       hash = 31 * hash + hash(each.next(), levels - 1);
     }
     return hash;
+  }
+
+  /** Equal priority queues may be iterated in different orders. */
+  private long hashQueue(Queue<?> values, int levels) throws ReflectiveOperationException {
+    return values.spliterator().hasCharacteristics(Spliterator.ORDERED)
+        ? hashInOrder(values, levels)
+        : 0;
   }
 
   /** Hashes a set independently of its order: equal sets may be iterated in different orders. */

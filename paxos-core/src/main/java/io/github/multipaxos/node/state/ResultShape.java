@@ -8,9 +8,11 @@ import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class ResultShape {
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> facts = new TreeSet<>();
   private boolean isOpen;
+  private boolean hasQueue;
 
   private ResultShape() {}
 
@@ -36,10 +39,10 @@ final class ResultShape {
     } catch (RuntimeException | LinkageError e) { // a signature names a class that is missing
       shape.isOpen = true;
     }
-    return new Shape(shape.facts.hashCode(), shape.isOpen);
+    return new Shape(shape.facts.hashCode(), shape.isOpen, shape.hasQueue);
   }
 
-  record Shape(int hash, boolean isOpen) {}
+  record Shape(int hash, boolean isOpen, boolean hasQueue) {}
 
   /** Returns what a class or interface passes as the result type; null if it is no machine. */
   private static @Nullable Type resultOf(Type type) {
@@ -78,6 +81,7 @@ final class ResultShape {
       return;
     }
     facts.add(type.getSimpleName());
+    hasQueue |= type == Queue.class || type == Deque.class;
     if (type.isArray()) {
       add(type.getComponentType());
     } else if (type.isEnum()) {

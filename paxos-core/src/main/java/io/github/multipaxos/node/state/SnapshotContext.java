@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.model.Versions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,9 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotContext {
 
+  /** The versions with which a snapshot may have everything. */
+  static final Versions NEWEST = new Versions(Versions.NEWEST_LEVEL, 1);
+
   private static final ThreadLocal<SnapshotContext> CURRENT = new ThreadLocal<>();
 
-  private final boolean hasNulls;
+  private final Versions used;
   private final @Nullable Set<String> uses;
   private final boolean mayDrop;
   private final List<Set<String>> parts = new ArrayList<>();
@@ -26,18 +30,18 @@ public final class SnapshotContext {
     T run() throws E;
   }
 
-  private SnapshotContext(boolean hasNulls, boolean needsUses, boolean mayDrop) {
-    this.hasNulls = hasNulls;
+  private SnapshotContext(Versions used, boolean needsUses, boolean mayDrop) {
+    this.used = used;
     this.uses = needsUses ? new HashSet<>() : null;
     this.mayDrop = mayDrop;
   }
 
-  static SnapshotContext ofCapture(boolean hasNulls, boolean needsUses) {
-    return new SnapshotContext(hasNulls, needsUses, /* mayDrop= */ false);
+  static SnapshotContext ofCapture(Versions used, boolean needsUses) {
+    return new SnapshotContext(used, needsUses, /* mayDrop= */ false);
   }
 
   static SnapshotContext ofRestore(boolean mayDrop) {
-    return new SnapshotContext(/* hasNulls= */ true, /* needsUses= */ false, mayDrop);
+    return new SnapshotContext(NEWEST, /* needsUses= */ false, mayDrop);
   }
 
   /** Returns the context of this thread, or null if no node is calling. */
@@ -67,7 +71,12 @@ public final class SnapshotContext {
 
   /** Returns whether all members can read a null. */
   public boolean hasNulls() {
-    return hasNulls;
+    return used.hasStateChecks();
+  }
+
+  /** Returns whether all members can read a text with half of a surrogate pair. */
+  public boolean hasAnyText() {
+    return used.hasAnyText();
   }
 
   /** Returns the set that receives the {@linkplain TypeGraph#use uses}, or null if none matter. */

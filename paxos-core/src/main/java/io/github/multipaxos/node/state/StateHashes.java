@@ -4,6 +4,9 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.epoch.OrderComparison;
+import io.github.multipaxos.wrapper.CodecNames;
+import io.github.multipaxos.wrapper.Sampler;
 import java.util.Set;
 
 /**
@@ -12,29 +15,35 @@ import java.util.Set;
  */
 final class StateHashes {
 
+  /** Added to the version of results whose queues are hashed, which earlier releases leave out. */
+  private static final int QUEUES_VERSION = 1_000_003;
+
+  /** Spreads slots over all versions, so that none looks like the next version of a release. */
+  private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
+
   private final int wholeVersion;
   private final int resultVersion;
   private final int firstDigestVersion;
   private final StateMachine<?, ?> machine;
   private final AppliedResults results;
   private int aliases;
+  private boolean hasOrderChecks;
   private volatile boolean isSampled;
 
   /** Creates the hashes of a state machine, whose commands have these names. */
   StateHashes(StateMachine<?, ?> machine, Set<String> commands) {
     int version = machine.digestVersion();
-    // A result of an unknown type may contain a command, and change with it. Sessions have added
-    // the names of the results themselves.
-    wholeVersion =
-        version != machine.innermost().digestVersion()
-            ? version
-            : version + commands.stream().mapToInt(String::hashCode).sum();
     ResultShape.Shape outer = ResultShape.of(machine);
     ResultShape.Shape shape = outer.isOpen() ? ResultShape.of(machine.innermost()) : outer;
-    resultVersion = 31 * shape.hash() + (shape.isOpen() ? wholeVersion : version);
+    int hashing = shape.hasQueue() ? QUEUES_VERSION : 0;
+    // A result of an unknown type may contain a command, and change with it. Sessions have added
+    // the names of the results themselves.
+    boolean hasSessions = version != machine.innermost().digestVersion();
+    wholeVersion = hashing + version + (hasSessions ? 0 : CodecNames.versionOf(commands));
+    resultVersion = 31 * shape.hash() + (shape.isOpen() ? wholeVersion : hashing + version);
     firstDigestVersion = machine.digestOnlyVersion();
     this.machine = machine;
-    results = new AppliedResults(ResultHash.VERSION, wholeVersion);
+    results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue());
   }
 
   AppliedResults results() {
@@ -48,6 +57,7 @@ final class StateHashes {
 
   /** Hashes the next results as a cluster with these versions does. */
   void use(Versions used) {
+    hasOrderChecks = used.hasOrderChecks();
     if (used.hasStateChecks()) {
       results.use(ResultHash.SPARSE_VERSION, resultVersion);
     } else {
@@ -69,13 +79,27 @@ final class StateHashes {
    * Keeps the lowest 29 bits of the version as they are. A replay tries many versions, and mixing
    * them would sometimes give another sample the basis of the awaited one.
    */
-  static long basisOfSample(int version) {
+  private static long basisOfSample(int version) {
     return (long) version << 33;
   }
 
+  /** Returns the version of a digest, which names its slot if it is a sample. */
+  private int versionOf(long sampleSlot) {
+    // The factor is odd, so near slots differ. The slot Sampler.PRESENT adds nothing.
+    return machine.digestOnlyVersion() + (int) ((sampleSlot + 1) * GOLDEN_RATIO);
+  }
+
+  /** Returns whether the digest in a hash is the sample of this slot. */
+  boolean namesSample(StateHash hash, long sampleSlot) {
+    long basis = basisOfSample(versionOf(sampleSlot));
+    return HashPart.DIGEST.isComparable(
+        hash, HashPart.DIGEST.addTo(ofCommands(hash.slot(), 0, 0), basis, 0));
+  }
+
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
-  StateHash of(long slot, long decrees, long skips, long digest) {
-    int digestVersion = machine.digestOnlyVersion();
+  StateHash of(long slot, long decrees, long skips, Sampler.Digest sample) {
+    int digestVersion = versionOf(sample.slot());
+    long digest = sample.content();
     isSampled = digestVersion != firstDigestVersion;
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
     if (isSampled && !results.isSparse()) { // this basis could not tell one sample from another
@@ -98,6 +122,12 @@ final class StateHashes {
     if (results.isComplete() || results.isRecent()) {
       long basis = RollingHash.mix(results.version() << 1 | (results.isComplete() ? 1 : 0));
       hash = HashPart.RESULTS.addTo(hash, basis, RollingHash.mix(salt ^ results.value()));
+    }
+    if (hasOrderChecks) {
+      hash = OrderComparison.withRoom(hash);
+      if (hasDigest && sample.order() != StateMachine.NO_DIGEST) {
+        hash = OrderComparison.withOrder(hash, RollingHash.mix(salt ^ sample.order()));
+      }
     }
     return hash;
   }

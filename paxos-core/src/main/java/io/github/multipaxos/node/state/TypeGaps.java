@@ -27,6 +27,10 @@ final class TypeGaps {
           List.of(SCALAR + "Long", SCALAR + "Integer"),
           List.of(SCALAR + "Double", SCALAR + "Float"));
 
+  private static final String NEW_COMPONENT =
+      "keep the type, or add an optional component with another name and list the old one in"
+          + " @RemovedComponents";
+
   /** What a gap means. */
   enum Kind {
     /** The reader fails. */
@@ -36,7 +40,9 @@ final class TypeGaps {
     /** The reader fails, and has declared that it wants to. */
     GIVEN_UP,
     /** The writer has removed a component, which the reader would take for empty. */
-    EMPTIED
+    EMPTIED,
+    /** The reader does not fail, but takes the same bytes for another value. */
+    MISREAD
   }
 
   /**
@@ -50,7 +56,7 @@ final class TypeGaps {
 
     /** Returns whether the reader fails without having said so. */
     boolean isMistake() {
-      return kind == Kind.UNREADABLE || kind == Kind.NEW_OPTIONAL;
+      return kind == Kind.UNREADABLE || kind == Kind.NEW_OPTIONAL || kind == Kind.MISREAD;
     }
   }
 
@@ -85,8 +91,7 @@ final class TypeGaps {
                 Kind.UNREADABLE,
                 readsSome ? TypeGraph.useWide(place) : place,
                 place + " as " + text(written) + ", which it has as " + text(read),
-                "keep the type, or add an optional component with another name and list the old"
-                    + " one in @RemovedComponents"));
+                NEW_COMPONENT));
       }
     } else if (from.kind.equals("list") || from.kind.equals("map")) {
       from.parts.forEach((name, label) -> comparePart(from, to, name, label, place));
@@ -123,6 +128,7 @@ final class TypeGaps {
       }
     } else if (to.parts.containsKey(name)) {
       comparePart(from, to, name, label, place);
+      compareMeaning(from, to, name, place);
     } else {
       boolean isOptional = isRecord && !from.required.contains(name);
       Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
@@ -136,6 +142,32 @@ final class TypeGaps {
                   + name
                   + "\") on it; if it is obsolete, "
                   + removal(to, name)));
+    }
+  }
+
+  /** A required component is always stored, so it may gain or lose a default value. */
+  private void compareMeaning(Composite from, Composite to, String name, String place) {
+    String written = from.meanings.getOrDefault(name, "");
+    String read = to.meanings.getOrDefault(name, "");
+    if (writer.hasMeanings()
+        && reader.hasMeanings()
+        && !written.equals(read)
+        && !from.required.contains(name)
+        && !to.required.contains(name)
+        && !to.parts.getOrDefault(name, ANY).equals(ANY)) {
+      boolean isDefault =
+          written.startsWith(TypeGraph.DEFAULT) || read.startsWith(TypeGraph.DEFAULT);
+      gaps.add(
+          new Gap(
+              Kind.MISREAD,
+              place,
+              place
+                  + (isDefault
+                      ? " with another @DefaultValue"
+                      : " with a List in place of a Set, or a Set in place of a List"),
+              isDefault
+                  ? "keep the @DefaultValue, because values that equal it are not stored"
+                  : NEW_COMPONENT));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.wrapper.CodecNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,8 +26,18 @@ public final class TypeGraph {
   /** Begins the facts about a second name that a component is read under. */
   public static final String ALIAS = "alias-of-";
 
+  /** Begins the fact that names the default value of a component, or its sets. */
+  public static final String MEANING = CodecNames.MEANING;
+
+  /** The fact that a component without a {@link #MEANING} has no default value and no set. */
+  public static final String MEANINGS = MEANING + "s";
+
+  /** Begins the meaning of a component that has a default value. */
+  public static final String DEFAULT = "default:";
+
   private final Map<String, Composite> types = new HashMap<>();
   private String root = ANY;
+  private boolean hasMeanings;
 
   /** A type that has parts. */
   public static final class Composite {
@@ -39,6 +50,7 @@ public final class TypeGraph {
     public final Set<String> required = new TreeSet<>();
     public final Set<String> nullable = new TreeSet<>();
     final Set<String> removed = new TreeSet<>();
+    final Map<String, String> meanings = new TreeMap<>();
     private final Map<String, String> nameByAlias = new TreeMap<>();
 
     private Composite(String label) {
@@ -62,6 +74,7 @@ public final class TypeGraph {
       parts.forEach((part, label) -> reader.parts.put(used.getOrDefault(part, part), label));
       required.forEach(part -> reader.required.add(used.getOrDefault(part, part)));
       nullable.forEach(part -> reader.nullable.add(used.getOrDefault(part, part)));
+      meanings.forEach((part, word) -> reader.meanings.put(used.getOrDefault(part, part), word));
       return reader;
     }
   }
@@ -84,6 +97,8 @@ public final class TypeGraph {
           declare(words[1]).required.add(words[3]);
         }
         case "nullable/4" -> declare(words[1]).nullable.add(words[3]);
+        case MEANING + "/4" -> declare(words[1]).meanings.put(words[3], words[2]);
+        case MEANINGS + "/1" -> hasMeanings = true;
         case "removed/4" -> declare(words[1]).removed.add(words[3]);
         case "list/3", "map/4" -> {
           Composite collection = declare(words[1]);
@@ -133,6 +148,11 @@ public final class TypeGraph {
 
   private Composite declare(String label) {
     return types.computeIfAbsent(label, Composite::new);
+  }
+
+  /** Returns whether the release states the meanings of its components. */
+  boolean hasMeanings() {
+    return hasMeanings;
   }
 
   /** Returns the label of the whole value. */

@@ -9,6 +9,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +56,14 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
 
   @Override
   public long digest() {
+    return watched(machine::digest);
+  }
+
+  /** Makes a call that leads into the state machine. */
+  <T> T watched(Supplier<T> call) {
     @Nullable ClassLoader before = enter();
     try {
-      return machine.digest();
+      return call.get();
     } finally {
       leave(before);
     }

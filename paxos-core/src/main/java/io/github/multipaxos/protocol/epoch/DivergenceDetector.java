@@ -39,6 +39,7 @@ public final class DivergenceDetector {
   private final long maxUndecidableTicks;
   private final TreeMap<Long, StateHash> own = new TreeMap<>();
   private final TreeMap<Long, SortedMap<NodeId, StateHash>> reported = new TreeMap<>();
+  private final OrderComparison order = new OrderComparison();
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
 
@@ -82,7 +83,8 @@ public final class DivergenceDetector {
             && HashPart.DIGEST.isIn(hash)
             && !HashPart.DIGEST.isComparable(hash, new StateHash(hash.slot(), newest.basis(), 0));
     newest = hash.slot() >= newest.slot() ? hash : newest; // rule L18 may have one ahead
-    own.put(hash.slot(), hash);
+    order.onOwn(hash);
+    own.put(hash.slot(), OrderComparison.withoutOrder(hash));
     trim(own);
     compare();
     onReported(self, hash);
@@ -92,7 +94,11 @@ public final class DivergenceDetector {
    * Records a node's hash. Once all non-witness voters have reported a hash for the slot, stops
    * this node unless a majority of the hashes is consistent with its own.
    */
-  public void onReported(NodeId from, StateHash hash) {
+  public void onReported(NodeId from, StateHash withOrder) {
+    if (!from.equals(self)) {
+      order.onOther(from, withOrder);
+    }
+    StateHash hash = OrderComparison.withoutOrder(withOrder);
     if (hash.slot() <= settledSlot || hash.slot() < agreed.slot() || !membership.mayLead(from)) {
       return;
     }
@@ -103,7 +109,7 @@ public final class DivergenceDetector {
     }
     trim(reported);
     if (isMajority(hashes, hash::equals)) {
-      onAgreed(hash);
+      settle(hash);
       return;
     }
     StateHash common = commonParts(hash.slot(), hashes);
@@ -222,7 +228,12 @@ public final class DivergenceDetector {
    * Records the state hash on which a majority agrees. Stops this node if its own hash for the same
    * slot contradicts the majority's hash.
    */
-  public void onAgreed(StateHash hash) {
+  public void onAgreed(StateHash withOrder) {
+    order.onOther(NodeId.NOBODY, withOrder);
+    settle(OrderComparison.withoutOrder(withOrder));
+  }
+
+  private void settle(StateHash hash) {
     settledSlot = Math.max(settledSlot, hash.slot());
     announce(hash);
   }
@@ -297,8 +308,13 @@ public final class DivergenceDetector {
     return newest;
   }
 
-  /** Returns the latest hash on which a majority of the replicas agrees. */
+  /** Returns the latest hash on which a majority agrees, with the order that this node has. */
   public StateHash agreed() {
-    return agreed;
+    return order.addOwnTo(agreed);
+  }
+
+  /** Returns the nodes with another order; {@link NodeId#NOBODY} stands for the leader. */
+  public Set<NodeId> otherOrders() {
+    return order.differing();
   }
 }

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.state.TypeGaps.Gap;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,6 @@ class AliasesTest {
     StateHashes hashes = new StateHashes(new Idle(), Set.of());
     hashes.onState(names(state));
     hashes.use(new Versions(level, 1));
-    return hashes.of(64, 0, 0, digest);
+    return hashes.of(64, 0, 0, new Sampler.Digest(Sampler.PRESENT, digest, StateMachine.NO_DIGEST));
   }
 }

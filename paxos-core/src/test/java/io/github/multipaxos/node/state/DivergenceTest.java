@@ -208,8 +208,8 @@ class DivergenceTest {
   /** The same for this library: a release that hashes results differently has a higher version. */
   @Test
   void isNotSeenInAReleaseThatHashesResultsInAnotherWay() {
-    AppliedResults before = new AppliedResults(0, -1);
-    AppliedResults after = new AppliedResults(1, -1);
+    AppliedResults before = new AppliedResults(0, -1, false);
+    AppliedResults after = new AppliedResults(1, -1, false);
     before.add("red");
 
     after.reset(before.mark());

@@ -61,16 +61,17 @@ class ResultHashTest {
   @ParameterizedTest
   @MethodSource("different")
   void distinguishesDifferentResults(Object one, Object other) {
-    assertThat(ResultHash.of(one)).isNotEqualTo(ResultHash.of(other));
+    assertThat(ResultHash.of(false, false).hash(one))
+        .isNotEqualTo(ResultHash.of(false, false).hash(other));
   }
 
   /** The hashes are the same in every process, whatever its hash seeds and identity hash codes. */
   @Test
   void isTheSameInEveryProcess() {
-    assertThat(ResultHash.of("red")).isEqualTo("red".hashCode());
-    assertThat(ResultHash.of(TimeUnit.SECONDS)).isEqualTo("SECONDS".hashCode());
-    assertThat(ResultHash.of(308L)).isEqualTo(308);
-    assertThat(ResultHash.of(new Sum("a", 1, TimeUnit.DAYS)))
+    assertThat(ResultHash.of(false, false).hash("red")).isEqualTo("red".hashCode());
+    assertThat(ResultHash.of(false, false).hash(TimeUnit.SECONDS)).isEqualTo("SECONDS".hashCode());
+    assertThat(ResultHash.of(false, false).hash(308L)).isEqualTo(308);
+    assertThat(ResultHash.of(false, false).hash(new Sum("a", 1, TimeUnit.DAYS)))
         .isEqualTo(((3 * 31L + "a".hashCode()) * 31 + 1) * 31 + "DAYS".hashCode());
   }
 
@@ -80,7 +81,7 @@ class ResultHashTest {
     long hash =
         different()
             .flatMap(pair -> Stream.of(pair.get()))
-            .mapToLong(ResultHash::of)
+            .mapToLong(ResultHash.of(false, false)::hash)
             .reduce(ResultHash.VERSION, (sum, each) -> 31 * sum + each);
 
     assertThat(hash).isEqualTo(-3_729_323_682_406_835_931L);
@@ -96,21 +97,22 @@ class ResultHashTest {
     numbers.forEach(it -> map.put(it, "v" + it));
     reversed.forEach(it -> mapReversed.put(it, "v" + it));
 
-    assertThat(ResultHash.of(new LinkedHashSet<>(reversed)))
-        .isEqualTo(ResultHash.of(new LinkedHashSet<>(numbers)));
-    assertThat(ResultHash.of(mapReversed)).isEqualTo(ResultHash.of(map));
+    assertThat(ResultHash.of(false, false).hash(new LinkedHashSet<>(reversed)))
+        .isEqualTo(ResultHash.of(false, false).hash(new LinkedHashSet<>(numbers)));
+    assertThat(ResultHash.of(false, false).hash(mapReversed))
+        .isEqualTo(ResultHash.of(false, false).hash(map));
   }
 
   /** An identity hash code, or the order of a hash table, differs between healthy replicas. */
   @Test
   void ignoresWhatHasNoStableHash() {
-    assertThat(ResultHash.of(new Handle())).isZero();
-    assertThat(ResultHash.of(new ArrayDeque<>(List.of(1)))).isZero();
-    assertThat(ResultHash.of(new Broken(1))).isZero();
-    assertThat(ResultHash.of(new Sum("a", 1, new Handle())))
-        .isEqualTo(ResultHash.of(new Sum("a", 1, new Handle())));
-    assertThat(ResultHash.of(List.of(new Handle())))
-        .isEqualTo(ResultHash.of(List.of(new Handle())));
+    assertThat(ResultHash.of(false, false).hash(new Handle())).isZero();
+    assertThat(ResultHash.of(false, false).hash(new ArrayDeque<>(List.of(1)))).isZero();
+    assertThat(ResultHash.of(false, false).hash(new Broken(1))).isZero();
+    assertThat(ResultHash.of(false, false).hash(new Sum("a", 1, new Handle())))
+        .isEqualTo(ResultHash.of(false, false).hash(new Sum("a", 1, new Handle())));
+    assertThat(ResultHash.of(false, false).hash(List.of(new Handle())))
+        .isEqualTo(ResultHash.of(false, false).hash(List.of(new Handle())));
   }
 
   @Test
@@ -118,6 +120,7 @@ class ResultHashTest {
     Object[] endless = new Object[100];
     Arrays.fill(endless, endless);
 
-    assertThat(ResultHash.of(endless)).isEqualTo(ResultHash.of(endless));
+    assertThat(ResultHash.of(false, false).hash(endless))
+        .isEqualTo(ResultHash.of(false, false).hash(endless));
   }
 }

@@ -10,10 +10,13 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.apply.ReplayCheck;
 import io.github.multipaxos.system.formats.Format;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 
 /** The hash with parts, which replicas compare from level 7 on. */
@@ -26,9 +29,13 @@ public final class HashFormats {
   private record Line(
       String item, int count, boolean isPaid, Optional<Size> size, List<Line> parts) {}
 
-  private static final class Lines implements StateMachine<String, Line> {
+  private static final class Lines extends Idle<Line> {}
+
+  private static final class Queues extends Idle<Queue<Line>> {}
+
+  private abstract static class Idle<R> implements StateMachine<String, R> {
     @Override
-    public Line apply(String command, Moment at) {
+    public R apply(String command, Moment at) {
       throw new UnsupportedOperationException();
     }
 
@@ -55,8 +62,16 @@ public final class HashFormats {
     StateHash agreed = new StateHash(70, 1L << 62, -44);
     return List.of(
         new Format("state-parts", ResultHash.SPARSE_VERSION)
-            .computed("empty-record", () -> Codec.longs().encode(ResultHash.sparse(empty)))
-            .computed("state", () -> hashAfter(full)),
+            .computed(
+                "empty-record", () -> Codec.longs().encode(ResultHash.of(true, false).hash(empty)))
+            .computed("state", () -> hashAfter(new Lines(), full, 7, Sampler.PRESENT)),
+        new Format("state-order", 9)
+            .computed("state", () -> hashAfter(new Lines(), full, 9, Sampler.PRESENT))
+            .computed("sample", () -> hashAfter(new Lines(), full, 9, 64)),
+        new Format("queue-results", Format.number(StateHashes.class, "QUEUES_VERSION"))
+            .computed(
+                "state",
+                () -> hashAfter(new Queues(), new ArrayDeque<>(List.of(full)), 7, Sampler.PRESENT)),
         new Format("agreed-hash", Format.number(ReplayCheck.class, "FORMAT"))
             .example(
                 "hash",
@@ -64,11 +79,12 @@ public final class HashFormats {
                 it -> assertThat(ReplayCheck.decode(it)).contains(agreed)));
   }
 
-  private static byte[] hashAfter(Line result) {
-    StateHashes hashes = new StateHashes(new Lines(), Set.of("Order"));
-    hashes.use(new Versions(7, 1));
+  private static byte[] hashAfter(
+      StateMachine<?, ?> machine, Object result, int level, long sampleSlot) {
+    StateHashes hashes = new StateHashes(machine, Set.of("Order"));
+    hashes.use(new Versions(level, 1));
     hashes.results().add(result);
-    StateHash hash = hashes.of(70, -44, 55, 66);
+    StateHash hash = hashes.of(70, -44, 55, new Sampler.Digest(sampleSlot, 66, 77));
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(hash.basis()).putLong(hash.hash()).array();
   }
 }

@@ -84,7 +84,7 @@ public final class NodeFormats {
   /** Returns the hashes that replicas compute for these results. */
   public static byte[] hashesOf(List<?> results) {
     ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * results.size());
-    results.forEach(result -> hashes.putLong(ResultHash.of(result)));
+    results.forEach(result -> hashes.putLong(ResultHash.of(false, false).hash(result)));
     return hashes.array();
   }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborSnapshots;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.model.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -66,6 +69,7 @@ final class CodecFormats {
     byte[] bytes = Values.pattern(30);
     return List.of(
         cbor(bytes),
+        states(),
         new Format("codec")
             .mayGrow()
             .values(Codec.longs(), Values.INCARNATION)
@@ -74,6 +78,28 @@ final class CodecFormats {
                 "bytes",
                 () -> Codec.bytes().encode(bytes),
                 it -> assertThat(Codec.bytes().decode(ByteBuffer.wrap(it))).isEqualTo(bytes)));
+  }
+
+  /** What level 9 has added to the states and the names. */
+  private static Format states() {
+    CborSnapshots<String> texts = CborSnapshots.of(String.class);
+    String half = "grüße 🙂".substring(0, 7);
+    Set<String> names = CborCodec.of(Stored.class).names();
+    return new Format("cbor-state", 9)
+        .example(
+            "half-pair",
+            () -> {
+              ByteArrayOutputStream out = new ByteArrayOutputStream();
+              texts.capture(half).writeTo(out);
+              return out.toByteArray();
+            },
+            it -> assertThat(texts.restore(new ByteArrayInputStream(it))).isEqualTo(half))
+        .computed(
+            "meanings",
+            () ->
+                Codec.strings()
+                    .encode(
+                        names.stream().filter(it -> it.startsWith("meaning")).toList().toString()));
   }
 
   private static Format cbor(byte[] bytes) {

@@ -1,0 +1,74 @@
+package io.github.multipaxos.codec;
+
+import java.util.Optional;
+
+/**
+ * A copy of a state that {@link CborState#sample} has taken. The state may change meanwhile. Each
+ * method takes time in proportion to its size, and may be called by any thread.
+ *
+ * @since 0.1.0
+ */
+public final class StateSample {
+
+  private final CborSnapshots<?> type;
+  private final Object captured;
+  private final boolean isSharing;
+
+  /**
+   * Creates a sample.
+   *
+   * @param isSharing whether the capture has kept immutable values as they are
+   */
+  StateSample(CborSnapshots<?> type, Object captured, boolean isSharing) {
+    this.type = type;
+    this.captured = captured;
+    this.isSharing = isSharing;
+  }
+
+  /**
+   * Returns the {@link CborState#digest} of the state.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   */
+  public long digest() {
+    return type.hash(captured, ValuePath.Order.ALWAYS_CANONICAL, isSharing);
+  }
+
+  /**
+   * Returns a hash that also depends on the order of every map and set.
+   *
+   * @throws IllegalArgumentException if the state cannot be stored
+   */
+  public long orderDigest() {
+    return type.hash(captured, ValuePath.Order.PRESENT, isSharing);
+  }
+
+  /**
+   * Decodes the encoded state as a restore would, and compares the result with the state. It needs
+   * heap for another copy of the collections, but not of immutable values.
+   *
+   * @param hasAnyText whether a text may have half of a surrogate pair; see {@link
+   *     io.github.multipaxos.model.Versions#hasAnyText}
+   * @return the component, such as {@code Team.members}, that has another order afterwards
+   * @throws IllegalArgumentException if the state cannot be stored or restored, or if the restored
+   *     one has another content
+   */
+  public Optional<String> readBack(boolean hasAnyText) {
+    ValuePath path = type.statePath("save and read back").sharing(isSharing);
+    path.withAnyText(hasAnyText).inOrder(ValuePath.Order.PRESENT);
+    Object restored = type.stored().readBack(captured, path);
+    String changed = path.firstChange();
+    if (changed == null) {
+      return Optional.empty();
+    }
+    StateSample other = type.sample(restored);
+    if (other.digest() != digest()) {
+      throw path.error(
+          "a restore would change "
+              + changed
+              + ", because a constructor or a converter alters the stored value; let it keep"
+              + " every value that apply() can produce");
+    }
+    return other.orderDigest() == orderDigest() ? Optional.empty() : Optional.of(changed);
+  }
+}

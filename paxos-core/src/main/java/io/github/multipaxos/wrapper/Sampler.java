@@ -1,0 +1,67 @@
+package io.github.multipaxos.wrapper;
+
+import io.github.multipaxos.StateMachine;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/**
+ * Gives the node the digest of a state that may be too large to hash at once (rule L10). Called by
+ * the thread that applies commands, between two slots.
+ */
+public interface Sampler {
+
+  /** The slot of a digest that is no sample, but covers the present state. */
+  long PRESENT = -1;
+
+  /** A state machine that has a sampler. */
+  interface Owner {
+    Sampler sampler();
+  }
+
+  /** Returns the sampler of the state machine inside a wrapper, if it has one. */
+  static Optional<Sampler> inside(StateMachine<?, ?> machine) {
+    return Wrapper.of(machine).map(it -> it.wrapped() instanceof Owner its ? its.sampler() : null);
+  }
+
+  /**
+   * What the node says when it is about to hash its state.
+   *
+   * @param mayTakeTime false on the thread that sends heartbeats
+   * @param isWanted whether the state may rest at this slot, so that no later request follows
+   * @param hasAnyText whether a snapshot may have half of a surrogate pair
+   * @param isAwaited tells whether the replay of the log is checked against the sample of a slot
+   */
+  record Request(
+      boolean mayTakeTime, boolean isWanted, boolean hasAnyText, LongPredicate isAwaited) {}
+
+  /**
+   * The hashes of a state. Either is {@link StateMachine#NO_DIGEST} if there is none.
+   *
+   * @param slot the slot after which the sample was taken, or {@link #PRESENT}
+   * @param content does not depend on the order of maps and sets
+   * @param order depends on it too
+   */
+  record Digest(long slot, long content, long order) {}
+
+  /**
+   * Takes the sample that is due, or waits for the hash of the last one.
+   *
+   * @return false if that would take time that it does not have. It has then done nothing
+   */
+  boolean prepare(Request request);
+
+  /** Returns the digest after {@link #prepare}. Takes little time. */
+  Digest digest();
+
+  /** Returns whether equal states are known to have the same digest in every process. */
+  boolean isPortable();
+
+  /**
+   * Returns the part of the state that a restore would change unnoticed, for the snapshot that is
+   * being taken; an empty text if there is none.
+   */
+  String onSnapshot();
+
+  /** Receives what {@link #onSnapshot} has returned for the snapshot that was restored. */
+  void onRestored(String hazard);
+}

@@ -1,0 +1,32 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.UnknownOutcomeReason;
+
+/**
+ * Takes the place of a result that cannot be copied. It is no record, so that the hash of the
+ * results, which replicas compare, leaves it out.
+ */
+final class UncopiedResult {
+
+  private final RuntimeException cause;
+
+  UncopiedResult(RuntimeException cause) {
+    this.cause = cause;
+  }
+
+  RuntimeException cause() {
+    return cause;
+  }
+
+  /** Returns what the caller gets, as a client does if a result cannot be encoded. */
+  OutcomeUnknownException failure() {
+    return new OutcomeUnknownException(
+            UnknownOutcomeReason.RESULT_LOST,
+            "the command was applied, but its result cannot be copied; correct the result ("
+                + cause
+                + ")")
+        .withCode(ErrorCodes.CODEC_FAILED);
+  }
+}

@@ -1,0 +1,92 @@
+package io.github.multipaxos.replica;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.testkit.simulation.engine.HeldClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/** Replicas on a held clock. The release that a member runs may change between its starts. */
+final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
+
+  private final HeldClock clock;
+  private IntFunction<RecordMachine<?, ?, ?>> release;
+
+  Replicas(int size, IntFunction<RecordMachine<?, ?, ?>> release) {
+    this(new HeldClock(), release);
+    found(size);
+    elect(1);
+  }
+
+  private Replicas(HeldClock clock, IntFunction<RecordMachine<?, ?, ?>> release) {
+    super("127.0.0.1", clock);
+    this.clock = clock;
+    this.release = release;
+  }
+
+  @Override
+  protected Replica<?, ?, ?> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
+      throws IOException {
+    return Replica.start(release.apply(id), place);
+  }
+
+  @Override
+  protected PaxosNode<?, ?> nodeOf(Replica<?, ?, ?> member) {
+    return member.node();
+  }
+
+  void deploy(IntFunction<RecordMachine<?, ?, ?>> next) {
+    release = next;
+  }
+
+  @SuppressWarnings("unchecked") // each test knows the types of its release
+  <S> Replica<S, Object, Object> replica(int id) {
+    return (Replica<S, Object, Object>) member(id);
+  }
+
+  Object propose(Object command) {
+    return replica(1).propose(command).join();
+  }
+
+  void restartFromSnapshot(int id) {
+    caughtUp(id).snapshot().join();
+    stop(id);
+    start(id);
+    elect(1);
+  }
+
+  /** Lets so much time pass that the replicas compare a state at rest. */
+  void rest() {
+    clock.advance(Duration.ofSeconds(5));
+  }
+
+  void restUntil(Callable<Boolean> condition) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(Duration.ofMillis(10))
+        .until(
+            () -> {
+              clock.advance(Duration.ofMillis(200));
+              return condition.call();
+            });
+  }
+
+  /** Returns the warnings of a member, each as its code and its message. */
+  List<String> warnings(int id) {
+    return node(id).details().warnings().stream()
+        .filter(it -> !it.code().equals(NodeWarning.SILENT_PEER))
+        .map(it -> it.code() + " " + it.message())
+        .toList();
+  }
+
+  List<String> failures() {
+    return runningIds().stream().flatMap(id -> node(id).status().failure().stream()).toList();
+  }
+}
