@@ -14,7 +14,6 @@ public final class StoredResults {
 
   private boolean isRepeated;
   private boolean isUncounted;
-  private int restores;
 
   private StoredResults() {}
 
@@ -30,16 +29,6 @@ public final class StoredResults {
 
   public boolean isRepeated() {
     return isRepeated;
-  }
-
-  /** Notes that {@code OwningSessions} have read theirs from a snapshot. */
-  public void onRestored() {
-    restores++;
-  }
-
-  /** Returns how often that has happened, which shows whether an application wraps them. */
-  public int restores() {
-    return restores;
   }
 
   /** Computes a digest that leaves out how many results were stored. */

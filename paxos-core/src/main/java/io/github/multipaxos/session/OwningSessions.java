@@ -5,7 +5,6 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
-import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -188,7 +187,6 @@ public final class OwningSessions<C, R>
       keys.put(new SessionId(data.readLong(), data.readInt()), data.readLong());
     }
     sessions.restore(in);
-    StoredResults.current().onRestored();
   }
 
   @Override

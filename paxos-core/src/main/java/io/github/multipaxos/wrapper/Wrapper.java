@@ -21,6 +21,12 @@ import java.util.function.LongUnaryOperator;
  */
 public record Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
 
+  /**
+   * Marks a state machine of the library that only adapts the application's machine to another
+   * interface. It adds nothing to commands and snapshots, and hides no wrapper.
+   */
+  public interface Adapter {}
+
   private static final Map<Class<?>, Function<Object, Wrapper>> BY_CLASS =
       new ConcurrentHashMap<>();
 

@@ -14,6 +14,7 @@ import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampler.Owner {
+class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampler.Owner, Wrapper.Adapter {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -78,6 +79,10 @@ public final class ParticipantService {
   /** Adds the queries and the feed of the application to a {@link ParticipantMachine}. */
   private record Served<C, R, E>(ParticipantMachine<C, R> machine, ServiceMachine<C, R, E> inner)
       implements ServiceMachine<ParticipantCommand<C>, ParticipantReply<R>, E> {
+
+    static {
+      Wrapper.register(Served.class, it -> Wrapper.of(it.machine).orElseThrow());
+    }
 
     @Override
     public ParticipantReply<R> query(ParticipantCommand<C> query, Moment at) {

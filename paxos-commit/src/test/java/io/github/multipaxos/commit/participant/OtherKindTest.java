@@ -14,10 +14,8 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionCommand;
-import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
-import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.BufferedInputStream;
@@ -35,6 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -46,6 +45,7 @@ class OtherKindTest {
 
   private static final SessionLimits LIMITS = SessionLimits.defaults();
   private static final Codec<Long> LONGS = Codec.longs();
+  private static final String DIRECTORY = "data directory";
   private static final String OTHER_KIND = "the data is of another kind of state machine";
 
   /** Reads a number from whatever it is given, as does its codec. */
@@ -80,55 +80,97 @@ class OtherKindTest {
     }
   }
 
-  private record Kind(String name, Supplier<PaxosNode.Builder<?, ?>> builder, Object command) {
+  /** A wrapper of the application, which hides the kind of what it wraps. */
+  private record Around<C, R>(StateMachine<C, R> machine) implements OwningStateMachine<C, R> {
+    @Override
+    public R apply(C command, Moment at) {
+      return machine.apply(command, at);
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return machine.snapshot();
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      machine.restore(in);
+    }
+
+    @Override
+    public StateMachine<?, ?> innermost() {
+      return machine.innermost();
+    }
+  }
+
+  private record Kind(
+      String name, Supplier<StateMachine<?, ?>> machine, Codec<?> codec, Object command) {
+
+    /** Returns a kind that has the same data, but records none and states none. */
+    Kind hidden() {
+      return new Kind("", () -> new Around<>(machine.get()), codec, command);
+    }
+
     @Override
     public String toString() {
       return name;
     }
   }
 
-  private static final Kind PLAIN =
-      new Kind("a plain StateMachine", () -> PaxosNode.builder(new Sum<>(), LONGS), -7L);
+  private static final Kind PLAIN = plain(LONGS, -7L);
   private static final Kind TEXT = plain(Codec.strings(), "seven");
   private static final Kind SESSIONS = sessions(LONGS, 7L);
   private static final Kind OWNING = owning(Sum::new, LONGS, LONGS, 7L);
   private static final Kind PARTICIPANT =
       new Kind(
           "a ParticipantMachine",
-          () ->
-              PaxosNode.builder(
-                  new ParticipantMachine<>(new Sum<>(), LONGS), ParticipantCommand.codec(LONGS)),
+          () -> new ParticipantMachine<>(new Sum<>(), LONGS),
+          ParticipantCommand.codec(LONGS),
           ParticipantCommand.of(7L));
+  private static final Kind OWNING_PARTICIPANT = aroundParticipant(it -> it);
 
-  private final DrivenCluster<Object, Object> cluster = new DrivenCluster<>(1);
+  private DrivenCluster<Object, Object> cluster = new DrivenCluster<>(1);
 
   private static <C> Kind plain(Codec<C> codec, C command) {
-    return new Kind(PLAIN.name, () -> PaxosNode.builder(new Sum<>(), codec), command);
+    return new Kind("a plain StateMachine", Sum::new, codec, command);
+  }
+
+  private static Kind plain(Supplier<StateMachine<?, ?>> machine) {
+    return new Kind(PLAIN.name, machine, LONGS, 7L);
+  }
+
+  private static Kind aroundParticipant(
+      UnaryOperator<OwningStateMachine<ParticipantCommand<Long>, ParticipantReply<Long>>> between) {
+    Kind kind =
+        owning(
+            () -> between.apply(new ParticipantMachine<>(new Sum<Long>(), LONGS)),
+            ParticipantCommand.codec(LONGS),
+            ParticipantReply.codec(LONGS),
+            ParticipantCommand.of(7L));
+    return new Kind(
+        kind.name + " around a ParticipantMachine", kind.machine, kind.codec, kind.command);
   }
 
   private static <C> Kind sessions(Codec<C> codec, C command) {
     return new Kind(
         "a SessionMachine",
-        () ->
-            PaxosNode.builder(
-                new SessionMachine<>(new Sum<C>(), LONGS, LIMITS), SessionCommand.codec(codec)),
+        () -> new SessionMachine<>(new Sum<C>(), LONGS, LIMITS),
+        SessionCommand.codec(codec),
         new SessionCommand.Plain<>(command));
   }
 
   private static <C, R> Kind owning(
       Supplier<OwningStateMachine<C, R>> machine, Codec<C> commands, Codec<R> results, C command) {
     return new Kind(
-        "OwningSessions",
-        () ->
-            PaxosNode.builder(
-                new OwningSessions<>(machine.get(), results, LIMITS),
-                SessionRequest.codec(commands)),
+        "OwningSessions (a RecordMachine, a ServiceMachine or Coordination)",
+        () -> new OwningSessions<>(machine.get(), results, LIMITS),
+        SessionRequest.codec(commands),
         SessionRequest.of(0, new SessionCommand.Plain<>(command)));
   }
 
   static List<Arguments> pairs() {
     List<Arguments> pairs = new ArrayList<>();
-    List<Kind> kinds = List.of(PLAIN, SESSIONS, OWNING, PARTICIPANT);
+    List<Kind> kinds = List.of(PLAIN, SESSIONS, OWNING, PARTICIPANT, OWNING_PARTICIPANT);
     for (Kind data : kinds) {
       for (Kind started : kinds) {
         if (!data.equals(started)) {
@@ -138,6 +180,7 @@ class OtherKindTest {
       }
     }
     pairs.add(Arguments.of(OWNING, TEXT, "log"));
+    pairs.add(Arguments.of(SESSIONS, TEXT, "log"));
     return pairs;
   }
 
@@ -146,33 +189,76 @@ class OtherKindTest {
   void refusesTheStartAndLeavesTheDataToTheRightKind(Kind data, Kind started, String place) {
     write(data, place);
     cluster.kill(1);
+    if (place.equals("snapshot")) {
+      restart(data.hidden()); // now only the snapshot has the kind, as after a restore
+    }
 
     Throwable refusal = catchThrowable(() -> start(1, started));
 
-    assertSays(refusal.getMessage(), place, data, started);
+    assertSays(refusal.getMessage(), place.equals("log") ? DIRECTORY : place, data, started);
     start(1, data);
     assertThat(cluster.node(1).propose(data.command).join().toString()).contains("14");
   }
 
   @ParameterizedTest
   @MethodSource("pairs")
-  void stopsANewMemberBeforeItProposes(Kind data, Kind started, String place) {
+  void refusesANewMemberBeforeItProposes(Kind data, Kind started, String place) {
     write(data, place);
     start(3, started);
     var early = cluster.node(3).propose(started.command);
-    cluster.process(3).holdStateMachine(true); // it finds the leader before it has applied anything
 
     var unused = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
-    cluster.advance(Duration.ofSeconds(1));
-    cluster.process(3).holdStateMachine(false);
-    cluster.advance(Duration.ofSeconds(1));
+    cluster.advance(Duration.ofMinutes(1));
 
     assertThat(early).isCompletedExceptionally();
-    assertSays(cluster.node(3).status().failure().orElseThrow(), place, data, started);
+    assertRefuses(3, 1, data, started);
     cluster.kill(3);
     start(3, data);
     cluster.advance(Duration.ofSeconds(2));
     assertThat(cluster.node(3).propose(data.command).join().toString()).contains("14");
+  }
+
+  @Test
+  void ignoresANewMemberWhoseMessagesAWitnessRelays() {
+    write(SESSIONS, "log");
+    cluster.start(2, PaxosNode.witness());
+    cluster.node(1).changeMembers(to -> to.addWitness(2, "memory:2")).join();
+    start(3, PLAIN);
+    var unused = cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3"));
+    var early = cluster.node(3).propose(PLAIN.command);
+
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(early).isCompletedExceptionally();
+    assertRefuses(3, 1, SESSIONS, PLAIN);
+    assertThat(cluster.node(1).propose(SESSIONS.command).join().toString()).contains("14");
+  }
+
+  @Test
+  void foundsAClusterOnlyWhenTheFirstMembersHaveOneKind() {
+    cluster = new DrivenCluster<>(3);
+    start(1, SESSIONS);
+    start(2, SESSIONS);
+    start(3, PLAIN);
+    var early = cluster.node(3).propose(PLAIN.command);
+
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(early).isCompletedExceptionally();
+    assertRefuses(3, 1, SESSIONS, PLAIN);
+    cluster.kill(3);
+    start(3, SESSIONS);
+    assertThat(cluster.node(3).propose(SESSIONS.command).join().toString()).contains("7");
+  }
+
+  @Test
+  void trustsAPeerThatStatesNoKind() {
+    write(SESSIONS.hidden(), "snapshot");
+    start(3, SESSIONS);
+
+    cluster.node(1).changeMembers(to -> to.addLearner(3, "memory:3")).join();
+
+    assertThat(cluster.node(3).propose(SESSIONS.command).join().toString()).contains("14");
   }
 
   @Test
@@ -187,30 +273,60 @@ class OtherKindTest {
     assertThat(early.join()).isEqualTo(3L);
   }
 
-  @Test
-  void knowsAWideRequest() {
-    start(1, OWNING);
-    var exec = new SessionCommand.Exec<>(new SessionId(1, 0), 1, 0, 7L);
-    cluster.node(1).propose(SessionRequest.wide(0, exec)).join();
-    cluster.kill(1);
-
-    assertSays(catchThrowable(() -> start(1, PLAIN)).getMessage(), "log", OWNING, PLAIN);
-  }
-
-  @Test
-  void tellsASessionFromText() {
-    start(1, SESSIONS);
-    Object opened = cluster.node(1).propose(new SessionCommand.Open<>(30_000)).join();
-    SessionId id = ((SessionReply.Opened<?>) opened).session();
-    cluster.node(1).propose(new SessionCommand.Exec<>(id, 1, 0, 7L)).join();
-    cluster.kill(1);
-
-    assertSays(catchThrowable(() -> start(1, TEXT)).getMessage(), "log", SESSIONS, TEXT);
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"log", "snapshot"})
-  void tellsCoordinationThatTheSessionsAreOfAnotherMachine(String place) {
+  void trustsDataWithoutAKindOnce(String place) {
+    write(SESSIONS.hidden(), place);
+    cluster.kill(1);
+
+    restart(SESSIONS);
+
+    assertSays(catchThrowable(() -> start(1, PLAIN)).getMessage(), DIRECTORY, SESSIONS, PLAIN);
+  }
+
+  @Test
+  void recordsNoKindBeforeTheFirstCommand() {
+    restart(PLAIN);
+
+    start(1, SESSIONS);
+
+    assertThat(cluster.node(1).propose(SESSIONS.command).join().toString()).contains("7");
+  }
+
+  @Test
+  void recordsNoKindOfAMachineThatReadsOnlyTheBeginningOfTheLog() {
+    Kind data = plain(Codec.bytes(), new byte[] {1, 0, 5});
+    write(data.hidden(), "log");
+    cluster.node(1).propose(new byte[] {9}).join();
+    cluster.kill(1);
+    start(1, sessions(Codec.bytes(), new byte[0]));
+    cluster.advance(Duration.ofSeconds(2));
+    assertThat(cluster.node(1).status().failure().orElseThrow()).contains("could not decode");
+    cluster.kill(1);
+
+    start(1, data);
+
+    assertThat(cluster.node(1).propose(data.command).join()).isEqualTo(3L);
+  }
+
+  @Test
+  void knowsTheKindUpToAWrapperOfTheApplication() {
+    Kind partlyKnown = aroundParticipant(Around::new);
+    write(OWNING_PARTICIPANT, "log");
+    cluster.kill(1);
+
+    restart(partlyKnown);
+
+    assertThat(catchThrowable(() -> start(1, PLAIN)))
+        .hasMessageContaining(OWNING.name + " around a wrapper of the application, but");
+    start(1, OWNING_PARTICIPANT);
+    assertThat(cluster.node(1).propose(partlyKnown.command).join().toString()).contains("14");
+  }
+
+  /** Both are of one kind, so only the state machine and its codec can tell. */
+  @ParameterizedTest
+  @ValueSource(strings = {"log", "snapshot"})
+  void stopsCoordinationOnTheSessionsOfAnotherMachine(String place) {
     write(OWNING, place);
     cluster.advance(Duration.ofSeconds(2));
     cluster.kill(1);
@@ -220,9 +336,29 @@ class OtherKindTest {
     Throwable refusal = catchThrowable(() -> start(1, locks));
     cluster.advance(Duration.ofSeconds(1));
 
-    assertThat(refusal != null ? refusal.getMessage() : cluster.node(1).status().failure().get())
-        .contains("another kind of state machine", "Coordination")
-        .doesNotContain("skip", "format");
+    String message =
+        refusal != null ? refusal.getMessage() : cluster.node(1).status().failure().get();
+    if (place.equals("log")) {
+      assertThat(message).contains("could not decode", "go back to", "refused unless you accept");
+    } else {
+      assertThat(message)
+          .contains("another kind of state machine", "Coordination")
+          .doesNotContain("skip", "format");
+    }
+  }
+
+  @Test
+  void keepsAPlainMachineThatDropsTheLastFieldOfASnapshotLikeThatOfSessions() {
+    write(plain(() -> new Ids(true)), "log");
+    for (long id = 1; id < 8; id++) {
+      cluster.node(1).propose(id).join();
+    }
+    cluster.node(1).snapshot().join();
+    cluster.kill(1);
+
+    start(1, plain(() -> new Ids(false)));
+
+    assertThat(cluster.node(1).propose(9L).join()).isEqualTo(9L);
   }
 
   @ParameterizedTest
@@ -258,7 +394,7 @@ class OtherKindTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void keepsAPlainMachineThatConvertsTheSnapshotOfSessions(boolean areOwning) {
+  void letsAWrapperConvertTheSnapshotOfSessionsForAPlainMachine(boolean areOwning) {
     write(areOwning ? OWNING : SESSIONS, "snapshot");
     cluster.kill(1);
     Sum<Long> sum = new Sum<>();
@@ -284,7 +420,11 @@ class OtherKindTest {
           }
         };
 
-    start(1, new Kind("", () -> PaxosNode.builder(converting, LONGS), 7L));
+    start(1, plain(() -> converting).hidden());
+    cluster.node(1).propose(0L).join();
+    cluster.node(1).snapshot().join();
+    cluster.kill(1);
+    start(1, PLAIN);
 
     assertThat(cluster.node(1).propose(7L).join()).isEqualTo(14L);
   }
@@ -292,17 +432,17 @@ class OtherKindTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
   void refusesAPlainMachineThatReadsLessThanTheMarkOfAWrapper(int stateBytes) {
-    Kind small = new Kind(PLAIN.name, () -> PaxosNode.builder(new Flags(stateBytes), LONGS), 7L);
+    Kind small = plain(() -> new Flags(stateBytes));
     write(OWNING, "snapshot");
     cluster.kill(1);
 
-    assertSays(catchThrowable(() -> start(1, small)).getMessage(), "snapshot", OWNING, small);
+    assertSays(catchThrowable(() -> start(1, small)).getMessage(), DIRECTORY, OWNING, small);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3})
   void keepsAPlainMachineWithASmallSnapshotOfItsOwn(int stateBytes) {
-    Kind small = new Kind(PLAIN.name, () -> PaxosNode.builder(new Flags(stateBytes), LONGS), 7L);
+    Kind small = plain(() -> new Flags(stateBytes));
     write(small, "snapshot");
     cluster.kill(1);
 
@@ -314,7 +454,7 @@ class OtherKindTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 300})
   void refusesAPlainMachineThatTakesAnyBytes(int sessions) {
-    Kind text = new Kind(PLAIN.name, () -> PaxosNode.builder(new Text(""), LONGS), 7L);
+    Kind text = plain(() -> new Text(""));
     start(1, OWNING);
     for (int i = 0; i < sessions; i++) {
       cluster.node(1).propose(SessionRequest.of(i, new SessionCommand.Open<>(60_000))).join();
@@ -323,26 +463,26 @@ class OtherKindTest {
     write(OWNING, "snapshot");
     cluster.kill(1);
 
-    assertSays(catchThrowable(() -> start(1, text)).getMessage(), "snapshot", OWNING, text);
+    assertSays(catchThrowable(() -> start(1, text)).getMessage(), DIRECTORY, OWNING, text);
   }
 
   @Test
   void keepsAPlainMachineWhoseStateBeginsWithTheMarkOfAWrapper() {
     String state = "OWN1 is the name that a user has given to the first entry";
-    write(new Kind("", () -> PaxosNode.builder(new Text(state), LONGS), 7L), "snapshot");
+    write(plain(() -> new Text(state)), "snapshot");
     cluster.kill(1);
 
-    start(1, new Kind("", () -> PaxosNode.builder(new Text(""), LONGS), 7L));
+    start(1, plain(() -> new Text("")));
 
     assertThat(cluster.node(1).propose(0L).join()).isEqualTo((long) state.length());
   }
 
   @Test
   void keepsAWrapperOfTheApplicationThatRestoresItsSessionsLater() {
-    write(new Kind("", () -> PaxosNode.builder(new Lazy(), LONGS), 7L), "snapshot");
+    write(plain(() -> new Lazy()), "snapshot");
     cluster.kill(1);
 
-    start(1, new Kind("", () -> PaxosNode.builder(new Lazy(), LONGS), 7L));
+    start(1, plain(() -> new Lazy()));
 
     assertThat(cluster.node(1).propose(7L).join()).isEqualTo(14L);
   }
@@ -371,6 +511,49 @@ class OtherKindTest {
     @Override
     public void restore(InputStream in) throws IOException {
       kept = in.readAllBytes();
+    }
+  }
+
+  /** Its snapshot has the format 1, a time, a count, the ids and, in one release, a note. */
+  private static final class Ids implements StateMachine<Long, Long> {
+    private final boolean hasNote;
+    private final List<Long> ids = new ArrayList<>();
+
+    Ids(boolean hasNote) {
+      this.hasNote = hasNote;
+    }
+
+    @Override
+    public Long apply(Long id, Moment at) {
+      ids.add(id);
+      return (long) ids.size();
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      List<Long> copy = List.copyOf(ids);
+      return stream -> {
+        DataOutputStream out = new DataOutputStream(stream);
+        out.writeInt(1);
+        out.writeLong(1_700_000_000_000L);
+        out.writeLong(copy.size());
+        for (long id : copy) {
+          out.writeLong(id);
+        }
+        if (hasNote) {
+          out.writeUTF("a note");
+        }
+      };
+    }
+
+    @Override
+    public void restore(InputStream stream) throws IOException {
+      DataInputStream in = new DataInputStream(stream);
+      in.skipNBytes(Integer.BYTES + Long.BYTES);
+      ids.clear();
+      for (long left = in.readLong(); left > 0; left--) {
+        ids.add(in.readLong());
+      }
     }
   }
 
@@ -428,13 +611,34 @@ class OtherKindTest {
 
   @SuppressWarnings("unchecked") // each kind is given only its own commands
   private void start(int id, Kind kind) {
-    cluster.start(id, (PaxosNode.Builder<Object, Object>) kind.builder.get());
+    cluster.start(
+        id,
+        PaxosNode.builder(
+            (StateMachine<Object, Object>) kind.machine.get(), (Codec<Object>) kind.codec));
+  }
+
+  /** Runs node 1 until it has replayed its log, and kills it. */
+  private void restart(Kind kind) {
+    start(1, kind);
+    cluster.node(1).whenReady().join();
+    cluster.advance(Duration.ofSeconds(1));
+    cluster.kill(1);
+  }
+
+  private void assertRefuses(int odd, int healthy, Kind data, Kind started) {
+    assertThat(cluster.node(healthy).status().failure()).isEmpty();
+    assertThat(cluster.node(odd).status().toString())
+        .contains("runs another kind of state machine", "with " + data, "with " + started);
   }
 
   private static void assertSays(String message, String place, Kind data, Kind started) {
     assertThat(message)
         .contains(
-            OTHER_KIND, "was written by " + data, "started with " + started, "Nothing is lost")
+            OTHER_KIND,
+            "was written by " + data,
+            "started with " + started,
+            "Nothing is lost",
+            "innermost()")
         .doesNotContain("skip", "format");
     assertThat(message).contains("the " + place + " was written");
   }

@@ -576,7 +576,6 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       skip(slot, decree);
       afterSlot(slot);
     } else {
-      state.bad().checkKind(slot, decree);
       observers.beforeSlot();
       state.apply(slot, decree, this, turn);
       afterCommands();
@@ -597,6 +596,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     boolean isEarly = earlyHashes < EARLY_HASHES && slot >= chosenThrough;
     earlyHashes += isEarly ? 1 : 0;
     hash(isEarly || slot == replayCheck.slot());
+    state.kind().onReached(slot);
     schedule.onApplied(slot, slotBytes);
     if (state.skips().lastSlot() == slot) {
       snapshotStart.onSkip();

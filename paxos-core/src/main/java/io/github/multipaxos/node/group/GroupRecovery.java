@@ -11,6 +11,7 @@ import io.github.multipaxos.node.state.BadCommands;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.spi.LocalFacts;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -35,7 +36,6 @@ final class GroupRecovery {
     try {
       state = firstState(settings, host, recovered);
       snapshots.restoreAtStart(state, recovered);
-      state.bad().checkKindAtStart(host.found().commands().take(), recovered.firstRetained());
     } catch (StateMachineFailure e) {
       snapshots.onStateMachineFailure();
       throw new IOException(e.getMessage(), e);
@@ -55,6 +55,7 @@ final class GroupRecovery {
           recovered.firstRetained() - 1);
     }
     host.links().founding().begin(recovered, host.ticks());
+    state.kind().onReached(state.slot());
     return state;
   }
 
@@ -71,12 +72,12 @@ final class GroupRecovery {
         files == null || settings.isWitness()
             ? null
             : AttachedStore.open(files, settings.machine(), host.identity(), host.userCode());
-    AppliedMark mark =
-        new AppliedMark(
-            settings.isWitness() ? null : host.log().facts().orElse(null),
-            host.identity().boot(),
-            Math.max(host.found().position().get().slot(), recovered.chosenThrough()));
+    LocalFacts facts = settings.isWitness() ? null : host.log().facts().orElse(null);
+    long lastSlot = Math.max(host.found().position().get().slot(), recovered.chosenThrough());
+    AppliedMark mark = new AppliedMark(facts, host.identity().boot(), lastSlot);
     BadCommands<C> bad = new BadCommands<>(settings, mark, host.failStop().isHosted());
-    return new ReplicatedState<>(settings, host.userCode(), first, store, bad);
+    var state = new ReplicatedState<>(settings, host.userCode(), first, store, bad);
+    state.kind().open(facts, lastSlot);
+    return state;
   }
 }

@@ -85,7 +85,7 @@ final class NameAgreement {
     this.inbox = inbox;
     this.repeatTicks = host.ticks().of(settings.config().electionTimeout());
     this.isSettled = own.isEmpty();
-    if (!isSettled || state.bad().isKindInDoubt()) {
+    if (!isSettled) {
       screen.hold();
     }
   }
@@ -120,10 +120,6 @@ final class NameAgreement {
 
   @SuppressWarnings("ReferenceEquality") // both are immutable, and replaced when they change
   void afterStep(ProtocolCore core, long tick) {
-    if (isSettled && state.bad().isKindInDoubt()) { // a node with names waits for the log anyway
-      screen.expire(tick);
-      return;
-    }
     MemberNames names = state.names();
     ClusterConfiguration members = core.configuration();
     boolean isChanged = names != seen || members != seenMembers;

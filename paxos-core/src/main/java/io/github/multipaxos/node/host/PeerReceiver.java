@@ -48,8 +48,8 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public boolean receive(NodeId from, Message message) {
-    if (directories.isContradicted(from)) {
-      return true; // rule N10
+    if (directories.isContradicted(from) || directories.isOfOtherKind(from)) {
+      return true; // rules N10 and N15
     }
     return group.receive(from, message);
   }

@@ -113,9 +113,12 @@ public final class Greetings {
     out.writeInt(claims.supported().level());
     out.writeInt(claims.supported().commands());
     writeText(claims.address(), out);
+    if (!claims.kind().isEmpty()) {
+      writeText(claims.kind(), out);
+    }
   }
 
-  private static Claims readClaims(DataInput in) throws IOException {
+  private static Claims readClaims(DataInputStream in) throws IOException {
     return new Claims(
         readText(in),
         in.readInt(),
@@ -128,7 +131,8 @@ public final class Greetings {
         readDirectories(in),
         in.readLong(),
         new Versions(in.readInt(), in.readInt()),
-        readText(in));
+        readText(in),
+        in.available() == 0 ? "" : readText(in));
   }
 
   private static void writeReached(Reached reached, DataOutput out) throws IOException {

@@ -5,6 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Reached;
 import io.github.multipaxos.node.identity.Statement.Refused;
+import io.github.multipaxos.node.state.MachineKind;
 import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
@@ -33,6 +34,7 @@ public final class HandshakeRules {
   private final PeerMemory peers;
   private final KnownPeers known;
   private final ClusterCheck cluster;
+  private final MachineKind kind;
 
   /** The ids that peers have got since their handshakes, until this node has the same. */
   private final Map<NodeId, Long> laterIds = new ConcurrentSkipListMap<>();
@@ -45,6 +47,7 @@ public final class HandshakeRules {
     this.peers = Objects.requireNonNull(peers, "peers");
     this.known = new KnownPeers(self.node(), peers);
     this.cluster = new ClusterCheck(self.node(), node, known);
+    this.kind = peers instanceof NamedDirectories own ? own.kind() : MachineKind.UNKNOWN;
   }
 
   /**
@@ -69,7 +72,8 @@ public final class HandshakeRules {
         node.directories(),
         node.clusterId(),
         node.supported(),
-        address);
+        address,
+        kind.words());
   }
 
   /**
@@ -101,7 +105,22 @@ public final class HandshakeRules {
         .check(claims)
         .or(() -> checkVersions(claims))
         .or(() -> known.check(identityOf(claims)))
-        .or(() -> checkProcess(identityOf(claims), connection));
+        .or(() -> checkProcess(identityOf(claims), connection))
+        .or(() -> checkKind(claims));
+  }
+
+  /**
+   * Refuses a peer whose commands would stop this node (rule N15). The refusal is not permanent,
+   * because neither node knows which of them is set up wrongly. This is the last check, so that a
+   * stranger with the id of a member cannot have the messages of that member ignored.
+   */
+  private Optional<Refused> checkKind(Claims claims) {
+    MachineKind theirs = new MachineKind(claims.kind());
+    boolean isOther = kind.conflictsWith(theirs);
+    if (peers instanceof NamedDirectories own) {
+      own.onKind(NodeId.of(claims.from()), isOther);
+    }
+    return isOther ? refuse(RefusalReason.OTHER_KIND, otherKind(claims, theirs)) : Optional.empty();
   }
 
   /**
@@ -246,6 +265,20 @@ public final class HandshakeRules {
         + claims.cluster()
         + "'; check the cluster names, and that no address is in the member lists of both. If one"
         + " cluster continues the other after the loss of its quorum, leave the old members stopped";
+  }
+
+  private String otherKind(Claims claims, MachineKind theirs) {
+    return "node "
+        + claims.from()
+        + " runs another kind of state machine: it was started with "
+        + theirs.describe()
+        + ", but node "
+        + self.node()
+        + " with "
+        + kind.describe()
+        + "; start all members with the state machine and the codec of the cluster. A class that"
+        + " wraps or converts the other kind on purpose must return the wrapped state machine from"
+        + " innermost() (docs/use/plain.md)";
   }
 
   private String ownId() {

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.state.MachineKind;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.Map;
 import java.util.Optional;
@@ -20,18 +21,22 @@ import java.util.function.Predicate;
  * N10). Every transport, and the relays, compare a peer with the {@link PeerMemory} that they are
  * given. With this one they refuse a voter with another directory than the named one, even at the
  * first meeting, and accept the named one, even if another was noted before. The handshake also
- * leaves here what each peer supports. Thread-safe.
+ * finds here the kind of this node, and leaves what each peer supports and whether its kind
+ * differs. Thread-safe.
  */
 public final class NamedDirectories implements PeerMemory {
 
   private final PeerMemory notes;
+  private final MachineKind kind;
+  private final Set<NodeId> ofOtherKind = ConcurrentHashMap.newKeySet();
   private final Map<NodeId, Versions> greetings = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
   private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
   private volatile Set<NodeId> contradicted = Set.of();
 
-  public NamedDirectories(PeerMemory notes) {
+  public NamedDirectories(PeerMemory notes, MachineKind kind) {
     this.notes = notes;
+    this.kind = kind;
   }
 
   /** Returns the incarnation with which a member votes; 0 if the configuration names none. */
@@ -52,6 +57,26 @@ public final class NamedDirectories implements PeerMemory {
    */
   public boolean isContradicted(NodeId peer) {
     return contradicted.contains(peer);
+  }
+
+  MachineKind kind() {
+    return kind;
+  }
+
+  void onKind(NodeId peer, boolean isOther) {
+    if (isOther) {
+      ofOtherKind.add(peer);
+    } else {
+      ofOtherKind.remove(peer);
+    }
+  }
+
+  /**
+   * Returns whether the latest greeting of a peer stated another kind of state machine. Such a peer
+   * has no connection to this node, but a witness accepts it and may relay its messages.
+   */
+  public boolean isOfOtherKind(NodeId peer) {
+    return ofOtherKind.contains(peer);
   }
 
   void onGreeted(NodeId peer, Versions supported) {

@@ -54,7 +54,9 @@ public enum RefusalReason {
   /** One of the nodes uses TLS, and the other does not. */
   ENCRYPTION_DIFFERS,
   /** The refused node does not support the cluster's active feature level or command version. */
-  TOO_OLD;
+  TOO_OLD,
+  /** The two nodes run different kinds of state machine (rule N15). */
+  OTHER_KIND;
 
   /** Returns the reason with that name, or {@link #UNSPECIFIED} if there is none. */
   public static RefusalReason named(String name) {

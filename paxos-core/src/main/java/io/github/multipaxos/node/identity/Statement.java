@@ -22,6 +22,7 @@ public sealed interface Statement {
    * @param directories the directories that the sender knows of the voters
    * @param clusterId the id of the sender's cluster; 0 if it knows none
    * @param address where the sender listens; empty if it is not known
+   * @param kind the words of the sender's kind of state machine; empty if it states none
    */
   record Claims(
       String cluster,
@@ -35,7 +36,8 @@ public sealed interface Statement {
       VoterDirectories directories,
       long clusterId,
       Versions supported,
-      String address)
+      String address,
+      String kind)
       implements Statement {}
 
   /**

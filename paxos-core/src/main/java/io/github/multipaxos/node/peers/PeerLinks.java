@@ -9,6 +9,7 @@ import io.github.multipaxos.node.identity.FoundingGuard;
 import io.github.multipaxos.node.identity.KnownCluster;
 import io.github.multipaxos.node.identity.NamedDirectories;
 import io.github.multipaxos.node.identity.VotingAdmission;
+import io.github.multipaxos.node.state.MachineKind;
 import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public record PeerLinks(
     DurableLog log = settings.log();
     VotingAdmission admission =
         new VotingAdmission(identity, log.firstEpoch().voters(), log.peers());
-    NamedDirectories directories = new NamedDirectories(log.peers());
+    NamedDirectories directories = new NamedDirectories(log.peers(), MachineKind.of(settings));
     boolean joinsWithoutState =
         log.firstEpoch().voters().isEmpty() && hasOnlyNoops && log.snapshots().list().isEmpty();
     KnownCluster cluster =

@@ -50,7 +50,6 @@ public final class BadCommands<C> {
   private final SkipSetting setting;
   private final AppliedMark mark;
   private final boolean isTrial;
-  private final KindOfLog<C> kind;
   private final HangWatch<C> hangs = new HangWatch<>(this);
   private final List<Failure> failures = new CopyOnWriteArrayList<>();
   private volatile SlotCursor<C> cursor = new SlotCursor<>(0, 0);
@@ -77,7 +76,6 @@ public final class BadCommands<C> {
     this.setting = setting;
     this.mark = mark;
     this.isTrial = isTrial;
-    this.kind = new KindOfLog<>(settings);
   }
 
   /** Returns how far the log is known to be applied. Called by any thread. */
@@ -98,32 +96,6 @@ public final class BadCommands<C> {
   /** Returns whether the setting names a command that stays. Called by any thread. */
   public boolean hasRefused() {
     return setting.hasRefused();
-  }
-
-  /** Checks the first commands of the log before the node starts, and can add one of its own. */
-  public void checkKindAtStart(List<ByteBuffer> commands, long firstRetained)
-      throws StateMachineFailure {
-    if (kind.isOpen() && firstRetained <= 1 && setting.nextSlot() == 0) {
-      KindOfLog<C> ahead = new KindOfLog<>(settings);
-      for (ByteBuffer command : commands) {
-        ahead.check(command);
-      }
-    }
-  }
-
-  /** Checks that the next decree is not of another kind of state machine. */
-  public void checkKind(long slot, Decree decree) throws StateMachineFailure {
-    if (kind.isOpen() && slot != setting.nextSlot()) {
-      kind.check(decree);
-    }
-  }
-
-  /**
-   * Returns whether this is a new member that has yet to see the cluster's data. A command of
-   * another kind would stop all members, so it must propose none. Called by any thread.
-   */
-  public boolean isKindInDoubt() {
-    return kind.isInDoubt();
   }
 
   /** Reports a command that does not end. Called by the watchdog, about ten times a second. */
@@ -148,16 +120,8 @@ public final class BadCommands<C> {
     return skips;
   }
 
-  /** The commands that a store on disk has are not decoded again, so they may have any format. */
-  void onStoreHolds(long throughSlot) {
-    if (throughSlot > 0) {
-      kind.close();
-    }
-  }
-
   void onRestored(long slot, Skips restored) {
     skips = restored;
-    kind.close();
     setting.onReached(slot, restored);
   }
 
@@ -177,7 +141,6 @@ public final class BadCommands<C> {
 
   void onMembers(ClusterConfiguration configuration) {
     hasPeers = configuration.members().size() != 1;
-    kind.onMembers(configuration);
   }
 
   /**
@@ -290,12 +253,6 @@ public final class BadCommands<C> {
     if (thrown instanceof Coded coded && coded.code().equals(NOT_SKIPPABLE)) {
       return new StateMachineFailure(
           summary + ". No setting helps, because the command is not the cause; " + repair, thrown);
-    }
-    Past past = mark.pastOf(command.place());
-    Optional<StateMachineFailure> otherKind =
-        kind.explain(command, past == Past.APPLIED || past == Past.PASSED_BY_PEER, thrown);
-    if (otherKind.isPresent()) {
-      return otherKind.get();
     }
     Suspect suspect = isShortage(thrown) ? Suspect.SHORTAGE : suspectOf(command, cursor.polls());
     String description = describe(command.bytes().remaining(), () -> codec.decode(command.bytes()));

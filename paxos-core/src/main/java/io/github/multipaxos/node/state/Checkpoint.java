@@ -43,9 +43,28 @@ public record Checkpoint(
    *
    * @param names its {@link StateNames}; empty if they are unknown
    * @param digest the digest of the state machine, if there are names
+   * @param kind the kind of the state machine; stored from level 9 on
+   * @param hazard a warning about the state, which is cut to 2,000 characters; empty if there is
+   *     none. Stored from level 9 on
    */
-  public record Written(Set<String> names, long digest) {
+  public record Written(Set<String> names, long digest, MachineKind kind, String hazard) {
     static final Written UNKNOWN = new Written(Set.of(), StateMachine.NO_DIGEST);
+
+    private static final int MAX_HAZARD_CHARS = 2_000;
+
+    /** Cuts the hazard. */
+    public Written {
+      hazard = hazard.substring(0, Math.min(hazard.length(), MAX_HAZARD_CHARS));
+    }
+
+    /** Describes a state of an unknown kind, without a hazard. */
+    public Written(Set<String> names, long digest) {
+      this(names, digest, MachineKind.UNKNOWN, "");
+    }
+
+    Written by(MachineKind writer) {
+      return new Written(names, digest, writer, hazard);
+    }
   }
 
   /** Creates the checkpoint of a state without names. */
@@ -90,11 +109,14 @@ public record Checkpoint(
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
+    boolean hasKind = configuration.versions().hasKinds();
     boolean hasReleases =
-        configuration.versions().hasStateChecks()
-            && (names.hasHistory() || !written.names.isEmpty());
+        hasKind
+            || (configuration.versions().hasStateChecks()
+                && (names.hasHistory() || !written.names.isEmpty()));
     boolean hasFacts = hasReleases || skips.lastSlot() > 0 || !names.isEmpty();
-    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasFacts, hasReleases), out);
+    SnapshotPreamble.write(
+        new SnapshotPreamble.Header(configuration, hasFacts, hasReleases, hasKind), out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -111,6 +133,10 @@ public record Checkpoint(
       names.writeReleases(out);
       Announcement.write(written.names, out);
       out.writeLong(written.digest);
+    }
+    if (hasKind) {
+      out.writeUTF(written.kind.words());
+      out.writeUTF(written.hazard);
     }
     application.writeTo(out);
     out.flush();
@@ -139,7 +165,11 @@ public record Checkpoint(
     return header.hasReleases()
         ? read.with(
             read.names.readReleases(in),
-            new Written(Announcement.read(in), in.readLong()),
+            new Written(
+                Announcement.read(in),
+                in.readLong(),
+                header.hasKind() ? new MachineKind(in.readUTF()) : MachineKind.UNKNOWN,
+                header.hasKind() ? in.readUTF() : ""),
             read.application)
         : read;
   }

@@ -6,7 +6,6 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
-import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.TypeGaps.Gap;
 import io.github.multipaxos.node.state.TypeGaps.Kind;
 import io.github.multipaxos.wrapper.Sampler;
@@ -145,7 +144,7 @@ public final class MachineSnapshots {
     }
     return library.with(
         library.names(),
-        written,
+        written.by(MachineKind.of(settings)),
         out -> {
           write(application, context, out);
           if (isMixed) { // the application may have captured only now
@@ -214,25 +213,20 @@ public final class MachineSnapshots {
   }
 
   /** Restores the state of the application, which follows that of the library. */
-  void restore(Checkpoint library, InputStream in) throws IOException, StateMachineFailure {
+  void restore(Checkpoint library, InputStream in) throws IOException {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
-    KindOfSnapshot watched = new KindOfSnapshot(settings, in);
-    if (!hasStore) {
-      watched.beforeRestore(machine);
-    }
-    try {
-      var unused =
-          context.around(
-              () -> {
-                machine.restore(new DataInputStream(watched));
-                return in;
-              });
-    } catch (IOException | RuntimeException | OutOfMemoryError e) { // a header read as a length
-      watched.explain(e);
-      throw e;
-    }
-    watched.checkRestored(machine, hasStore);
+    DataInputStream unclosable =
+        new DataInputStream(in) {
+          @Override
+          public void close() {} // the node may still look for bytes that were not read
+        };
+    var unused =
+        context.around(
+            () -> {
+              machine.restore(unclosable);
+              return in;
+            });
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
     converts =

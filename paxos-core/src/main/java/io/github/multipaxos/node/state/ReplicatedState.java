@@ -63,6 +63,7 @@ public final class ReplicatedState<C, R> {
   private final MachineSnapshots snapshots;
   private final @Nullable AttachedStore store;
   private final BadCommands<C> bad;
+  private final RecordedKind kind;
   private final ClusterConfiguration first;
   private final Turn endless = Turn.endless();
   private AppliedCommands applied = new AppliedCommands();
@@ -138,10 +139,10 @@ public final class ReplicatedState<C, R> {
     this.first = first;
     this.configuration = first;
     this.bad = bad;
+    this.kind = new RecordedKind(settings);
     bad.onMembers(first);
     if (store != null) {
       store.keepOnlyFrom(bad.setting().lastSlotDespite(store.heldThrough()));
-      bad.onStoreHolds(store.heldThrough());
     }
   }
 
@@ -181,6 +182,11 @@ public final class ReplicatedState<C, R> {
   /** Returns what decides about commands that fail. Called by any thread. */
   public BadCommands<C> bad() {
     return bad;
+  }
+
+  /** Returns what checks and records the kind of state machine. */
+  public RecordedKind kind() {
+    return kind;
   }
 
   /**
@@ -487,6 +493,7 @@ public final class ReplicatedState<C, R> {
       R result = machine.apply(decoded, at);
       results.add(cursor.isRepeated() && results.isSparse() ? null : result);
       cursor.pass();
+      kind.onRead();
       return result;
     } catch (Throwable e) {
       throw bad.threw(e);
@@ -768,12 +775,14 @@ public final class ReplicatedState<C, R> {
       Checkpoint from = readCheckpoint(data);
       requireSameMembers(from.configuration());
       requireSupport(from.configuration());
+      kind.require(from.written().kind(), "snapshot");
       if (store != null) {
         store.requireNothingBeyond(from);
       }
       StartedMachines.touch(machine);
       if (store == null) {
         snapshots.restore(from, data);
+        kind.onRead();
       } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
         if (files == null) {
           return false;
@@ -781,6 +790,7 @@ public final class ReplicatedState<C, R> {
         store.restoreFrom(files);
         long before = counted.bytes();
         snapshots.restore(from, data);
+        kind.onRead();
         if (snapshot.manifest().isEmpty()) {
           requireHeapRead(counted.bytes() > before, rest);
         }

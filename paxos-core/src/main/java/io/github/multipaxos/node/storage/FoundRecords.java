@@ -11,14 +11,9 @@ import java.util.function.Consumer;
  * @param position the highest durable ballot and slot
  * @param damage counts the damaged and missing records
  * @param noops tells whether the log holds more than no-ops
- * @param commands the first commands of the log
  */
 public record FoundRecords(
-    RecoveredState state,
-    DurablePosition position,
-    LogDamage damage,
-    FoundNoops noops,
-    FoundCommands commands)
+    RecoveredState state, DurablePosition position, LogDamage damage, FoundNoops noops)
     implements Consumer<LogRecord> {
 
   /**
@@ -27,12 +22,7 @@ public record FoundRecords(
    * @param votesBytes the memory budget for votes above the commit index (rule A9)
    */
   public FoundRecords(long votesBytes) {
-    this(
-        new RecoveredState(votesBytes),
-        new DurablePosition(),
-        new LogDamage(),
-        new FoundNoops(),
-        new FoundCommands());
+    this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage(), new FoundNoops());
   }
 
   @Override
@@ -41,6 +31,5 @@ public record FoundRecords(
     position.found(record);
     damage.onReplayed(record);
     noops.onReplayed(record);
-    commands.onReplayed(record);
   }
 }

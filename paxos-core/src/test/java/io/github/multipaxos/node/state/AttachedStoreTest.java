@@ -1,7 +1,6 @@
 package io.github.multipaxos.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.DiskState;
@@ -26,7 +25,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -143,19 +141,6 @@ class AttachedStoreTest {
     ReplicatedState<String, Long> state = Pages.stateOf(Pages.settings("1=a:1", other));
     advance(state, slot);
     return CheckpointTest.written(state.capture());
-  }
-
-  @Test
-  void theKindOfTheCommandsThatAStoreHasIsNotChecked() throws Exception {
-    List<ByteBuffer> ofSessions = List.of(ByteBuffer.wrap(new byte[] {1, 0, -1}));
-    ReplicatedState<String, Long> empty = start(1);
-    assertThatThrownBy(() -> empty.bad().checkKindAtStart(ofSessions, 1))
-        .hasMessageContaining("another kind");
-    advance(empty, 3);
-
-    ReplicatedState<String, Long> kept = start(2);
-
-    assertThatCode(() -> kept.bad().checkKindAtStart(ofSessions, 1)).doesNotThrowAnyException();
   }
 
   @Test

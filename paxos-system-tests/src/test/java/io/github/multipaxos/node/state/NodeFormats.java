@@ -71,6 +71,8 @@ public final class NodeFormats {
             checkpoint(),
             checkpointWithSkips(),
             checkpointWithReleases(),
+            checkpointWithKind(),
+            kindFact(),
             namesWithState(),
             backup(),
             logHash(),
@@ -262,6 +264,40 @@ public final class NodeFormats {
               assertThat(read.names().releaseOf(NodeId.of(1))).isEqualTo(later);
               assertThat(read.names().withoutMembers().hasStayedWithin(earlier)).isTrue();
             });
+  }
+
+  private static Format checkpointWithKind() {
+    Checkpoint.Written written =
+        new Checkpoint.Written(Set.of("0 root State"), -44, new MachineKind("plain"), "a “hazard”");
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_KIND"), HASH_VERSION)
+        .example(
+            "kind",
+            () -> {
+              ReplicatedState<String, String> state = after(CHECKPOINT_SLOT);
+              Decree upgrade = stopSign(UPGRADED.upgraded(new Versions(9, 7)));
+              state.apply(CHECKPOINT_SLOT + 1, upgrade, new NoClients());
+              Checkpoint plain = state.capture();
+              Checkpoint checkpoint = plain.with(plain.names(), written, plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              Checkpoint read =
+                  Checkpoint.readFrom(new DataInputStream(new ByteArrayInputStream(bytes)));
+              assertThat(read.written()).isEqualTo(written);
+              Concatenation machine = new Concatenation();
+              stateOf(machine).restore(new ByteArrayInputStream(bytes));
+              assertThat(machine.toString()).startsWith("10,20,").endsWith("300,");
+            });
+  }
+
+  private static Format kindFact() {
+    Codec<MachineKind> codec =
+        Codec.of(RecordedKind::encode, it -> RecordedKind.decode(Codec.bytes().decode(it)));
+    return new Format("kind", Format.number(RecordedKind.class, "FORMAT"))
+        .value("known", codec, new MachineKind("owning-sessions/participant/plain"))
+        .value("partly-known", codec, new MachineKind("sessions/"))
+        .value("unknown", codec, MachineKind.UNKNOWN);
   }
 
   private static Format slotMark() {

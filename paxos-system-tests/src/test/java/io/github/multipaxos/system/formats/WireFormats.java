@@ -185,7 +185,9 @@ final class WireFormats {
       format.value("Alive-with-id", FRAMES, new Frame.Alive(POSITION, -46));
     }
     for (RefusalReason reason : RefusalReason.values()) {
-      format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
+      if (version >= 6 || reason != RefusalReason.OTHER_KIND) {
+        format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
+      }
     }
     messages()
         .forEach(
@@ -215,7 +217,8 @@ final class WireFormats {
         "host-c:7003",
         Versions.supported(version, 7),
         new VoterDirectories(new TreeMap<>(Map.of(NodeId.of(3), -44L, NodeId.of(200), 45L))),
-        version < 3 ? 0 : -46);
+        version < 3 ? 0 : -46,
+        version < 6 ? "" : "sessions/plain");
   }
 
   private static Map<String, Message> messages() {

@@ -271,7 +271,7 @@ class BadCommandIT {
         .until(() -> (revived.output() + revived.errors()).contains("skips a command"));
   }
 
-  /** Without the server's wrapper, the log would be that of another kind of state machine. */
+  /** Puts a text into the server's wrapper, so that only the application cannot read it. */
   private static Codec<String> textInTheWrapperOf(Class<?> server) {
     Function<String, byte[]> encode =
         text -> {

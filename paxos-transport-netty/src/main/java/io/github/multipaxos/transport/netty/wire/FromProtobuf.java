@@ -130,7 +130,8 @@ final class FromProtobuf {
         forLog(m.getAddress(), ConfiguredMember.MAX_ADDRESS),
         versions(m.getLevel(), m.getCommandVersion()),
         directories(m),
-        m.getClusterId());
+        m.getClusterId(),
+        forLog(m.getMachineKind(), MAX_DETAIL_CHARS));
   }
 
   private static VoterDirectories directories(Wire.Hello m) throws MalformedFrameException {

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param supported the highest feature level and command version that the sender supports
  * @param directories the random ids that the sender has recorded for the voters' data directories
  * @param clusterId the id of the sender's cluster; 0 if it knows none
+ * @param kind the sender's kind of state machine; empty if it states none
  */
 public record Hello(
     int version,
@@ -53,7 +54,8 @@ public record Hello(
     String address,
     Versions supported,
     VoterDirectories directories,
-    long clusterId)
+    long clusterId,
+    String kind)
     implements Frame {
 
   /** The first field of every hello; "MultiPax" in ASCII. */
@@ -85,7 +87,8 @@ public record Hello(
         claims.address(),
         claims.supported(),
         claims.directories(),
-        claims.clusterId());
+        claims.clusterId(),
+        claims.kind());
   }
 
   /**
@@ -112,7 +115,8 @@ public record Hello(
         directories,
         clusterId,
         supported,
-        address);
+        address,
+        kind);
   }
 
   /** Returns as much of the sender's boot history as this release keeps. */

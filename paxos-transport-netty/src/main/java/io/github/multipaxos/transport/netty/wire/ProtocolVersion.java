@@ -21,9 +21,10 @@ public final class ProtocolVersion {
   /**
    * The newest wire protocol version that this release supports. Version 3 added the id of the
    * cluster to the hello; earlier releases skip it. Version 4 added flat lists of commands. Version
-   * 5 added the id to the keep-alive frame.
+   * 5 added the id to the keep-alive frame. Version 6 added the kind of state machine to the hello;
+   * earlier releases skip it.
    */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;

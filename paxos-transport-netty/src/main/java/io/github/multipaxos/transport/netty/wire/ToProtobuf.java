@@ -79,7 +79,8 @@ final class ToProtobuf {
         .setCommandVersion(hello.supported().commands())
         .addAllVoters(voters.keySet().stream().map(NodeId::value).toList())
         .addAllVoterIncarnations(voters.values())
-        .setClusterId(hello.clusterId());
+        .setClusterId(hello.clusterId())
+        .setMachineKind(hello.kind());
   }
 
   /** The most frequent messages come first. */

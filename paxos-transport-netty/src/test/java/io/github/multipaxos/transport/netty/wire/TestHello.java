@@ -114,6 +114,7 @@ public final class TestHello {
         address,
         supported,
         directories,
-        0);
+        0,
+        "");
   }
 }
