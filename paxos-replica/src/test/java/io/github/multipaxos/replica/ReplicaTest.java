@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -345,6 +346,18 @@ class ReplicaTest {
     assertThat(propose(new Deliver("pear", 1)).count()).isEqualTo(1);
     assertThat(cluster.node(1).details().warnings())
         .anyMatch(it -> it.message().contains("the replay of the log gives another state"));
+  }
+
+  @Test
+  void aReplicaRecordsTheKindOfAService() {
+    found();
+
+    propose(new Deliver("pear", 1));
+    propose(new Deliver("pear", 1)); // the fact is written after the reply to the first command
+
+    assertThat(MemoryLog.threaded(cluster.disk(1)).facts().flatMap(it -> it.get("kind")))
+        .hasValueSatisfying(
+            it -> assertThat(it).asString(US_ASCII).endsWith("owning-sessions/plain"));
   }
 
   private StateHash storedHash(int id) {

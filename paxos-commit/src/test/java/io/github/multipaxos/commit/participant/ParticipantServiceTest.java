@@ -17,6 +17,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,6 +199,7 @@ class ParticipantServiceTest {
     assertThat(machine.newestCommandVersion()).isEqualTo(2);
     assertThat(machine.feed()).isSameAs(served.feed());
     assertThat(machine.innermost()).isSameAs(served);
+    assertThat(Wrapper.of(machine).map(Wrapper::kind)).contains("participant");
   }
 
   @Test
