@@ -62,8 +62,8 @@ public record Checkpoint(
       this(names, digest, MachineKind.UNKNOWN, "");
     }
 
-    Written by(MachineKind writer) {
-      return new Written(names, digest, writer, hazard);
+    Written by(MachineKind writer, String itsHazard) {
+      return new Written(names, digest, writer, itsHazard);
     }
   }
 

@@ -144,7 +144,7 @@ public final class MachineSnapshots {
     }
     return library.with(
         library.names(),
-        written.by(MachineKind.of(settings)),
+        written.by(MachineKind.of(settings), sampler == null ? "" : sampler.onSnapshot()),
         out -> {
           write(application, context, out);
           if (isMixed) { // the application may have captured only now
@@ -249,7 +249,7 @@ public final class MachineSnapshots {
       }
     }
     if (sampler != null) {
-      sampler.onRestored("");
+      sampler.onRestored(written.hazard());
     }
     if (context.dropped() != null) {
       if (machine.digest() != written.digest()) {
