@@ -43,8 +43,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.codec,
-      io.github.multipaxos.log,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.log;
+  exports io.github.multipaxos.node.state.names to
+      io.github.multipaxos.codec;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.slots to

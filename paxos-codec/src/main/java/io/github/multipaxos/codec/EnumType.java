@@ -1,6 +1,6 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.node.state.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.node.state.TypeGraph;
-import io.github.multipaxos.node.state.TypeGraph.Composite;
+import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph.Composite;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;

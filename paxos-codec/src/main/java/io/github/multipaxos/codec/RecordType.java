@@ -1,6 +1,6 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.node.state.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.node.state.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.SnapshotContext;
-import io.github.multipaxos.node.state.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.observe.StatusView;
-import io.github.multipaxos.node.state.BadCommands;
+import io.github.multipaxos.node.state.skip.BadCommands;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -11,6 +11,8 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.state.hash.AppliedResults;
+import io.github.multipaxos.node.state.skip.Shortages;
 import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.nio.file.Files;

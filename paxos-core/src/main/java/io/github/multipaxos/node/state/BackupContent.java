@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -3,6 +3,11 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.node.state.hash.AppliedResults;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
+import io.github.multipaxos.node.state.names.Announcement;
+import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.node.state.skip.Skips;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -41,7 +46,8 @@ public record Checkpoint(
   /**
    * Describes the application's state.
    *
-   * @param names its {@link StateNames}; empty if they are unknown
+   * @param names its {@link io.github.multipaxos.node.state.names.StateNames}; empty if they are
+   *     unknown
    * @param digest the digest of the state machine, if there are names
    * @param kind the kind of the state machine; stored from level 9 on
    * @param hazard a warning about the state, which is cut to 2,000 characters; empty if there is

@@ -5,6 +5,8 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
+import io.github.multipaxos.node.state.hash.RollingHash;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 

@@ -3,6 +3,8 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.state.hash.RollingHash;
+import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import java.io.IOException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.node.state.hash.AppliedResults;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;

@@ -79,7 +79,10 @@ public final class SnapshotContext {
     return used.hasAnyText();
   }
 
-  /** Returns the set that receives the {@linkplain TypeGraph#use uses}, or null if none matter. */
+  /**
+   * Returns the set that receives the {@linkplain
+   * io.github.multipaxos.node.state.names.TypeGraph#use uses}, or null if none matter.
+   */
   public @Nullable Set<String> uses() {
     return uses;
   }

@@ -18,8 +18,8 @@ public final class SnapshotPreamble {
   private static final int VERSION = 4;
 
   /**
-   * Has {@link Skips} and {@link MemberNames}. A release that would forget them must not read the
-   * snapshot.
+   * Has the skipped commands and the names of the members. A release that would forget them must
+   * not read the snapshot.
    */
   private static final int WITH_SKIPS = 5;
 

@@ -1,6 +1,6 @@
 /**
- * The replicated state around the state machine of the application, its checkpoints, and the hashes
- * by which replicas compare their histories.
+ * The replicated state around the state machine of the application, its checkpoints and its store
+ * on disk. The subpackages own the announced names, the hashes and the skipped commands.
  */
 @NullMarked
 package io.github.multipaxos.node.state;

@@ -7,7 +7,7 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.model.Vote;
-import io.github.multipaxos.node.state.PrefixHashes;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
 import io.github.multipaxos.protocol.step.Effects.VoteRead;
 import io.github.multipaxos.protocol.step.Event;

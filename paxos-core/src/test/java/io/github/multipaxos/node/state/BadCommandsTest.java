@@ -20,6 +20,8 @@ import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.state.skip.AppliedMark;
+import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.spi.LocalFacts;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

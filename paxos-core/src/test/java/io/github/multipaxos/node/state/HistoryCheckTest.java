@@ -6,6 +6,7 @@ import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

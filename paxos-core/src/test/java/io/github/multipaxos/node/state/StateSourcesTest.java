@@ -20,6 +20,8 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.identity.KnownCluster;
 import io.github.multipaxos.node.identity.StateSources;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
+import io.github.multipaxos.node.state.hash.RollingHash;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
 import java.util.HashMap;

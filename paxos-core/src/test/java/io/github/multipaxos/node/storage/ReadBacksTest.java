@@ -6,7 +6,7 @@ import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.HeldLog;
-import io.github.multipaxos.node.state.PrefixHashes;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.protocol.step.Effects.VoteRead;
 import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.DeafTransport;
-import io.github.multipaxos.node.state.PrefixHashes;
+import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.ForwardingTransport;

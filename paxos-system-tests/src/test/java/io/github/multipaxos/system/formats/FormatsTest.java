@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.github.multipaxos.log.segment.LogFormats;
-import io.github.multipaxos.node.state.HashFormats;
 import io.github.multipaxos.node.state.NodeFormats;
+import io.github.multipaxos.node.state.hash.HashFormats;
 import io.github.multipaxos.register.RegisterFormats;
 import java.io.IOException;
 import java.nio.file.Files;

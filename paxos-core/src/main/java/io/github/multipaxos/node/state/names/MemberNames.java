@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
@@ -64,7 +64,7 @@ public final class MemberNames {
         entries.values().stream().anyMatch(it -> it.fenceSlot > 0 || it.dropped.boot > 0);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return entries.isEmpty();
   }
 
@@ -80,7 +80,7 @@ public final class MemberNames {
   }
 
   /** Returns a new map of all that is known of the members. */
-  SortedMap<NodeId, ReleaseNames> releases() {
+  public SortedMap<NodeId, ReleaseNames> releases() {
     SortedMap<NodeId, ReleaseNames> all = new TreeMap<>();
     entries.forEach((member, entry) -> all.put(member, entry.release));
     return all;
@@ -100,12 +100,12 @@ public final class MemberNames {
   /**
    * Returns whether the cluster has had this release, and since then only commands that it reads.
    */
-  boolean hasStayedWithin(ReleaseNames release) {
+  public boolean hasStayedWithin(ReleaseNames release) {
     return history.find(release).filter(it -> !it.isOutgrown()).isPresent();
   }
 
   /** Returns what a cluster keeps that is restored from a backup, and has other members. */
-  MemberNames withoutMembers() {
+  public MemberNames withoutMembers() {
     return new MemberNames(new TreeMap<>(), history);
   }
 
@@ -124,19 +124,19 @@ public final class MemberNames {
   }
 
   /** Returns whether any command is dropped, now or when it is chosen late. */
-  boolean hasFences() {
+  public boolean hasFences() {
     return hasFences;
   }
 
   /** Returns whether a command must not be applied. */
-  boolean drops(NodeId origin, long boot, long sequence) {
+  public boolean drops(NodeId origin, long boot, long sequence) {
     Entry entry = entries.get(origin);
     return entry != null
         && (entry.fenceSlot > 0 || !new Place(boot, sequence).isAfter(entry.dropped));
   }
 
   /** Returns the state in which a second copy of a dropped command is dropped too. */
-  MemberNames afterDropping(CommandId id) {
+  public MemberNames afterDropping(CommandId id) {
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
     next.computeIfPresent(
         id.origin(), (node, it) -> it.fenced(it.fenceSlot, new Place(id.boot(), id.sequence())));
@@ -144,7 +144,8 @@ public final class MemberNames {
   }
 
   /** Returns the state after an announcement. One that is overtaken changes nothing. */
-  MemberNames after(CommandId id, Announcement said, long slot, ClusterConfiguration members) {
+  public MemberNames after(
+      CommandId id, Announcement said, long slot, ClusterConfiguration members) {
     Place place = new Place(-id.boot(), id.sequence());
     Entry before = entries.getOrDefault(id.origin(), Entry.presumed(ReleaseNames.NONE));
     if (!members.members().containsKey(id.origin()) || !place.isAfter(before.announced)) {
@@ -195,13 +196,13 @@ public final class MemberNames {
   }
 
   /** Returns the state without the nodes that are no members. */
-  MemberNames within(ClusterConfiguration members) {
+  public MemberNames within(ClusterConfiguration members) {
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
     boolean isChanged = next.keySet().retainAll(members.members().keySet());
     return isChanged || (!next.isEmpty() && !hasHistory()) ? with(next, members) : this;
   }
 
-  void writeTo(DataOutputStream out) throws IOException {
+  public void writeTo(DataOutputStream out) throws IOException {
     out.writeInt(entries.size());
     for (var member : entries.entrySet()) {
       Entry entry = member.getValue();
@@ -215,7 +216,7 @@ public final class MemberNames {
     }
   }
 
-  static MemberNames readFrom(DataInputStream in) throws IOException {
+  public static MemberNames readFrom(DataInputStream in) throws IOException {
     SortedMap<NodeId, Entry> entries = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       entries.put(
@@ -230,12 +231,12 @@ public final class MemberNames {
   }
 
   /** Returns whether there is anything for {@link #writeReleases}. */
-  boolean hasHistory() {
+  public boolean hasHistory() {
     return !history.releases().isEmpty();
   }
 
   /** Writes what level 7 has added to {@link #writeTo}. */
-  void writeReleases(DataOutputStream out) throws IOException {
+  public void writeReleases(DataOutputStream out) throws IOException {
     for (Entry entry : entries.values()) {
       Announcement.write(entry.release.state(), out);
     }
@@ -243,7 +244,7 @@ public final class MemberNames {
   }
 
   /** Returns these names with what {@link #writeReleases} has written. */
-  MemberNames readReleases(DataInputStream in) throws IOException {
+  public MemberNames readReleases(DataInputStream in) throws IOException {
     SortedMap<NodeId, Entry> next = new TreeMap<>();
     for (var member : entries.entrySet()) {
       Entry it = member.getValue();

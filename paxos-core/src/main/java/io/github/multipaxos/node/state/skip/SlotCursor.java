@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.node.base.CommandName;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the command type
  */
-final class SlotCursor<C> {
+public final class SlotCursor<C> {
 
   /**
    * The position of a command in the log. Results are returned before a slot has ended, so the slot
@@ -23,7 +23,7 @@ final class SlotCursor<C> {
    *
    * @param index counts the earlier commands of the slot, without duplicates
    */
-  record Place(long slot, int index) implements Comparable<Place> {
+  public record Place(long slot, int index) implements Comparable<Place> {
     static final Place NONE = new Place(0, 0);
 
     @Override
@@ -73,31 +73,31 @@ final class SlotCursor<C> {
   }
 
   /** Continues the slot on the calling thread, between two commands. */
-  void moveToCurrentThread() {
+  public void moveToCurrentThread() {
     thread = Thread.currentThread();
     polls = TimerPolls.current();
     replies = StoredResults.current();
   }
 
   /** Notes the run of the next commands. */
-  void enter(CommandRun next) {
+  public void enter(CommandRun next) {
     run = next;
   }
 
   /** Hands the next command to the application. */
-  void begin(int at) {
+  public void begin(int at) {
     index = at;
     polls.reset();
     replies.setRepeated(false);
     publish(steps | 1);
   }
 
-  void onDecoded(C command) {
+  public void onDecoded(C command) {
     decoded = command;
   }
 
   /** Passes the next command, whether it was applied or refused. */
-  void pass() {
+  public void pass() {
     publish((steps | 1) + 1);
     decoded = null;
   }
@@ -154,7 +154,7 @@ final class SlotCursor<C> {
   }
 
   /** Returns whether the last command was answered with a stored result. */
-  boolean isRepeated() {
+  public boolean isRepeated() {
     return replies.isRepeated();
   }
 

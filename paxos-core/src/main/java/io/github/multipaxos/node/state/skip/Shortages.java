@@ -1,9 +1,9 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.spi.ShortageException;
 
 /** Recognizes a full disk in what the code of an application throws. */
-final class Shortages {
+public final class Shortages {
 
   private Shortages() {}
 
@@ -12,7 +12,7 @@ final class Shortages {
    * EDQUOT, and the disk is not known here, so this reads a foreign text: that of the operating
    * system. If that is translated, the node stops as after any other failure, which is safe.
    */
-  static boolean isReportedBy(Throwable thrown) {
+  public static boolean isReportedBy(Throwable thrown) {
     String message = String.valueOf(thrown.getMessage());
     return thrown instanceof ShortageException
         || message.contains("No space left")

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.model.CommandId;
@@ -63,7 +63,7 @@ public record Announcement(
     return out.put(texts).array();
   }
 
-  static Announcement decode(ByteBuffer in) {
+  public static Announcement decode(ByteBuffer in) {
     byte format = in.get();
     if (format != FORMAT && format != WITH_STATE) {
       throw new IllegalArgumentException(
@@ -78,13 +78,13 @@ public record Announcement(
   }
 
   /** Writes names with their total length, for {@link #read}. */
-  static void write(Set<String> names, DataOutputStream out) throws IOException {
+  public static void write(Set<String> names, DataOutputStream out) throws IOException {
     byte[] texts = encode(names);
     out.writeInt(texts.length);
     out.write(texts);
   }
 
-  static Set<String> read(DataInputStream in) throws IOException {
+  public static Set<String> read(DataInputStream in) throws IOException {
     return decodeNames(ByteBuffer.wrap(in.readNBytes(in.readInt())));
   }
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.model.StateHash;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppliedResults {
 
   /** The number of slots after which the result hash is reset. */
-  static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
+  public static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
 
   private final boolean hashesQueues;
   private long version;
@@ -31,7 +31,7 @@ public final class AppliedResults {
    * @param application the state machine's {@code digestVersion()}
    * @param hashesQueues see {@link ResultHash#of}
    */
-  AppliedResults(int hashing, int application, boolean hashesQueues) {
+  public AppliedResults(int hashing, int application, boolean hashesQueues) {
     this.hashesQueues = hashesQueues;
     use(hashing, application);
   }
@@ -47,7 +47,7 @@ public final class AppliedResults {
   }
 
   /** Returns whether results are hashed as from level 7 on. */
-  boolean isSparse() {
+  public boolean isSparse() {
     return version >> 32 == ResultHash.SPARSE_VERSION;
   }
 
@@ -61,7 +61,7 @@ public final class AppliedResults {
    */
   public record Mark(long version, boolean isComplete, long hash) {}
 
-  void add(@Nullable Object result) {
+  public void add(@Nullable Object result) {
     hash.add(ResultHash.of(isSparse(), hashesQueues).hash(result));
   }
 
@@ -71,7 +71,7 @@ public final class AppliedResults {
    * begins, so that the final hash of the previous interval can still be read and compared with
    * other replicas.
    */
-  void begin(long slot) {
+  public void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {
       hash.reset(0);
       isComplete = true;
@@ -85,12 +85,12 @@ public final class AppliedResults {
    * Returns the state machine's digest version and the library's hashing version, packed into the
    * low 62 bits.
    */
-  long version() {
+  public long version() {
     return version;
   }
 
   /** Returns whether the hash covers every result since its last periodic reset. */
-  boolean isComplete() {
+  public boolean isComplete() {
     return isComplete;
   }
 
@@ -103,7 +103,7 @@ public final class AppliedResults {
     return hash.value();
   }
 
-  Mark mark() {
+  public Mark mark() {
     return new Mark(version, isComplete, hash.value());
   }
 
@@ -111,7 +111,7 @@ public final class AppliedResults {
    * Restores the hash from a snapshot. If the snapshot's hash was computed with a different {@link
    * #version()}, it is not used for divergence detection until the next periodic reset.
    */
-  void reset(Mark mark) {
+  public void reset(Mark mark) {
     isComplete = mark.isComplete() && mark.version() == version;
     isRecent = false;
     hash.reset(mark.hash());

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * reveal divergence that these hashes miss. The hash function for each class is chosen once and
  * cached.
  */
-final class ResultHash {
+public final class ResultHash {
 
   /**
    * The version of the algorithm that hashes results. Must not exceed 2<sup>28</sup>, and must be
    * increased in a release that hashes any result differently. Hashes of different versions are not
    * compared, so a rolling upgrade is not mistaken for divergence.
    */
-  static final int VERSION = 0;
+  public static final int VERSION = 0;
 
   /** The version from level 7 on, which leaves out the empty components of a record. */
   static final int SPARSE_VERSION = 1;
@@ -80,7 +80,7 @@ final class ResultHash {
    * @param hashesQueues whether a queue is hashed like a list. It must be where a result declares a
    *     queue, because that may be a {@code LinkedList} on one replica and not on another
    */
-  static ResultHash of(boolean isSparse, boolean hashesQueues) {
+  public static ResultHash of(boolean isSparse, boolean hashesQueues) {
     return ALL[isSparse ? 1 : 0][hashesQueues ? 1 : 0];
   }
 
@@ -90,7 +90,7 @@ final class ResultHash {
   }
 
   /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
-  long hash(@Nullable Object result) {
+  public long hash(@Nullable Object result) {
     try {
       return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code

@@ -1,10 +1,10 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.CommandName;
-import io.github.multipaxos.node.state.SlotCursor.Place;
-import io.github.multipaxos.node.state.SlotCursor.Running;
+import io.github.multipaxos.node.state.skip.SlotCursor.Place;
+import io.github.multipaxos.node.state.skip.SlotCursor.Running;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.wrapper.CodecNames;
 import java.util.Collection;
@@ -118,7 +118,7 @@ public final class TypeGraph {
    * Returns a hash of the aliases among some names; 0 if there are none. It belongs to the version
    * of a digest, because an earlier release of the library has hashed the alias.
    */
-  static int aliasesIn(Set<String> names) {
+  public static int aliasesIn(Set<String> names) {
     return names.stream().filter(it -> it.contains(ALIAS)).mapToInt(String::hashCode).sum();
   }
 

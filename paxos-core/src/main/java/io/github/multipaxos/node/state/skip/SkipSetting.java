@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
  * The names in the setting {@code skip-commands}, and what has become of them (rule L18). Changed
  * by the applier, and read by any thread.
  */
-final class SkipSetting {
+public final class SkipSetting {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -39,7 +39,7 @@ final class SkipSetting {
   }
 
   /** Returns the next slot that the setting names; 0 if there is none. */
-  long nextSlot() {
+  public long nextSlot() {
     return nextSlot;
   }
 
@@ -49,7 +49,7 @@ final class SkipSetting {
   }
 
   /** Returns the last slot that may be skipped if a store has applied those through this one. */
-  long lastSlotDespite(long heldThrough) {
+  public long lastSlotDespite(long heldThrough) {
     return named.stream()
         .filter(it -> it.acceptsLoss() || it.slot() > heldThrough)
         .mapToLong(CommandName::slot)

@@ -1,8 +1,8 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
-import io.github.multipaxos.node.state.SlotCursor.Place;
+import io.github.multipaxos.node.state.skip.SlotCursor.Place;
 import io.github.multipaxos.spi.LocalFacts;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -43,7 +43,7 @@ public final class AppliedMark {
    * @param doubtThrough up to this slot, a process may have applied more than it has recorded
    * @param peerThrough the last slot that a peer has passed
    */
-  record Stored(
+  public record Stored(
       long finalBoot,
       Place next,
       Place firstSkipped,
@@ -55,7 +55,7 @@ public final class AppliedMark {
     private static final int BYTES = 61;
     private static final Stored NONE = new Stored(0, Place.NONE, Place.NONE, Place.NONE, 0, 0);
 
-    byte[] encode() {
+    public byte[] encode() {
       ByteBuffer to = ByteBuffer.allocate(BYTES).put(FORMAT).putLong(finalBoot);
       for (Place place : List.of(next, firstSkipped, lastSkipped)) {
         to.putLong(place.slot()).putInt(place.index());
@@ -95,7 +95,7 @@ public final class AppliedMark {
   private long dueTick;
 
   /** Creates a mark that knows nothing, and is not stored. */
-  AppliedMark() {
+  public AppliedMark() {
     this(null, 0, 0);
   }
 

@@ -1,6 +1,6 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
-import io.github.multipaxos.node.state.TypeGaps.Gap;
+import io.github.multipaxos.node.state.names.TypeGaps.Gap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,13 +14,13 @@ import java.util.TreeSet;
  * The names of a state. Each {@code CborSnapshots} in a snapshot is a part, whose names follow its
  * number and a space. The name {@code digest VERSION} says that the state machine has a digest.
  */
-final class StateNames {
+public final class StateNames {
 
   private static final String DIGEST = "digest ";
 
   private StateNames() {}
 
-  static Set<String> of(List<Set<String>> parts, Optional<Integer> digestVersion) {
+  public static Set<String> of(List<Set<String>> parts, Optional<Integer> digestVersion) {
     Set<String> names = new TreeSet<>();
     for (int number = 0; number < parts.size(); number++) {
       for (String name : parts.get(number)) {
@@ -32,7 +32,7 @@ final class StateNames {
   }
 
   /** Returns whether both releases have a digest, and compute it alike. */
-  static boolean haveOneDigest(Set<String> one, Set<String> other) {
+  public static boolean haveOneDigest(Set<String> one, Set<String> other) {
     return one.stream().anyMatch(it -> it.startsWith(DIGEST) && other.contains(it));
   }
 
@@ -40,7 +40,7 @@ final class StateNames {
    * Compares the parts that have a stored name in common. Only the application knows what it does
    * with the others, unless each release has just one.
    */
-  static List<Gap> gaps(Set<String> writer, Set<String> reader) {
+  public static List<Gap> gaps(Set<String> writer, Set<String> reader) {
     List<TypeGraph> written = parts(writer);
     List<TypeGraph> read = parts(reader);
     List<Gap> gaps = new ArrayList<>();

@@ -1,9 +1,9 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
-import static io.github.multipaxos.node.state.TypeGraph.ANY;
-import static io.github.multipaxos.node.state.TypeGraph.SCALAR;
+import static io.github.multipaxos.node.state.names.TypeGraph.ANY;
+import static io.github.multipaxos.node.state.names.TypeGraph.SCALAR;
 
-import io.github.multipaxos.node.state.TypeGraph.Composite;
+import io.github.multipaxos.node.state.names.TypeGraph.Composite;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds all that one release may write and another cannot read, from their types alone. */
-final class TypeGaps {
+public final class TypeGaps {
 
   /** Each of these scalars reads those before it. */
   private static final List<List<String>> WIDENINGS =
@@ -32,7 +32,7 @@ final class TypeGaps {
           + " @RemovedComponents";
 
   /** What a gap means. */
-  enum Kind {
+  public enum Kind {
     /** The reader fails. */
     UNREADABLE,
     /** The reader lacks an optional component, and fails unless it may drop that. */
@@ -52,7 +52,7 @@ final class TypeGaps {
    * @param what the thing that the reader cannot read
    * @param repair the change of the reader that closes the gap
    */
-  record Gap(Kind kind, String use, String what, String repair) {
+  public record Gap(Kind kind, String use, String what, String repair) {
 
     /** Returns whether the reader fails without having said so. */
     boolean isMistake() {
@@ -70,7 +70,7 @@ final class TypeGaps {
     this.reader = reader;
   }
 
-  static List<Gap> between(TypeGraph writer, TypeGraph reader) {
+  public static List<Gap> between(TypeGraph writer, TypeGraph reader) {
     TypeGaps search = new TypeGaps(writer, reader);
     search.compare(writer.root(), reader.root(), writer.root());
     return search.gaps;

@@ -1,6 +1,6 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
-import static io.github.multipaxos.node.state.SkipAdvice.bounded;
+import static io.github.multipaxos.node.state.skip.SkipAdvice.bounded;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
@@ -16,10 +16,11 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.TimerPolls;
-import io.github.multipaxos.node.state.AppliedMark.Past;
-import io.github.multipaxos.node.state.SkipAdvice.Suspect;
-import io.github.multipaxos.node.state.SlotCursor.Place;
-import io.github.multipaxos.node.state.SlotCursor.Running;
+import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.node.state.skip.AppliedMark.Past;
+import io.github.multipaxos.node.state.skip.SkipAdvice.Suspect;
+import io.github.multipaxos.node.state.skip.SlotCursor.Place;
+import io.github.multipaxos.node.state.skip.SlotCursor.Running;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -104,55 +105,55 @@ public final class BadCommands<C> {
   }
 
   /** Called by any thread. */
-  List<NodeWarning> warnings() {
+  public List<NodeWarning> warnings() {
     return Stream.concat(setting.warnings(), hangs.warning().stream()).toList();
   }
 
-  SkipSetting setting() {
+  public SkipSetting setting() {
     return setting;
   }
 
-  SlotCursor<C> cursor() {
+  public SlotCursor<C> cursor() {
     return cursor;
   }
 
-  Skips skips() {
+  public Skips skips() {
     return skips;
   }
 
-  void onRestored(long slot, Skips restored) {
+  public void onRestored(long slot, Skips restored) {
     skips = restored;
     setting.onReached(slot, restored);
   }
 
   /** Begins a slot with commands, given the rolling hash of those before it. */
-  void beginSlot(long slot, long history) {
+  public void beginSlot(long slot, long history) {
     SlotCursor<C> begun = new SlotCursor<>(slot, history);
     cursor = begun;
     mark.follow(begun);
   }
 
-  void endSlot(long slot) {
+  public void endSlot(long slot) {
     cursor.end();
     if (slot == setting.nextSlot()) {
       setting.onReached(slot, skips);
     }
   }
 
-  void onMembers(ClusterConfiguration configuration) {
+  public void onMembers(ClusterConfiguration configuration) {
     hasPeers = configuration.members().size() != 1;
   }
 
   /**
    * Returns whether the next decree has a command that is skipped unless a member has applied it.
    */
-  boolean maySkipIn(long slot, long history, Decree decree) {
+  public boolean maySkipIn(long slot, long history, Decree decree) {
     return slot == setting.nextSlot()
         && setting.namesPlainly(decree, new SlotCursor<C>(slot, history));
   }
 
   /** Passes the next command if it is a retry of a skipped one, or is to be skipped. */
-  boolean refuses(CommandRun run, int index, long slot) {
+  public boolean refuses(CommandRun run, int index, long slot) {
     boolean isRefused =
         skips.containsRetryKey(retryKey(run, index))
             || (slot == setting.nextSlot() && skip(run, index));
@@ -196,7 +197,7 @@ public final class BadCommands<C> {
   }
 
   /** Returns the failure for a command that the codec could not decode. */
-  StateMachineFailure undecodable(Throwable thrown, MemberNames names) {
+  public StateMachineFailure undecodable(Throwable thrown, MemberNames names) {
     Running<C> command = cursor.abort();
     String what = "the codec could not decode the command at slot " + command.place().slot();
     if (thrown instanceof RuntimeException
@@ -229,7 +230,7 @@ public final class BadCommands<C> {
   }
 
   /** Returns the failure for a command that the state machine could not apply. */
-  StateMachineFailure threw(Throwable thrown) {
+  public StateMachineFailure threw(Throwable thrown) {
     Running<C> command = cursor.abort();
     return failure(
         "the state machine threw at slot "
@@ -306,7 +307,7 @@ public final class BadCommands<C> {
   }
 
   /** Returns an instance that does what a restart with the recommended setting would do. */
-  BadCommands<C> trial() {
+  public BadCommands<C> trial() {
     SkipSetting names = new SkipSetting(setting.with(namesOf(failures), skips), true);
     return new BadCommands<>(settings, names, new AppliedMark(), true);
   }

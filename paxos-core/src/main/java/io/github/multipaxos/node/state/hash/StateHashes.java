@@ -1,8 +1,9 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;
 import io.github.multipaxos.wrapper.CodecNames;
@@ -13,7 +14,7 @@ import java.util.Set;
  * Computes the hashes that replicas compare, and their bases (rule L10). Below level 7 they are
  * those of earlier releases, so that the comparison goes on while the library is upgraded.
  */
-final class StateHashes {
+public final class StateHashes {
 
   /** Added to the version of results whose queues are hashed, which earlier releases leave out. */
   private static final int QUEUES_VERSION = 1_000_003;
@@ -31,7 +32,7 @@ final class StateHashes {
   private volatile boolean isSampled;
 
   /** Creates the hashes of a state machine, whose commands have these names. */
-  StateHashes(StateMachine<?, ?> machine, Set<String> commands) {
+  public StateHashes(StateMachine<?, ?> machine, Set<String> commands) {
     int version = machine.digestVersion();
     ResultShape.Shape outer = ResultShape.of(machine);
     ResultShape.Shape shape = outer.isOpen() ? ResultShape.of(machine.innermost()) : outer;
@@ -46,17 +47,17 @@ final class StateHashes {
     results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue());
   }
 
-  AppliedResults results() {
+  public AppliedResults results() {
     return results;
   }
 
   /** Tells the names of the state, before the first {@link #use}. */
-  void onState(Set<String> names) {
+  public void onState(Set<String> names) {
     aliases = TypeGraph.aliasesIn(names);
   }
 
   /** Hashes the next results as a cluster with these versions does. */
-  void use(Versions used) {
+  public void use(Versions used) {
     hasOrderChecks = used.hasOrderChecks();
     if (used.hasStateChecks()) {
       results.use(ResultHash.SPARSE_VERSION, resultVersion);
@@ -66,12 +67,12 @@ final class StateHashes {
   }
 
   /** Returns whether the digest covers an earlier state, which not every replica has hashed. */
-  boolean isSampled() {
+  public boolean isSampled() {
     return isSampled;
   }
 
   /** Returns the part of a hash that needs no state machine. */
-  static StateHash ofCommands(long slot, long decrees, long skips) {
+  public static StateHash ofCommands(long slot, long decrees, long skips) {
     return HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, RollingHash.mix(decrees ^ skips));
   }
 
@@ -90,14 +91,14 @@ final class StateHashes {
   }
 
   /** Returns whether the digest in a hash is the sample of this slot. */
-  boolean namesSample(StateHash hash, long sampleSlot) {
+  public boolean namesSample(StateHash hash, long sampleSlot) {
     long basis = basisOfSample(versionOf(sampleSlot));
     return HashPart.DIGEST.isComparable(
         hash, HashPart.DIGEST.addTo(ofCommands(hash.slot(), 0, 0), basis, 0));
   }
 
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
-  StateHash of(long slot, long decrees, long skips, Sampler.Digest sample) {
+  public StateHash of(long slot, long decrees, long skips, Sampler.Digest sample) {
     int digestVersion = versionOf(sample.slot());
     long digest = sample.content();
     isSampled = digestVersion != firstDigestVersion;

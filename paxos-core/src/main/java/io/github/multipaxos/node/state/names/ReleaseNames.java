@@ -1,8 +1,8 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.state.TypeGaps.Gap;
+import io.github.multipaxos.node.state.names.TypeGaps.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +54,7 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
   }
 
   /** Returns why this release must not apply the commands of one with other names (rule C7). */
-  Optional<String> misreading(NodeId origin, Set<String> written) {
+  public Optional<String> misreading(NodeId origin, Set<String> written) {
     List<Gap> gaps =
         TypeGaps.between(new TypeGraph(written), new TypeGraph(commands)).stream()
             .filter(it -> it.kind() == TypeGaps.Kind.MISREAD)

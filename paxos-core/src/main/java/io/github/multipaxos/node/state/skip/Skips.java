@@ -1,9 +1,10 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.skip;
 
 import io.github.multipaxos.SkippedCommand;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.CommandName;
+import io.github.multipaxos.node.state.hash.RollingHash;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -27,14 +28,14 @@ public final class Skips {
    *
    * @param retryKey what its retries have in common; without bytes if they cannot be recognized
    */
-  record Skip(SkippedCommand command, long fingerprint, ByteBuffer retryKey) {}
+  public record Skip(SkippedCommand command, long fingerprint, ByteBuffer retryKey) {}
 
   private Skips(List<Skip> all) {
     this.all = List.copyOf(all);
     this.lastSlot = all.isEmpty() ? 0 : all.get(all.size() - 1).command.slot();
   }
 
-  Skips with(Skip skip) {
+  public Skips with(Skip skip) {
     List<Skip> more = new ArrayList<>(all);
     more.add(skip);
     return new Skips(more);
@@ -53,12 +54,12 @@ public final class Skips {
     return all.stream().anyMatch(it -> it.command.id().equals(id));
   }
 
-  boolean contains(CommandName name) {
+  public boolean contains(CommandName name) {
     return all.stream()
         .anyMatch(it -> name.fits(new CommandName(it.command.slot(), it.fingerprint)));
   }
 
-  boolean containsRetryKey(ByteBuffer key) {
+  public boolean containsRetryKey(ByteBuffer key) {
     for (int i = 0; i < all.size() && key.hasRemaining(); i++) {
       if (all.get(i).retryKey.equals(key)) {
         return true;
@@ -68,7 +69,7 @@ public final class Skips {
   }
 
   /** Returns 0 if nothing is skipped. Leaves out the descriptions, which vary with the release. */
-  long hash() {
+  public long hash() {
     long hash = 0;
     for (Skip skip : all) {
       hash = RollingHash.mix(hash ^ skip.fingerprint);
@@ -76,7 +77,7 @@ public final class Skips {
     return hash;
   }
 
-  void writeTo(DataOutputStream out) throws IOException {
+  public void writeTo(DataOutputStream out) throws IOException {
     out.writeInt(all.size());
     for (Skip skip : all) {
       out.writeLong(skip.command.slot());
@@ -92,7 +93,7 @@ public final class Skips {
     }
   }
 
-  static Skips readFrom(DataInputStream in) throws IOException {
+  public static Skips readFrom(DataInputStream in) throws IOException {
     List<Skip> all = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
       long slot = in.readLong();

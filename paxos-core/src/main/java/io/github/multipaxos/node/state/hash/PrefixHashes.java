@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.model.PrefixHash;
 import java.io.DataInputStream;
@@ -42,12 +42,12 @@ public final class PrefixHashes {
   }
 
   /** Returns the last slot whose hash was added; 0 for none. */
-  long newest() {
+  public long newest() {
     return newest;
   }
 
   /** Stores the hash of the log up to and including {@code slot}, which becomes the newest slot. */
-  void add(long slot, long hash) {
+  public void add(long slot, long hash) {
     AtomicLongArray rings = hashes;
     int needed = (levelOf(slot) + 1) * KEPT;
     if (rings.length() < needed) {
@@ -74,7 +74,7 @@ public final class PrefixHashes {
   }
 
   /** Returns the hash of the log up to and including {@code slot}; 0 if that hash is not stored. */
-  long after(long slot) {
+  public long after(long slot) {
     if (slot <= 0 || slot > newest) {
       return 0;
     }
@@ -103,21 +103,21 @@ public final class PrefixHashes {
   }
 
   /** Returns an independent copy. Must be called by the thread that calls {@link #add}. */
-  PrefixHashes copy() {
+  public PrefixHashes copy() {
     PrefixHashes copy = new PrefixHashes();
     copy.hashes = copyOf(hashes, hashes.length());
     copy.newest = newest;
     return copy;
   }
 
-  void writeTo(DataOutputStream out) throws IOException {
+  public void writeTo(DataOutputStream out) throws IOException {
     out.writeLong(newest);
     for (long slot : slotsKept(newest)) {
       out.writeLong(after(slot));
     }
   }
 
-  static PrefixHashes readFrom(DataInputStream in) throws IOException {
+  public static PrefixHashes readFrom(DataInputStream in) throws IOException {
     PrefixHashes read = new PrefixHashes();
     for (long slot : slotsKept(in.readLong())) {
       read.add(slot, in.readLong());

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
@@ -11,21 +11,21 @@ import java.util.zip.CRC32C;
  * slot, they have applied different decrees at or before that slot. Not resistant to deliberate
  * collisions.
  */
-final class RollingHash {
+public final class RollingHash {
 
   private final CRC32C crc = new CRC32C();
   private long value;
 
-  long value() {
+  public long value() {
     return value;
   }
 
-  void reset(long to) {
+  public void reset(long to) {
     value = to;
   }
 
   /** Adds a decree as the levels below 4 do: command by command. */
-  void add(long slot, Decree decree) {
+  public void add(long slot, Decree decree) {
     add(slot);
     if (decree instanceof Decree.CommandBatch batch) {
       add(batch.clockMillis());
@@ -48,7 +48,7 @@ final class RollingHash {
    * Adds a decree as the given versions require. They are those of the configuration in effect at
    * the slot, and therefore the same on every replica.
    */
-  void add(long slot, Decree decree, Versions used) {
+  public void add(long slot, Decree decree, Versions used) {
     if (used.hasFlatBatches() && decree instanceof Decree.CommandBatch batch) {
       add(slot);
       add(batch.clockMillis());
@@ -63,7 +63,7 @@ final class RollingHash {
   }
 
   /** Returns the hash of a log that has no-ops in its first {@code slots} slots. */
-  static long ofNoops(long slots) {
+  public static long ofNoops(long slots) {
     RollingHash hash = new RollingHash();
     for (long slot = 1; slot <= slots; slot++) {
       hash.add(slot, Decree.Noop.INSTANCE);
@@ -71,12 +71,12 @@ final class RollingHash {
     return hash.value();
   }
 
-  void add(long more) {
+  public void add(long more) {
     value = mix(value ^ more);
   }
 
   /** Applies the finalizer of MurmurHash3: every input bit affects every output bit. */
-  static long mix(long input) {
+  public static long mix(long input) {
     long mixed = input + 0x9E3779B97F4A7C15L;
     mixed = (mixed ^ mixed >>> 33) * 0xFF51AFD7ED558CCDL;
     mixed = (mixed ^ mixed >>> 33) * 0xC4CEB9FE1A85EC53L;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
 import java.lang.reflect.ParameterizedType;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.state.names;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
