@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release that would read the stored bytes as other values stops, and can be rolled back. */
+@SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
 class ChangedMeaningTest {
 
   /** Adds each command to the one collection of its state. */

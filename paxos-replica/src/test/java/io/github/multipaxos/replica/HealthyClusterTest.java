@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Ordinary programs that must stop no member. */
+@SuppressWarnings("SameNameButDifferent") // each program has its own State
 class HealthyClusterTest {
 
   static class Lines extends RecordMachine<Lines.State, String, Lines.Line> {

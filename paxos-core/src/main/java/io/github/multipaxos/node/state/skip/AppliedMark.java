@@ -64,7 +64,7 @@ public final class AppliedMark {
     }
 
     /** Returns empty if the bytes have another format. */
-    static Optional<Stored> decode(byte[] bytes) {
+    public static Optional<Stored> decode(byte[] bytes) {
       ByteBuffer from = ByteBuffer.wrap(bytes);
       if (bytes.length != BYTES || from.get() != FORMAT) {
         return Optional.empty();
