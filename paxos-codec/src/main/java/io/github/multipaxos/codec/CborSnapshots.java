@@ -113,7 +113,7 @@ public final class CborSnapshots<T> {
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
-      if (isReadBack) { // another order is only warned of
+      if (isReadBack) { // what it returns is only warned of
         var unused = new StateSample(this, captured, isSharing).readBack(hasAnyText);
       }
     };

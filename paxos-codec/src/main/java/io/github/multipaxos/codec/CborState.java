@@ -68,9 +68,10 @@ public final class CborState<S> {
   }
 
   /**
-   * Returns the state that replaces another one, with mutable copies in place of {@code Map.of()}
-   * and other read-only collections, as a restored state has. This covers the components of the
-   * state and of the records in it, but not the elements of collections. All other objects stay.
+   * Returns the state that replaces another one, with mutable copies in place of {@code List.of},
+   * {@code Map.of} and their like, as a restored state has. This covers the components of the state
+   * and of the records in it, but not the elements of collections, wrappers, or maps and sets of
+   * more than 32 keys. All other objects stay.
    *
    * @since 0.1.0
    */

@@ -115,7 +115,8 @@ public final class Converter<T> {
     Object converted;
     try {
       converted = function.apply(value);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
+      path.rethrowIfFatal(e);
       throw path.error("the converter of " + type.getSimpleName() + " fails: " + e, e);
     }
     if (converted == null) {

@@ -59,6 +59,7 @@ record Element(StoredType type, Nulls nulls) {
   }
 
   @Nullable Object readBack(@Nullable Object captured, ValuePath path) {
+    path.checkHeap();
     if (captured == null || !isShared(path)) {
       return captured == null ? null : type.readBack(captured, path);
     }

@@ -23,6 +23,8 @@ enum KeyOrder {
   /** The declared type keeps the order in which the keys were inserted. */
   INSERTED;
 
+  private static final int MAX_ADOPTED = 32;
+
   /** Rejects a map or set that would be read in another order than it has. */
   void requireRestorable(Object collection, ValuePath path) {
     if (this != NATURAL) {
@@ -76,6 +78,14 @@ enum KeyOrder {
     return size > 1
         && (path.order() == ValuePath.Order.ALWAYS_CANONICAL
             || (this == ENCODED && path.order() == ValuePath.Order.CANONICAL));
+  }
+
+  /**
+   * Returns whether a map or set is one such as {@code Map.of(…)}. Sorting a larger one would slow
+   * down every command that replaces it. It stays as it is, and is reported as unordered.
+   */
+  static boolean isAdopted(Object collection) {
+    return Views.formOf(collection) == Views.Form.VALUE && keys(collection).size() <= MAX_ADOPTED;
   }
 
   /** Returns the keys in their own order if they have one, and else in that of their bytes. */

@@ -101,7 +101,7 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
 
   @Override
   public Object adopt(Object value, @Nullable Object previous) {
-    return Views.isOnlyReadOnly(value, empty())
+    return Views.formOf(value) == Views.Form.VALUE
         ? create.apply(new ArrayList<>((Collection<?>) value))
         : value;
   }

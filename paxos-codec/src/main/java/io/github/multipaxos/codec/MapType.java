@@ -109,10 +109,10 @@ record MapType(
 
   @Override
   public Object adopt(Object live, @Nullable Object previous) {
-    Map<@Nullable Object, @Nullable Object> map = create.get();
-    if (!Views.isOnlyReadOnly(live, map)) {
+    if (!KeyOrder.isAdopted(live)) {
       return live;
     }
+    Map<@Nullable Object, @Nullable Object> map = create.get();
     Map<?, ?> given = (Map<?, ?>) live;
     KeyOrder.inDefinedOrder(key, given.keySet()).forEach(it -> map.put(it, given.get(it)));
     return map;

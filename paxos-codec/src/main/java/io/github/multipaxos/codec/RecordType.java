@@ -167,22 +167,10 @@ final class RecordType implements StoredType {
       Object part = field.valueIn(value, null);
       Object before = previous == null ? null : field.valueIn(previous, null);
       boolean isNew = part != null && field.optional() == null && !Copies.isSame(part, before);
-      values[field.index()] =
-          part != null && isNew && !wrapsSibling(part, value)
-              ? field.type().adopt(part, before)
-              : part;
+      values[field.index()] = part != null && isNew ? field.type().adopt(part, before) : part;
       isSame &= Copies.isSame(values[field.index()], part);
     }
-    return isSame ? value : create(values, new ValuePath("copy", type));
-  }
-
-  /** A copy of a read-only view of another component would no longer follow its changes. */
-  private boolean wrapsSibling(Object part, Object record) {
-    if (Views.formOf(part) != Views.Form.READ_ONLY_WRAPPER) {
-      return false;
-    }
-    Object inner = new Views().unwrapped(part);
-    return Arrays.stream(fields).anyMatch(it -> Copies.isSame(it.valueIn(record, null), inner));
+    return isSame ? value : create(values, new ValuePath("copy", type).forState());
   }
 
   private void readByName(CborReader in, Object[] values) {
@@ -240,9 +228,8 @@ final class RecordType implements StoredType {
   private Object create(@Nullable Object[] values, ValuePath path) {
     try {
       return (Object) constructor.invokeExact(values);
-    } catch (Error e) {
-      throw e;
     } catch (Throwable e) {
+      path.rethrowIfFatal(e);
       throw path.error(
           "the constructor of "
               + typeName()

@@ -65,10 +65,10 @@ record SetType(
 
   @Override
   public Object adopt(Object value, @Nullable Object previous) {
-    Set<@Nullable Object> set = create.get();
-    if (!Views.isOnlyReadOnly(value, set)) {
+    if (!KeyOrder.isAdopted(value)) {
       return value;
     }
+    Set<@Nullable Object> set = create.get();
     set.addAll(KeyOrder.inDefinedOrder(element, (Set<?>) value));
     return set;
   }

@@ -49,11 +49,27 @@ public final class StateSample {
    *
    * @param hasAnyText whether a text may have half of a surrogate pair; see {@link
    *     io.github.multipaxos.model.Versions#hasAnyText}
-   * @return the component, such as {@code Team.members}, that has another order afterwards
+   * @return what to warn of: a component that has another order afterwards, or a heap that is too
+   *     small for this check
    * @throws IllegalArgumentException if the state cannot be stored or restored, or if the restored
    *     one has another content
    */
   public Optional<String> readBack(boolean hasAnyText) {
+    try {
+      return reordered(hasAnyText)
+          .map(
+              it ->
+                  it
+                      + " has another order after a restart, because a constructor or a converter"
+                      + " changes it, so replicas differ if apply() iterates over it. Let them keep"
+                      + " the order");
+    } catch (OutOfMemoryError e) { // all that the check has allocated is garbage now
+      return Optional.of(
+          "the heap is too small to check that the state can be restored. Give the JVM four times the size of the state");
+    }
+  }
+
+  private Optional<String> reordered(boolean hasAnyText) {
     ValuePath path = type.statePath("save and read back").sharing(isSharing);
     path.withAnyText(hasAnyText).inOrder(ValuePath.Order.PRESENT);
     Object restored = type.stored().readBack(captured, path);

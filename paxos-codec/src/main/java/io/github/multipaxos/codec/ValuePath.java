@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.SnapshotContext;
 import io.github.multipaxos.node.state.names.TypeGraph;
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class ValuePath {
     DEFINED
   }
 
+  /** So many elements are read back without a reserve, because they take little heap. */
+  private static final int UNGUARDED_ELEMENTS = 32_768;
+
   private Order order = Order.CANONICAL;
   private final String action;
   private final Class<?> type;
@@ -36,6 +40,8 @@ final class ValuePath {
   private int depth;
   private boolean hasNulls;
   private boolean isDigest;
+  private long elements;
+  private @Nullable SoftReference<byte[]> reserve;
   private boolean isState;
   private boolean hasAnyText;
   private @Nullable String firstChange;
@@ -107,6 +113,31 @@ final class ValuePath {
 
   boolean hasAnyText() {
     return hasAnyText;
+  }
+
+  /**
+   * Rethrows an error of the application's code. In a state, a failed assertion only says that the
+   * value cannot be restored, which must not stop a replica that checks it.
+   */
+  void rethrowIfFatal(Throwable thrown) {
+    if (thrown instanceof Error error && (!isState || error instanceof VirtualMachineError)) {
+      throw error;
+    }
+  }
+
+  /**
+   * Throws an {@link OutOfMemoryError} before the heap is really full, which would hit any thread.
+   * The JVM clears the reserve only as a last resort, and the other threads then have its room.
+   */
+  void checkHeap() {
+    if (++elements % 1024 != 0 || elements < UNGUARDED_ELEMENTS) {
+      return;
+    } else if (reserve == null) {
+      long bytes = Math.min(Runtime.getRuntime().maxMemory() / 16, 32 << 20);
+      reserve = new SoftReference<>(new byte[(int) bytes]);
+    } else if (reserve.get() == null) {
+      throw new OutOfMemoryError("the reserve of the heap is used up");
+    }
   }
 
   /** Notes a component that may not have been read back as it was stored. */

@@ -64,18 +64,6 @@ final class Views {
     return FORMS.get(collection.getClass());
   }
 
-  /**
-   * Returns whether a collection differs from a restored one only in that it refuses changes, so
-   * that a copy of it alters nothing else.
-   */
-  static boolean isOnlyReadOnly(Object collection, Object restored) {
-    Form form = formOf(collection);
-    return form == Form.VALUE
-        || (form == Form.READ_ONLY_WRAPPER
-            && KeyOrder.comparator(collection) == null
-            && new Views().unwrapped(collection).getClass() == restored.getClass());
-  }
-
   private static boolean isCollection(Class<?> type) {
     return Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
   }

@@ -83,7 +83,10 @@ class StateSampleTest {
 
     names.all().add("a");
 
-    assertThat(OUTERS.sample(state).readBack(true)).contains("SortedNames.all");
+    assertThat(OUTERS.sample(state).readBack(true))
+        .get()
+        .asString()
+        .startsWith("SortedNames.all has another order");
     assertThat(bytesOf(OUTERS, state)).isNotEmpty();
   }
 
@@ -159,11 +162,7 @@ class StateSampleTest {
     Two view = new Two(mutable, Collections.unmodifiableMap(mutable), previous.texts());
     Two fixed =
         type.adopt(
-            new Two(
-                Collections.emptyMap(),
-                Collections.unmodifiableMap(new LinkedHashMap<>()),
-                new Texts(List.of("a"))),
-            previous);
+            new Two(Collections.emptyMap(), Map.of("b", 2L), new Texts(List.of("a"))), previous);
 
     assertThat(type.adopt(kept, previous)).isSameAs(kept);
     assertThat(type.adopt(view, previous)).isSameAs(view);

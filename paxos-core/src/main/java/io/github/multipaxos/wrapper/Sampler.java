@@ -60,8 +60,11 @@ public interface Sampler {
    * Returns the part of the state that a restore would change unnoticed, for the snapshot that is
    * being taken; an empty text if there is none.
    */
-  String onSnapshot();
+  String hazard();
 
-  /** Receives what {@link #onSnapshot} has returned for the snapshot that was restored. */
+  /** Called by the thread that has written a snapshot. */
+  void onSnapshotWritten();
+
+  /** Receives what {@link #hazard} has returned for the snapshot that was restored. */
   void onRestored(String hazard);
 }

@@ -55,10 +55,6 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
       Feed.retaining(FEED_BYTES, event -> types().events().encode(event).length);
   private final S initial;
   private @Nullable S state;
-
-  /** The state before the last {@link #setState}, until its successor has been adopted. */
-  private @Nullable S replaced;
-
   private final transient RareWarning lostEvents = new RareWarning(Replica.class);
   private transient volatile @Nullable MachineTypes<S, C, R> types;
   private transient BiConsumer<String, Object> onEvent = (key, event) -> {};
@@ -91,21 +87,17 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
   protected S state() {
     if (state == null) { // not in the constructor, where converters() could not use its fields
       state = types().state().initial(initial);
-    } else if (replaced != null) { // only now, as apply() may fill a collection after setState()
-      state = types().state().adopt(state, replaced);
-      replaced = null;
     }
     return state;
   }
 
   /**
    * Replaces the state, as a record without collections needs. Call it only in {@code apply}. As in
-   * the initial state, a component that is {@code Map.of()} or {@code List.of()} becomes mutable.
+   * the initial state, a component that is {@code Map.of()} or {@code List.of()} is mutable from
+   * the next command on.
    */
   protected void setState(S next) {
-    Objects.requireNonNull(next, "the state must not be null");
-    replaced = replaced != null ? replaced : Objects.requireNonNullElseGet(state, this::state);
-    state = next;
+    state = Objects.requireNonNull(next, "the state must not be null");
   }
 
   /**
@@ -196,7 +188,6 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
 
   @Override
   public void restore(InputStream in) throws IOException {
-    replaced = null;
     state = initial; // so that the heap need not hold two
     state = types().state().restore(in);
   }

@@ -31,7 +31,8 @@ import org.slf4j.Logger;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampler.Owner, Wrapper.Adapter {
+class ServedMachine<S, C, R>
+    implements ServiceMachine<C, Object, Object>, Sampler.Owner, Wrapper.Adapter {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -80,6 +81,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampl
    */
   Object run(C command, @Nullable SessionId session, Moment at) {
     comparison.onChange();
+    S before = machine.state();
     R result;
     try {
       result = session == null ? machine.apply(command, at) : machine.apply(command, session, at);
@@ -87,11 +89,26 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampl
       return refusal;
     } catch (Exception | AssertionError e) { // Kotlin throws checked ones too
       throw new NotARefusal(e);
+    } finally {
+      adopt(before);
     }
     try {
       return type.detach(result);
     } catch (RuntimeException e) { // the command has taken effect, and the state is intact
       return new UncopiedResult(e);
+    }
+  }
+
+  /**
+   * Makes a state that a call has set as mutable as a restored one. That waits for the end of the
+   * call, whose variables may still refer to the record that is replaced here.
+   */
+  @SuppressWarnings("ReferenceEquality") // only setState() changes the identity
+  private void adopt(S before) {
+    S set = machine.state();
+    S adopted = set == before ? set : type.adopt(set, before);
+    if (adopted != set) {
+      machine.setState(adopted);
     }
   }
 
@@ -129,29 +146,30 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Sampl
   @Override
   public void onTime(Moment at) {
     comparison.onTime(at);
-    while (true) {
-      TimerPolls polls = TimerPolls.current();
-      long fired = polls.fired();
+    S before = machine.state();
+    TimerPolls polls = TimerPolls.current();
+    // A refusal ends the application's loop over its timers, but the other due ones must fire too.
+    for (long fired = -1; fired != polls.fired(); ) {
+      fired = polls.fired();
       try {
         machine.onTime(at);
-        return;
+        break;
       } catch (RefusedException refusal) {
         refusals.log("onTime() has refused, which no caller is told", refusal);
       }
-      // The refusal has ended the loop over the timers, but the other due ones must fire too.
-      if (polls.fired() == fired) {
-        return;
-      }
     }
+    adopt(before);
   }
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
+    S before = machine.state();
     try {
       machine.onSessionEnd(session, hasExpired, at);
     } catch (RefusedException refusal) {
       refusals.log("onSessionEnd() has refused, which no caller is told", refusal);
     }
+    adopt(before);
   }
 
   /** Returns the digest of the present state, for snapshots. The node asks the sampler. */

@@ -100,8 +100,13 @@ final class StateComparison<S> implements Sampler {
   }
 
   @Override
-  public String onSnapshot() {
-    return warnings.onSnapshot();
+  public String hazard() {
+    return warnings.hazard();
+  }
+
+  @Override
+  public void onSnapshotWritten() {
+    warnings.onSnapshotWritten();
   }
 
   @Override

@@ -77,20 +77,10 @@ final class StateWarnings {
     hazard = found;
   }
 
-  /** Notes that the state was read back, perhaps with a component in another order. */
-  void onReadBack(Optional<String> reordered) {
+  /** Notes that the state was read back, and what that has found. */
+  void onReadBack(Optional<String> found) {
     setReadBack(
-        reordered
-            .map(
-                it ->
-                    NodeWarning.of(
-                        NodeWarning.UNSAFE_STATE,
-                        it
-                            + " has another order after a restart, because a constructor or a"
-                            + " converter changes it, so replicas differ if apply() iterates over"
-                            + " it. Let them keep the order"
-                            + WAY_OUT))
-            .orElse(null));
+        found.map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it + WAY_OUT)).orElse(null));
   }
 
   void onUnrestorable(Throwable cause) {
@@ -111,10 +101,15 @@ final class StateWarnings {
     readBack = found;
   }
 
-  /** Returns the hazard that a snapshot records. What an earlier snapshot has recorded ends. */
-  synchronized String onSnapshot() {
-    hazardBeforeRestore = "";
+  synchronized String hazard() {
     return hazard;
+  }
+
+  /**
+   * The new snapshot takes the place of the one that was restored, and of what that has recorded.
+   */
+  synchronized void onSnapshotWritten() {
+    hazardBeforeRestore = "";
   }
 
   /** A restore removes the hazard from the objects, but not from the code that has made them. */

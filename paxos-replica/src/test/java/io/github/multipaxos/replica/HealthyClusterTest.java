@@ -12,6 +12,7 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,39 @@ class HealthyClusterTest {
       assertThat(cluster.failures()).isEmpty();
       assertThat(cluster.<Bank.State>replica(1).read(Bank.State::balances).join().keySet())
           .containsExactly("cash", "fees", "bonds", "ann");
+    }
+  }
+
+  static class Refilled extends RecordMachine<Refilled.State, String, Long> {
+    record State(List<String> fixed, List<String> view, List<String> copied) {
+      State {
+        copied = new ArrayList<>(copied);
+      }
+    }
+
+    Refilled() {
+      super(new State(List.of(), List.of(), List.of()));
+    }
+
+    @Override
+    public Long apply(String item, Moment at) {
+      List<String> behind = new ArrayList<>();
+      State next = new State(List.of(), Collections.unmodifiableList(behind), List.of());
+      setState(next);
+      long size = state().view().size();
+      behind.add(item);
+      next.copied().add(item);
+      return size;
+    }
+  }
+
+  @Test
+  void aCommandMayGoOnFillingTheStateThatItHasSet() {
+    try (var cluster = new Replicas(1, id -> new Refilled())) {
+      cluster.propose("tea");
+
+      assertThat(cluster.replica(1).read(it -> it).join())
+          .isEqualTo(new Refilled.State(List.of(), List.of("tea"), List.of("tea")));
     }
   }
 

@@ -23,9 +23,7 @@ class StateChecksTest {
 
   record Team(List<String> members) {
     Team {
-      if (members.isEmpty()) {
-        throw new IllegalArgumentException("a team has a member");
-      }
+      assertThat(members).as("a team has a member").isNotEmpty();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -38,6 +39,7 @@ public final class MachineSnapshots {
   private final NodeSettings<?, ?> settings;
   private volatile boolean needsRoom;
   private volatile boolean converts;
+  private volatile @Nullable NodeWarning otherDigest;
 
   /** What a member cannot read of the newest snapshot, so that waiting no longer helps. */
   private volatile @Nullable String overruled;
@@ -147,11 +149,14 @@ public final class MachineSnapshots {
     }
     return library.with(
         library.names(),
-        written.by(MachineKind.of(settings), sampler == null ? "" : sampler.onSnapshot()),
+        written.by(MachineKind.of(settings), sampler == null ? "" : sampler.hazard()),
         out -> {
           write(application, context, out);
           if (isMixed) { // the application may have captured only now
             requireReadable(library, written, context);
+          }
+          if (sampler != null) {
+            sampler.onSnapshotWritten();
           }
         });
   }
@@ -286,10 +291,23 @@ public final class MachineSnapshots {
             + " changes what it reads: correct it. If only digest() has changed, or to accept the"
             + " restored state, raise digestVersion()";
     // Without a peer, nothing has shown that an application's digest is the same in every process.
-    if (library.configuration().membership().leaders().size() > 1
-        || (sampler != null && sampler.isPortable())) {
+    boolean isProof =
+        library.configuration().membership().leaders().size() > 1
+            || (sampler != null && sampler.isPortable());
+    // An earlier release of the library has restored such a snapshot, and may have no other.
+    if (isProof && StateNames.hasMeanings(library.written().names())) {
       throw new IOException(problem);
     }
-    LOG.warn("unless the digest differs between processes, {}", problem);
+    NodeWarning warning =
+        NodeWarning.of(
+            NodeWarning.UNSAFE_STATE,
+            (isProof ? "" : "unless the digest differs between processes, ") + problem);
+    otherDigest = warning;
+    LOG.warn("{}", warning.message());
+  }
+
+  /** Returns the warning of a node that goes on with a changed state. Called by any thread. */
+  Optional<NodeWarning> warning() {
+    return Optional.ofNullable(otherDigest);
   }
 }

@@ -628,6 +628,7 @@ public final class ReplicatedState<C, R> {
   /** Returns what an operator should know about the commands. Called by any thread. */
   public List<NodeWarning> warnings() {
     List<NodeWarning> warnings = new ArrayList<>(bad.warnings());
+    snapshots.warning().ifPresent(warnings::add);
     if (hasUnstoredSkip()) {
       warnings.add(
           NodeWarning.of(

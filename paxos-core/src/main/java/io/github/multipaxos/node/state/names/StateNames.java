@@ -31,6 +31,11 @@ public final class StateNames {
     return Collections.unmodifiableSet(names);
   }
 
+  /** Returns whether a release of the library that states meanings has written these names. */
+  public static boolean hasMeanings(Set<String> names) {
+    return names.contains("0 " + TypeGraph.MEANINGS);
+  }
+
   /** Returns whether both releases have a digest, and compute it alike. */
   public static boolean haveOneDigest(Set<String> one, Set<String> other) {
     return one.stream().anyMatch(it -> it.startsWith(DIGEST) && other.contains(it));
