@@ -2,6 +2,11 @@
 # after themselves, and print a summary. Source it in the root of the checkout, and end with finish.
 # shellcheck shell=bash
 
+if ! command -v mvn >/dev/null; then
+  echo "there is no mvn in the PATH; install Maven 3.8 or later" >&2
+  exit 2
+fi
+
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 mkdir -p "$scratch/tmp" "$scratch/jdk/bin"
@@ -15,7 +20,7 @@ failures=()
 mark="MULTIPAXOS_BUILD=$(basename "$scratch")"
 
 tree_state() {
-  git status --porcelain 2>/dev/null || true
+  git status --porcelain --untracked-files=normal 2>/dev/null || true
 }
 tree_before=$(tree_state)
 
