@@ -120,11 +120,28 @@ enum KeyOrder {
     boolean isInserted =
         (traits & (Spliterator.ORDERED | Spliterator.SORTED)) == Spliterator.ORDERED;
     Views.Form form = Views.formOf(collection);
+    if (form == Views.Form.READ_ONLY_WRAPPER
+        && ((traits & Spliterator.SORTED) != 0 || areAscendingConstants(keys))) {
+      return false; // it has the same order in every process, and never gets another key
+    }
     boolean mayGrow =
         collection instanceof Cloneable
             || (collection.getClass().getClassLoader() == null
                 && (form == Views.Form.OTHER || form == Views.Form.WRAPPER));
     return !isInserted && (keys.size() > 1 || mayGrow);
+  }
+
+  /** An {@code EnumSet} or {@code EnumMap} does not declare its order. */
+  @SuppressWarnings("EnumOrdinal") // that is their order
+  private static boolean areAscendingConstants(Set<?> keys) {
+    int last = -1;
+    for (Object key : keys) {
+      if (!(key instanceof Enum<?> constant) || constant.ordinal() <= last) {
+        return false;
+      }
+      last = constant.ordinal();
+    }
+    return true;
   }
 
   private static boolean isOfEnums(Object collection) {

@@ -23,7 +23,8 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
   @Override
   public Object capture(Object value, ValuePath path) {
     if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
-      throw path.error("a priority queue would be read as a plain queue; use a SortedSet");
+      throw path.error(
+          "a priority queue would be read as a plain queue; use a SortedSet, in a new component if there is data");
     } else if (path.order() == ValuePath.Order.DEFINED && isSpecialQueue(value)) {
       throw path.error(
           "the queue has a bound or adds at its head, which a restored one would not; begin with an"

@@ -8,9 +8,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -168,5 +170,17 @@ class StateSampleTest {
     assertThat(type.adopt(view, previous)).isSameAs(view);
     assertThat(List.of(fixed.first(), fixed.second())).hasOnlyElementsOfType(LinkedHashMap.class);
     assertThat(fixed.texts().all()).isInstanceOf(ArrayList.class).containsExactly("a");
+  }
+
+  record Days(Set<DayOfWeek> all) {}
+
+  @Test
+  void aReadOnlyCollectionThatIsSortedHasOneOrderEverywhere() {
+    Set<String> sorted = new TreeSet<>(List.of("a", "b"));
+    Days days = new Days(Collections.unmodifiableSet(EnumSet.allOf(DayOfWeek.class)));
+
+    assertThat(NAMES.unordered(new Names(Collections.unmodifiableSet(sorted)), 100)).isEmpty();
+    assertThat(CborState.of(Days.class).unordered(days, 100)).isEmpty();
+    assertThat(NAMES.unordered(new Names(sorted), 100)).contains("Names.all");
   }
 }

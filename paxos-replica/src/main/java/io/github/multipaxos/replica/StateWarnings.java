@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class StateWarnings {
 
   private static final String WAY_OUT =
-      ". A state is safe if it consists of tables: maps whose keys and values are immutable"
+      ". The way out is a state of tables: plain maps from immutable keys to immutable records, without hash collections"
           + " (docs/use/replica.md#what-a-restart-changes)";
 
   /** What the objects of the live state have that no snapshot keeps; empty if nothing. */

@@ -120,7 +120,7 @@ class ChangedMeaningTest {
       cluster.deploy(id -> new Distinct());
 
       assertThatThrownBy(() -> cluster.start(1))
-          .hasStackTraceContaining("would misread State.all with a List in place of a Set");
+          .hasStackTraceContaining("would misread State.all as a Set where it was a List");
     }
   }
 

@@ -133,6 +133,10 @@ class StateChecksTest {
 
       cluster.restUntil(() -> !cluster.warnings(1).isEmpty());
       assertThat(cluster.warnings(1).get(0)).contains("another order than before the restart");
+      cluster.elect(1);
+      cluster.propose("nothing");
+      cluster.node(1).snapshot().join();
+      cluster.restUntil(() -> cluster.warnings(1).isEmpty());
       assertThat(cluster.failures()).isEmpty();
     }
   }

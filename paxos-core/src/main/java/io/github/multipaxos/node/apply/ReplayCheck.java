@@ -22,9 +22,10 @@ public final class ReplayCheck {
   /** Says what follows from states that differ only in their order, and what causes that. */
   public static final String ORDER_ADVICE =
       "The content is the same, but replicas answer differently if apply() or a query iterates over"
-          + " them. The order of Map.of, Set.of and Set.copyOf differs in every process: look for"
+          + " them. The order of Map.of, Set.of, Set.copyOf and hash collections can differ in every process: look for"
           + " one that is copied into a LinkedHashMap or LinkedHashSet, also in the initial state or"
-          + " in the constructor of a command (docs/use/replica.md#what-a-restart-changes)";
+          + " in the constructor of a command. Then let a command fill the collection again in sorted order"
+          + " (docs/use/replica.md#what-a-restart-changes)";
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final String FACT = "agreed";
@@ -96,7 +97,7 @@ public final class ReplayCheck {
     if (OrderComparison.differ(own, expected)) {
       otherOrder =
           "the replay of the log gives a state whose maps or sets have another order than before"
-              + " the restart. "
+              + " the restart. If a new release has changed that order on purpose, a command and a snapshot end this warning. "
               + ORDER_ADVICE;
       LOG.warn("{}", otherOrder);
     }
@@ -123,9 +124,14 @@ public final class ReplayCheck {
     LOG.warn("{}", contradiction);
   }
 
-  /** Returns the warning of a node that goes on with another state. Called by any thread. */
-  public Optional<NodeWarning> warning() {
-    return Optional.ofNullable(contradiction != null ? contradiction : otherOrder)
+  /**
+   * Returns the warning of a node that goes on with another state. Called by any thread.
+   *
+   * @param snapshotSlot the slot of the newest snapshot, before which nothing is replayed again
+   */
+  public Optional<NodeWarning> warning(long snapshotSlot) {
+    String order = snapshotSlot > expected.slot() ? null : otherOrder;
+    return Optional.ofNullable(contradiction != null ? contradiction : order)
         .map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it));
   }
 }

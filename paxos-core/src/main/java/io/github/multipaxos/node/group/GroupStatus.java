@@ -84,7 +84,7 @@ record GroupStatus(
       warnings.add(NodeWarning.of(NodeWarning.OVERLOADED, OVERLOADED));
     }
     warnings.addAll(state.warnings());
-    warnings.addAll(checks.warnings(state.isDigestSampled()));
+    warnings.addAll(checks.warnings(state.isDigestSampled(), snapshots.newest().slot()));
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
     for (NodeId voter : statusView.silentVoters()) {
       PeerStatus peer = peers.get(voter);

@@ -65,8 +65,9 @@ final class StateChecks {
   }
 
   /** Called by any thread. */
-  List<NodeWarning> warnings(boolean isDigestSampled) {
-    return Stream.of(applier.replayCheck().warning(), otherOrder(), uncompared(isDigestSampled))
+  List<NodeWarning> warnings(boolean isDigestSampled, long snapshotSlot) {
+    return Stream.of(
+            applier.replayCheck().warning(snapshotSlot), otherOrder(), uncompared(isDigestSampled))
         .flatMap(Optional::stream)
         .toList();
   }

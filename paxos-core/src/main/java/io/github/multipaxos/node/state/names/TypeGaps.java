@@ -164,7 +164,7 @@ public final class TypeGaps {
               place
                   + (isDefault
                       ? " with another @DefaultValue"
-                      : " with a List in place of a Set, or a Set in place of a List"),
+                      : " as a Set where it was a List or a Queue, or the reverse"),
               isDefault
                   ? "keep the @DefaultValue, because values that equal it are not stored"
                   : NEW_COMPONENT));
