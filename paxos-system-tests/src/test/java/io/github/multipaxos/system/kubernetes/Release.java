@@ -161,6 +161,13 @@ final class Release implements AutoCloseable {
         System.out.println("==> " + pod.name() + " at " + pod.sandbox().address());
         lines.stream().skip(Math.max(0, lines.size() - 200)).forEach(System.out::println);
       }
+      // The machines of the next test have the same names, and a drain would wait for these pods.
+      run("kubectl delete statefulsets --all").orFail();
+      Waits.until(
+          "no pods",
+          () ->
+              run("kubectl delete pods --all --force --grace-period=0").code() == 0
+                  && pods().isEmpty());
     }
   }
 }
