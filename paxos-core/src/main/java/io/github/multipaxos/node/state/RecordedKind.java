@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordedKind {
 
-  private static final String FACT = "kind";
+  /** The name of the local fact. */
+  public static final String FACT = "kind";
+
   private static final byte FORMAT = 1;
 
   private final NodeSettings<?, ?> settings;
@@ -90,7 +92,7 @@ public final class RecordedKind {
               + ". Nothing is lost: start it with the state machine, the codec and the release that"
               + " the cluster has had. Another kind needs a new cluster with empty data directories,"
               + " or a new group. If your class wraps that kind or converts its data on purpose,"
-              + " return the wrapped state machine from its innermost() (docs/use/plain.md)",
+              + " return the wrapped state machine from its innermost(). If a start with the wrong application has recorded that kind, delete the file fact-kind (docs/use/plain.md)",
           null);
     }
   }

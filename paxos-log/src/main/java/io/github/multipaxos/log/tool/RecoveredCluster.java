@@ -7,6 +7,7 @@ import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
+import io.github.multipaxos.node.state.RecordedKind;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.BufferedOutputStream;
@@ -59,6 +60,9 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
   @Override
   public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {
     copyTo(log.snapshots(), record -> log.append(List.of(record), () -> {}));
+    // A history without a snapshot says nothing else about the kind of its state machine (rule
+    // N15).
+    history.base().fact(RecordedKind.FACT).ifPresent(it -> log.facts().put(RecordedKind.FACT, it));
     return new NewCluster.HistoryEnd(history.throughSlot(), history.members(), history.nextEpoch());
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.log.file.StorageDirectory;
+import io.github.multipaxos.log.identity.FactFiles;
 import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFormats;
@@ -120,6 +121,12 @@ final class Survivor implements LogVisitor {
     Survivor survivor = new Survivor(Path.of(files.toString()), files, false);
     survivor.read(new LogVisitor() {});
     return survivor;
+  }
+
+  /** Returns a local fact of the directory; empty if it has none of that name. */
+  Optional<byte[]> fact(String name) {
+    return Optional.ofNullable(identity)
+        .flatMap(it -> new FactFiles(files, it.incarnation(), write -> {}).get(name));
   }
 
   private void read(LogVisitor progress) throws IOException {

@@ -190,6 +190,24 @@ class RecoverCommandTest {
 
   /** Slot 3 has a vote of a later leader, which had made sure that the stop sign is void. */
   @Test
+  void keepsTheKindOfStateMachine() throws IOException {
+    Path left = survivor(2, voted(1, 1, "one"), new LogRecord.ChosenThrough(1));
+    try (FileLog log = FileLog.in(left, CheckedLog.SMALL)) {
+      log.open(new ClusterId("shop"), NodeId.of(2), VOTERS, record -> {}, (reason, cause) -> {});
+      log.facts().orElseThrow().put("kind", new byte[] {1, 'x'});
+    }
+    Path target = directory.resolve("new");
+
+    assertThat(write(target, left)).as(err.toString()).isZero();
+
+    try (FileLog log = FileLog.in(target)) {
+      NodeId next = NodeId.of(6);
+      log.open(new ClusterId("shop-2"), next, Set.of(next), record -> {}, (reason, cause) -> {});
+      assertThat(log.facts().orElseThrow().get("kind").orElseThrow()).containsExactly(1, 'x');
+    }
+  }
+
+  @Test
   void ignoresAStopSignThatWasNotChosen() throws IOException {
     ClusterConfiguration others = ClusterConfiguration.first(VOTERS).recovered(1, NodeId.of(9), 1);
     Vote sign = new Vote(new Ballot(1, NodeId.of(1)), new StopSign(others, NodeId.of(9)));
