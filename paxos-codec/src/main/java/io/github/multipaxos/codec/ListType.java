@@ -103,7 +103,7 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
   @Override
   public Object adopt(Object value, @Nullable Object previous) {
     return Views.formOf(value) == Views.Form.VALUE
-        ? create.apply(new ArrayList<>((Collection<?>) value))
+        ? new Adopted.OfList((Collection<?>) value)
         : value;
   }
 

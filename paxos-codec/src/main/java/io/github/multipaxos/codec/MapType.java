@@ -109,13 +109,10 @@ record MapType(
 
   @Override
   public Object adopt(Object live, @Nullable Object previous) {
-    if (!KeyOrder.isAdopted(live)) {
-      return live;
-    }
-    Map<@Nullable Object, @Nullable Object> map = create.get();
     Map<?, ?> given = (Map<?, ?>) live;
-    KeyOrder.inDefinedOrder(key, given.keySet()).forEach(it -> map.put(it, given.get(it)));
-    return map;
+    return KeyOrder.isAdopted(live)
+        ? new Adopted.OfMap(given, KeyOrder.inDefinedOrder(key, given.keySet()))
+        : live;
   }
 
   @Override

@@ -65,12 +65,9 @@ record SetType(
 
   @Override
   public Object adopt(Object value, @Nullable Object previous) {
-    if (!KeyOrder.isAdopted(value)) {
-      return value;
-    }
-    Set<@Nullable Object> set = create.get();
-    set.addAll(KeyOrder.inDefinedOrder(element, (Set<?>) value));
-    return set;
+    return KeyOrder.isAdopted(value)
+        ? new Adopted.OfSet(value, KeyOrder.inDefinedOrder(element, (Set<?>) value))
+        : value;
   }
 
   @Override

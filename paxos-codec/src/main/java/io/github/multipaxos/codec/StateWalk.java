@@ -75,7 +75,7 @@ final class StateWalk implements StoredType.Parts {
           }
           boolean isWritable = !Views.formOf(part).isReadOnly();
           Boolean before = canChange.put(inner, isWritable);
-          return before != null && (before || isWritable);
+          return before != null && (before || isWritable) && !Adopted.isUnchanged(inner);
         });
   }
 

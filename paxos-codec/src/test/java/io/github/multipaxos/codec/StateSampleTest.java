@@ -183,4 +183,18 @@ class StateSampleTest {
     assertThat(CborState.of(Days.class).unordered(days, 100)).isEmpty();
     assertThat(NAMES.unordered(new Names(sorted), 100)).contains("Names.all");
   }
+
+  @Test
+  void anAdoptedCollectionCountsAsSharedOnlyOnceItIsChanged() {
+    CborState<Two> type = CborState.of(Two.class);
+    Two previous = new Two(new LinkedHashMap<>(), new LinkedHashMap<>(), new Texts(List.of()));
+    Map<String, Long> adopted =
+        type.adopt(new Two(Map.of("a", 1L), Map.of(), previous.texts()), previous).first();
+    Two twice = new Two(adopted, adopted, previous.texts());
+    assertThat(type.shared(twice, 100)).isEmpty();
+
+    adopted.put("b", 2L);
+
+    assertThat(type.shared(twice, 100)).contains("Two.second");
+  }
 }

@@ -88,8 +88,7 @@ final class StateWarnings {
     setReadBack(
         NodeWarning.of(
             NodeWarning.SNAPSHOT_FAILED,
-            "no snapshot or backup can be taken, so the log grows until a command corrects the"
-                + " state: "
+            "no snapshot or backup can be taken, so the log grows: "
                 + (isOfCodec ? cause.getMessage() : cause.toString())
                 + WAY_OUT));
   }

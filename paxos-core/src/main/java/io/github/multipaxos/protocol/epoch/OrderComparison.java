@@ -2,7 +2,6 @@ package io.github.multipaxos.protocol.epoch;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,8 +21,8 @@ public final class OrderComparison {
   private static final int MAX_HASHES = 32;
 
   private final TreeMap<Long, StateHash> own = new TreeMap<>();
-  private final SortedMap<NodeId, StateHash> others = new TreeMap<>();
-  private final SortedSet<NodeId> differing = new TreeSet<>();
+  private final TreeMap<NodeId, StateHash> others = new TreeMap<>();
+  private final TreeSet<NodeId> differing = new TreeSet<>();
 
   /** Returns a hash of level 9 that has no order, from one whose parts use all their bits. */
   public static StateHash withRoom(StateHash hash) {
