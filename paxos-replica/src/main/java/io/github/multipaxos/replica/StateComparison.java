@@ -101,6 +101,9 @@ final class StateComparison<S> implements Sampler {
 
   @Override
   public String hazard() {
+    if (isCheckedOnlyAtSnapshots()) {
+      warnings.checkLive(type, state.get());
+    }
     return warnings.hazard();
   }
 
@@ -150,7 +153,10 @@ final class StateComparison<S> implements Sampler {
         var unused = check(request).get();
       }
     } else if (isInitial || !request.isAwaited().test(finished.slot())) {
-      if (isNeededNow) {
+      if ((isNeededNow || isDue) && isCheckedOnlyAtSnapshots()) {
+        isInitial = false;
+        schedule(0);
+      } else if (isNeededNow) {
         isInitial = false;
         finished = check(request).get();
         newest = CompletableFuture.completedFuture(finished);
@@ -159,6 +165,12 @@ final class StateComparison<S> implements Sampler {
       }
     }
     return true;
+  }
+
+  /** An application overrides the digest of a really large state so that it is not copied. */
+  private boolean isCheckedOnlyAtSnapshots() {
+    return orNone(ownDigest) != LARGE
+        && orNone(() -> type.size(state.get(), ENTRIES_PER_SECOND)) > ENTRIES_PER_SECOND;
   }
 
   private void schedule(long seconds) {

@@ -109,6 +109,9 @@ final class StateWarnings {
    */
   synchronized void onSnapshotWritten() {
     hazardBeforeRestore = "";
+    if (readBack != null && readBack.code().equals(NodeWarning.SNAPSHOT_FAILED)) {
+      readBack = null;
+    }
   }
 
   /** A restore removes the hazard from the objects, but not from the code that has made them. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +47,7 @@ class StateChecksTest {
   }
 
   /** Does to its state what the test says, for any command. */
-  private static final class Machine extends RecordMachine<State, String, Integer> {
+  private static class Machine extends RecordMachine<State, String, Integer> {
     private final BiConsumer<State, String> change;
 
     Machine(Map<String, String> initial, BiConsumer<State, String> change) {
@@ -244,6 +245,33 @@ class StateChecksTest {
       assertThat(READERS)
           .anyMatch(it -> it.contains("apply"))
           .noneMatch(it -> it.contains("protocol"));
+    }
+  }
+
+  @Test
+  void aLargeStateWithADigestOfItsOwnIsCheckedOnlyAtSnapshots() {
+    BiConsumer<State, String> change =
+        (state, command) -> state.sets().put(command, new HashSet<>());
+    try (var cluster =
+        new Replicas(
+            1,
+            id ->
+                new Machine(texts(10_000), change) {
+                  @Override
+                  public long digest() {
+                    return state().sets().size();
+                  }
+                })) {
+      cluster.propose("hash");
+      cluster.rest();
+      assertThat(cluster.warnings(1)).isEmpty();
+
+      cluster.node(1).snapshot().join();
+
+      assertThat(cluster.warnings(1))
+          .singleElement()
+          .asString()
+          .contains("State.sets[*] has an order");
     }
   }
 }
