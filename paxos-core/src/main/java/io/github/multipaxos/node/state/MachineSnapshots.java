@@ -284,9 +284,9 @@ public final class MachineSnapshots {
       return;
     }
     String problem =
-        "the restored state has another digest than the state of slot "
+        "the restored state has another digest, so it differs from the state of slot "
             + library.slot()
-            + " had when the snapshot was taken. The snapshot is intact. If this is a new release,"
+            + " that the snapshot was taken of. The snapshot is intact. If this is a new release,"
             + " go back to the previous one. Otherwise a constructor, a converter or restore()"
             + " changes what it reads: correct it. If only digest() has changed, or to accept the"
             + " restored state, raise digestVersion()";
