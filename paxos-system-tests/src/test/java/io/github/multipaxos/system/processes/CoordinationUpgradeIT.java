@@ -8,6 +8,7 @@ import io.github.multipaxos.Coded;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.shared.StoredCommands;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
@@ -75,7 +76,7 @@ class CoordinationUpgradeIT {
           awaitSnapshot(cluster.node(1));
           restart(cluster.node(1), jar, clients);
         }
-        widenAfterTheUpgrade(cluster, clients);
+        widenAfterTheUpgrade(cluster, clients, earlierVersions().hasWideSessions());
         call(oldClient, "handOver");
         call(newClient, "handOver");
       } catch (InvocationTargetException e) {
@@ -120,12 +121,21 @@ class CoordinationUpgradeIT {
     check(clients, node);
   }
 
+  private Versions earlierVersions() throws ReflectiveOperationException {
+    Class<?> versions = oldPrograms.loadClass(Versions.class.getName());
+    return new Versions(versions.getField("NEWEST_LEVEL").getInt(null), 1);
+  }
+
   /** Finalizes the upgrade, and restarts a member from a log with wide commands. */
-  private static void widenAfterTheUpgrade(KvCluster cluster, List<Object> clients)
+  private static void widenAfterTheUpgrade(KvCluster cluster, List<Object> clients, boolean wasWide)
       throws Exception {
     for (KvProcess node : cluster.nodes()) {
       node.terminate();
-      assertThat(hasWideCommand(node)).isFalse();
+      if (!wasWide) {
+        assertThat(hasWideCommand(node))
+            .as("a command that the earlier release cannot read")
+            .isFalse();
+      }
       node.use(CURRENT, "--upgrade-delay", "1s");
       node.start();
       node.awaitReady();

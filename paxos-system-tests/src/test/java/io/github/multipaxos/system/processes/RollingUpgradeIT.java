@@ -213,7 +213,8 @@ class RollingUpgradeIT {
       assertThat(joined.awaitExit()).isNotZero();
       assertThat(joined.lastErrors())
           .containsAnyOf(
-              "use the release that wrote it, or a later one",
+              "use the release that wrote it, or a later one", // of a log
+              "run the release that wrote it, or a later one", // of a snapshot
               "start the node with the release that the other members run");
       start(joined, current);
     }
