@@ -1,18 +1,21 @@
 package io.github.multipaxos.benchmarks.state;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.replica.RecordMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine with many small entries, which times the copies that comparisons make. */
 final class Accounts extends RecordMachine<Accounts.State, Accounts.Deposit, Integer> {
 
-  /** Set whenever the library has gone through the whole state, as it does to copy it. */
-  private static final AtomicBoolean WALKED = new AtomicBoolean();
+  /**
+   * Set whenever a thread has gone through the whole state, as the library does to copy it. The
+   * thread that reads a copy back does so too, but holds up no command.
+   */
+  private static final ThreadLocal<Boolean> WALKED = ThreadLocal.withInitial(() -> false);
 
   /** The accounts, and a component that only a walk past all of them reaches. */
   record State(Map<Long, Account> accounts, int endOfState) {
@@ -50,21 +53,28 @@ final class Accounts extends RecordMachine<Accounts.State, Accounts.Deposit, Int
     return state().accounts().size();
   }
 
+  /** The replica asks for the digest just before it copies the state, and again afterwards. */
   @Override
   public long digest() {
+    long now = System.nanoTime();
+    if (WALKED.get() && beganNanos != null) {
+      pauseNanos.add(now - beganNanos);
+    }
     WALKED.set(false);
-    beganNanos = System.nanoTime();
+    beganNanos = now;
     return compares ? super.digest() : NO_DIGEST;
   }
 
-  /** The node asks for this right after a digest, and so after the copy that the replica makes. */
+  /** The copy for a snapshot is not counted. */
   @Override
-  public int digestOnlyVersion() {
-    if (WALKED.getAndSet(false) && beganNanos != null) {
-      pauseNanos.add(System.nanoTime() - beganNanos);
-      beganNanos = null;
-    }
-    return super.digestOnlyVersion();
+  public Snapshot snapshot() {
+    beganNanos = null;
+    return super.snapshot();
+  }
+
+  @Override
+  public void onTime(Moment at) {
+    beganNanos = null;
   }
 
   /** Returns for how long each copy so far has held up commands. Called by any thread. */
