@@ -71,7 +71,8 @@ public final class CborState<S> {
    * Returns the state that replaces another one, with mutable copies in place of {@code List.of},
    * {@code Map.of} and their like, as a restored state has. This covers the components of the state
    * and of the records in it, but not the elements of collections, wrappers, or maps and sets of
-   * more than 32 keys. All other objects stay.
+   * more than 32 keys, nor a record whose constructor copies or alters a component. All other
+   * objects stay.
    *
    * @since 0.1.0
    */

@@ -170,7 +170,23 @@ final class RecordType implements StoredType {
       values[field.index()] = part != null && isNew ? field.type().adopt(part, before) : part;
       isSame &= Copies.isSame(values[field.index()], part);
     }
-    return isSame ? value : create(values, new ValuePath("copy", type).forState());
+    if (isSame) {
+      return value;
+    }
+    Object adopted = create(values, new ValuePath("copy", type).forState());
+    return hasExactly(adopted, values) ? adopted : value;
+  }
+
+  /** Returns whether the constructor has neither copied nor altered a component. */
+  private boolean hasExactly(Object record, @Nullable Object[] values) {
+    for (RecordField field : fields) {
+      Object given = values[field.index()];
+      Object kept = field.valueIn(record, null);
+      if (field.type().isImmutable() ? !Objects.equals(kept, given) : !Copies.isSame(kept, given)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void readByName(CborReader in, Object[] values) {

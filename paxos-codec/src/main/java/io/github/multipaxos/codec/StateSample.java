@@ -1,6 +1,10 @@
 package io.github.multipaxos.codec;
 
+import java.lang.ref.SoftReference;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of a state that {@link CborState#sample} has taken. The state may change meanwhile. Each
@@ -9,6 +13,11 @@ import java.util.Optional;
  * @since 0.1.0
  */
 public final class StateSample {
+
+  /** Twice what reading back takes for a key, a value or a component, so others keep some room. */
+  private static final int BYTES_PER_PART = 128;
+
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final CborSnapshots<?> type;
   private final Object captured;
@@ -56,6 +65,7 @@ public final class StateSample {
    */
   public Optional<String> readBack(boolean hasAnyText) {
     try {
+      requireHeap(BYTES_PER_PART * partsOf(captured));
       return reordered(hasAnyText)
           .map(
               it ->
@@ -67,6 +77,39 @@ public final class StateSample {
       return Optional.of(
           "the heap is too small to check that the state can be restored. Give the JVM four times the size of the state");
     }
+  }
+
+  private static long partsOf(@Nullable Object captured) {
+    long count = 1;
+    if (captured instanceof Object[] parts) {
+      for (Object part : parts) {
+        count += partsOf(part);
+      }
+    }
+    return count;
+  }
+
+  /**
+   * Throws an {@link OutOfMemoryError} unless the heap has so much room. If garbage hides that, it
+   * takes the room in soft references, which the JVM clears before any thread lacks memory.
+   */
+  private static void requireHeap(long bytes) {
+    Runtime jvm = Runtime.getRuntime();
+    if (bytes <= jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory()) {
+      return;
+    }
+    SoftReference<Deque<byte[]>> room = new SoftReference<>(new ArrayDeque<>());
+    for (long taken = 0; taken < bytes; taken += CHUNK_BYTES) {
+      if (!add(room, new byte[CHUNK_BYTES])) {
+        throw new OutOfMemoryError("the heap has no room for another copy of the state");
+      }
+    }
+  }
+
+  /** A method of its own, so that no variable keeps the chunks while the next one is allocated. */
+  private static boolean add(SoftReference<Deque<byte[]>> room, byte[] chunk) {
+    Deque<byte[]> chunks = room.get();
+    return chunks != null && chunks.add(chunk);
   }
 
   private Optional<String> reordered(boolean hasAnyText) {

@@ -197,4 +197,26 @@ class StateSampleTest {
 
     assertThat(type.shared(twice, 100)).contains("Two.second");
   }
+
+  record Escaped(String text, List<String> tags) {
+    Escaped {
+      text = text.replace("&", "&amp;");
+    }
+  }
+
+  record Team(List<String> tags, List<String> members) {
+    Team {
+      members = new ArrayList<>(members);
+    }
+  }
+
+  @Test
+  void aRecordWhoseConstructorCopiesOrAltersAComponentIsNotAdopted() {
+    Escaped escaped = new Escaped("a&b", List.of("x"));
+    Team team = new Team(List.of("x"), List.of());
+
+    assertThat(CborState.of(Escaped.class).adopt(escaped, new Escaped("", List.of())))
+        .isSameAs(escaped);
+    assertThat(CborState.of(Team.class).adopt(team, new Team(List.of(), List.of()))).isSameAs(team);
+  }
 }
