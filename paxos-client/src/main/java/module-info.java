@@ -12,7 +12,8 @@ module io.github.multipaxos.client {
 
   exports io.github.multipaxos.client;
   exports io.github.multipaxos.client.logic to
-      io.github.multipaxos.coordination;
+      io.github.multipaxos.coordination,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.client.member;
   exports io.github.multipaxos.client.remote;
 }

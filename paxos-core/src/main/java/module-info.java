@@ -69,5 +69,6 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.watch;
   exports io.github.multipaxos.wrapper to
       io.github.multipaxos.commit,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.replica,
+      io.github.multipaxos.testkit;
 }

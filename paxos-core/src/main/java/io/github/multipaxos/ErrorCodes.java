@@ -46,5 +46,14 @@ public final class ErrorCodes {
    */
   public static final String CODEC_FAILED = "CODEC_FAILED";
 
+  /**
+   * A {@code TableMachine} has thrown an exception for the command, and its replica has undone it.
+   * The outcome is unknown all the same, with the reason {@code DEADLINE}, because a member with
+   * another release may have applied the command. Do not send it again unchanged.
+   *
+   * @since 0.1.0
+   */
+  public static final String APPLY_FAILED = "APPLY_FAILED";
+
   private ErrorCodes() {}
 }

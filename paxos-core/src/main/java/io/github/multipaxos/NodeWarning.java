@@ -81,6 +81,35 @@ public final class NodeWarning {
    */
   public static final String NOT_JOINED = "NOT_JOINED";
 
+  /**
+   * In the last hour, a {@code TableMachine} has thrown an exception, and the call was undone.
+   *
+   * @since 0.1.0
+   */
+  public static final String APPLY_FAILED = "APPLY_FAILED";
+
+  /**
+   * The handlers of some timers of a {@code TableMachine} have thrown, so those timers wait for a
+   * command.
+   *
+   * @since 0.1.0
+   */
+  public static final String TIMERS_PARKED = "TIMERS_PARKED";
+
+  /**
+   * The tables of this process take so much of the heap that it may fill up.
+   *
+   * @since 0.1.0
+   */
+  public static final String LARGE_STATE = "LARGE_STATE";
+
+  /**
+   * The consumer of an outbox fails, or does not return, so its rows wait.
+   *
+   * @since 0.1.0
+   */
+  public static final String DELIVERY_FAILED = "DELIVERY_FAILED";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

@@ -202,7 +202,7 @@ public final class CborCodec<T> implements Codec<T> {
   /** Returns the stored names and the types of all records, components and constants. */
   @Override
   public Set<String> names() {
-    return TypeNames.of(stored, /* isState= */ false);
+    return TypeNames.of(stored, TypeNames.Subject.COMMANDS);
   }
 
   @Override

@@ -60,9 +60,13 @@ public final class CborSnapshots<T> {
   private final Set<String> names;
 
   CborSnapshots(Type type, Converter<?>[] converters) {
-    this.type = Declared.erased(type);
-    this.stored = TypeResolver.state(type, converters);
-    this.names = TypeNames.of(stored, /* isState= */ true);
+    this(Declared.erased(type), TypeResolver.state(type, converters), TypeNames.Subject.STATE);
+  }
+
+  CborSnapshots(Class<?> type, StoredType stored, TypeNames.Subject subject) {
+    this.type = type;
+    this.stored = stored;
+    this.names = TypeNames.of(stored, subject);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.table.store.RowHash;
+import io.github.multipaxos.table.store.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,11 +34,25 @@ public final class CborState<S> {
   private final Copies copies;
   private final int digestVersion;
 
-  private CborState(Type type, Converter<?>[] converters) {
-    snapshots = new CborSnapshots<>(type, converters);
-    name = Declared.erased(type).getSimpleName();
+  /** Whether the rows were checked when they were put, so that no snapshot is read back. */
+  private final boolean hasTables;
+
+  static {
+    Schema.register(TableTypes::schema);
+  }
+
+  private CborState(
+      Class<?> type, CborSnapshots<S> snapshots, Converter<?>[] converters, boolean hasTables) {
+    this.snapshots = snapshots;
+    this.hasTables = hasTables;
+    name = type.getSimpleName();
     copies = new Copies(converters);
-    digestVersion = TypeNames.removals(snapshots.stored());
+    digestVersion = TypeNames.removals(snapshots.stored()) + (hasTables ? RowHash.VERSION : 0);
+  }
+
+  static <S> CborState<S> ofTables(Class<?> type, StoredType stored, Converter<?>[] converters) {
+    CborSnapshots<S> snapshots = new CborSnapshots<>(type, stored, TypeNames.Subject.TABLES);
+    return new CborState<>(type, snapshots, converters, /* hasTables= */ true);
   }
 
   /**
@@ -46,7 +62,8 @@ public final class CborState<S> {
    * @throws IllegalArgumentException if one of the classes is not supported
    */
   public static <S> CborState<S> of(Type type, Converter<?>... converters) {
-    return new CborState<>(type, converters);
+    CborSnapshots<S> snapshots = new CborSnapshots<>(type, converters);
+    return new CborState<>(Declared.erased(type), snapshots, converters, /* hasTables= */ false);
   }
 
   /**
@@ -92,7 +109,7 @@ public final class CborState<S> {
    * @throws IllegalArgumentException if the state cannot be stored
    */
   public Snapshot capture(S state) {
-    return snapshots.capture(state, ValuePath.Order.PRESENT, /* isReadBack= */ true);
+    return snapshots.capture(state, ValuePath.Order.PRESENT, /* isReadBack= */ !hasTables);
   }
 
   /**

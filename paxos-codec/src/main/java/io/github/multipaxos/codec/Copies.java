@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.table.store.Versioned;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -69,6 +70,8 @@ final class Copies {
     Converter<?> converter = converterOf(type);
     if (isImmutable(type, new HashSet<>())) {
       return SAME;
+    } else if (Versioned.class.isAssignableFrom(type)) {
+      return (value, depth) -> ((Versioned) value).version();
     } else if (scalar != null) {
       return (value, depth) -> scalar.copyOf(value);
     } else if (converter != null) {

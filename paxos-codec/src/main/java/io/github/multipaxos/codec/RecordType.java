@@ -67,6 +67,11 @@ final class RecordType implements StoredType {
     }
   }
 
+  /** Returns the components in the order of their declaration. */
+  List<RecordField> components() {
+    return Arrays.stream(fields).sorted(Comparator.comparingInt(RecordField::index)).toList();
+  }
+
   @Override
   public Object capture(Object value, ValuePath path) {
     Object[] values = new Object[fields.length];

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  * removed TYPE - NAME
  * alias-of-required TYPE ALIAS NAME    alias-of-optional TYPE ALIAS NAME
  * meanings    meaning TYPE WORD NAME
+ * tables
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
@@ -34,7 +35,8 @@ import java.util.function.Consumer;
  *
  * <p>{@code meaning} names the {@link DefaultValue} of a component, or which of its collections are
  * sets, since the same bytes are another value without them. {@code meanings} says that these facts
- * are complete; earlier releases of the library state none.
+ * are complete; earlier releases of the library state none. {@code tables} says that the state is
+ * that of a {@code TableMachine}.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
@@ -44,6 +46,13 @@ final class TypeNames {
 
   static final String ANY = TypeGraph.ANY;
   static final String SCALAR = TypeGraph.SCALAR;
+
+  /** What is described. */
+  enum Subject {
+    COMMANDS,
+    STATE,
+    TABLES
+  }
 
   private final Set<String> facts = new TreeSet<>();
   private final IdentityHashMap<StoredType, String> labels = new IdentityHashMap<>();
@@ -56,8 +65,11 @@ final class TypeNames {
     this.isState = isState;
   }
 
-  static Set<String> of(StoredType root, boolean isState) {
-    TypeNames names = new TypeNames(isState);
+  static Set<String> of(StoredType root, Subject subject) {
+    TypeNames names = new TypeNames(subject != Subject.COMMANDS);
+    if (subject == Subject.TABLES) {
+      names.add(TypeGraph.TABLES);
+    }
     names.add("root", root.describe(names));
     names.add(TypeGraph.MEANINGS);
     return Collections.unmodifiableSet(names.facts);

@@ -47,6 +47,9 @@ final class TypeResolver {
   private final Set<Declared> unfinished = new HashSet<>();
   private final boolean isReadOnly;
 
+  /** The further rules for the state of a TableMachine; null for any other type. */
+  private final @Nullable TableTypes tables;
+
   /** A class that contains itself. It is looked up at the first use, when it is finished. */
   private final class RecursiveType implements StoredType {
 
@@ -86,18 +89,30 @@ final class TypeResolver {
     }
   }
 
-  private TypeResolver(boolean isReadOnly) {
+  private TypeResolver(boolean isReadOnly, @Nullable TableTypes tables, Converter<?>[] given) {
     this.isReadOnly = isReadOnly;
+    this.tables = tables;
+    for (Converter<?> converter : given) {
+      if (converters.put(converter.type(), converter) != null) {
+        throw rejected(converter.type().getName(), "it has two converters; pass only one");
+      }
+    }
+    converters.values().forEach(this::requireNoCycle);
   }
 
   /** Returns the stored form of a command, whose List, Set and Map are read as unmodifiable. */
   static StoredType command(Type type, Converter<?>[] converters) {
-    return root(type, converters, /* isReadOnly= */ true);
+    return new TypeResolver(/* isReadOnly= */ true, null, converters).root(type);
   }
 
   /** Returns the stored form of a state, whose collections are read as mutable. */
   static StoredType state(Type type, Converter<?>[] converters) {
-    return root(type, converters, /* isReadOnly= */ false);
+    return new TypeResolver(/* isReadOnly= */ false, null, converters).root(type);
+  }
+
+  /** Returns a resolver for a state of tables, whose rows are read like commands. */
+  static TypeResolver ofTables(TableTypes tables, Converter<?>[] converters) {
+    return new TypeResolver(/* isReadOnly= */ true, tables, converters);
   }
 
   /** Returns whether a List, Set or Map is read as unmodifiable. */
@@ -105,19 +120,12 @@ final class TypeResolver {
     return isReadOnly;
   }
 
-  private static StoredType root(Type type, Converter<?>[] converters, boolean isReadOnly) {
-    TypeResolver resolver = new TypeResolver(isReadOnly);
-    for (Converter<?> converter : converters) {
-      if (resolver.converters.put(converter.type(), converter) != null) {
-        throw rejected(converter.type().getName(), "it has two converters; pass only one");
-      }
-    }
-    resolver.converters.values().forEach(resolver::requireNoCycle);
+  /** Returns the stored form of a whole value. */
+  StoredType root(Type type) {
     Declared root = Declared.of(type);
-    return resolver.isSealed(root.raw()) || resolver.isVariant(root.raw())
-        ? resolver.variants(root)
-        : new BareType(
-            resolver.variants(new Declared(BareType.Value.class, List.of(root), false, null)));
+    return isSealed(root.raw()) || isVariant(root.raw())
+        ? variants(root)
+        : new BareType(variants(new Declared(BareType.Value.class, List.of(root), false, null)));
   }
 
   private void requireNoCycle(Converter<?> first) {
@@ -156,6 +164,10 @@ final class TypeResolver {
     Converter<?> converter = converters.get(type);
     if (converter != null) {
       return converter.around(resolve(converter.storedType(), place));
+    }
+    TableTypes.refuseMisplaced(type, place);
+    if (tables != null) {
+      tables.refuseInValue(type, place);
     }
     StoredType scalar = ScalarTypes.of(type);
     if (scalar != null) {
@@ -383,8 +395,13 @@ final class TypeResolver {
       nulls = Element.Nulls.KOTLIN;
     }
     OptionalKind optional = OptionalKind.of(declared.raw());
-    StoredType type =
-        optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
+    StoredType type;
+    if (tables != null && tables.isState(owner.raw())) {
+      type = tables.component(declared, name, place, this);
+    } else {
+      type =
+          optional == null ? resolve(declared, place) : optional.valueType(declared, this, place);
+    }
     Object whenMissing = optional == null ? type.empty() : optional.empty();
     DefaultValue value = annotated(component, DefaultValue.class).getAnnotation(DefaultValue.class);
     return new RecordField(

@@ -95,6 +95,16 @@ final class ValuePath {
     return this;
   }
 
+  /** Returns a path that reports further uses of the current component; null if none matter. */
+  @Nullable ValuePath forUses() {
+    if (uses == null) {
+      return null;
+    }
+    ValuePath later = new ValuePath(action, type).forState().within(context);
+    later.part = part;
+    return later;
+  }
+
   /** Marks the value as a state, which may have a null anywhere, and any text. */
   ValuePath forState() {
     isState = true;

@@ -36,6 +36,9 @@ public final class Feed<E> {
   private final transient RareWarning sizeWarning = new RareWarning(Feed.class);
   private transient long publishedBytes;
   private transient boolean hasGap;
+  private transient int countBeforeCall;
+  private transient long bytesBeforeCall;
+  private transient boolean hadGapBeforeCall;
   private transient @Nullable Thread applying;
   private transient volatile boolean isDriven;
 
@@ -176,6 +179,28 @@ public final class Feed<E> {
      */
     public void setApplying(boolean isApplying) {
       feed.applying = isApplying ? Thread.currentThread() : null;
+    }
+
+    /**
+     * Reports that a call begins which may be {@linkplain #undoCall undone}.
+     *
+     * @since 0.1.0
+     */
+    public void beforeCall() {
+      feed.countBeforeCall = feed.published.size();
+      feed.bytesBeforeCall = feed.publishedBytes;
+      feed.hadGapBeforeCall = feed.hasGap;
+    }
+
+    /**
+     * Drops the events since {@link #beforeCall}.
+     *
+     * @since 0.1.0
+     */
+    public void undoCall() {
+      feed.published.subList(feed.countBeforeCall, feed.published.size()).clear();
+      feed.publishedBytes = feed.bytesBeforeCall;
+      feed.hasGap = feed.hadGapBeforeCall;
     }
 
     /** Reports that a slot has been applied, which releases its events. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
 import java.io.ByteArrayInputStream;
@@ -76,14 +77,14 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     this.types = types;
     this.problem = problem;
     machine.observe(types, this::onEvent);
-    S initial = machine.state();
+    S initial = runner().state();
     awaitNextMillisecond();
     RecordMachine<S, C, R> second = machines.get();
     second.observe(types, this::onEvent);
     used = new ServedMachine<>(second, types);
     types
         .state()
-        .difference(initial, second.state())
+        .difference(initial, used.runner().state())
         .ifPresent(it -> report("replicas differ in their initial state: " + it + CAUSES));
   }
 
@@ -136,7 +137,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     if (before != null) {
       difference(before)
           .ifPresent(it -> report("a query has changed the state: " + it + ". Use a command"));
-      escapes.onResult(result, machine().state());
+      noteEscapes(result);
     }
     if (problem.get() != null) {
       throw refusal();
@@ -160,15 +161,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       events.clear();
       reply = onOwn.get();
       List<Event> published = List.copyOf(events);
-      StateWarnings.hazardIn(types.state(), machine().state())
-          .or(escapes::changed)
-          .ifPresent(it -> report("after " + step + ", " + it));
-      escapes.onResult(reply, machine().state());
-      if (reply instanceof RefusedException) {
-        difference(other)
-            .or(() -> published.stream().findFirst().map(it -> "it has published " + it.key))
-            .ifPresent(
-                it -> report(step + " was refused after a change: " + it + ". Throw before it"));
+      if (types.tables() == null) {
+        checkChangesInPlace(step, reply, other, published);
       }
       if (stepsByKind.merge(kind, 1, Integer::sum) <= SLOW_STEPS) {
         awaitNextMillisecond();
@@ -191,6 +185,27 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     return problem.get() == null ? reply : refusal();
   }
 
+  /** Looks for the mistakes that tables rule out. */
+  private void checkChangesInPlace(
+      Object step, Object reply, ServedMachine<S, C, R> before, List<Event> published) {
+    StateWarnings.hazardIn(types.state(), machine().state())
+        .or(escapes::changed)
+        .ifPresent(it -> report("after " + step + ", " + it));
+    noteEscapes(reply);
+    if (reply instanceof RefusedException) {
+      difference(before)
+          .or(() -> published.stream().findFirst().map(it -> "it has published " + it.key))
+          .ifPresent(
+              it -> report(step + " was refused after a change: " + it + ". Throw before it"));
+    }
+  }
+
+  private void noteEscapes(@Nullable Object result) {
+    if (types.tables() == null) {
+      escapes.onResult(result, machine().state());
+    }
+  }
+
   @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
   private Optional<String> differenceOfReplies(@Nullable Object one, @Nullable Object other) {
     if (one == Done.DONE) {
@@ -199,12 +214,11 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     if (one != null) {
       var unused = service().replies().encode(one);
     }
-    if (one instanceof RefusedException && other instanceof RefusedException) {
+    boolean hasFailed = ApplyFailure.failureOf(one) != null;
+    boolean hasOtherFailed = ApplyFailure.failureOf(other) != null;
+    if (hasFailed && hasOtherFailed) {
       return Optional.empty();
-    } else if (one == null
-        || other == null
-        || one instanceof RefusedException
-        || other instanceof RefusedException) {
+    } else if (one == null || other == null || hasFailed || hasOtherFailed) {
       return Objects.equals(one, other)
           ? Optional.empty()
           : Optional.of("the result is " + one + " and " + other);
@@ -213,33 +227,37 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   }
 
   private Optional<String> difference(ServedMachine<S, C, R> other) {
-    return types.state().difference(machine().state(), other.machine().state());
+    if (types.tables() != null && machine().digest() == other.machine().digest()) {
+      return Optional.empty();
+    }
+    return types.state().difference(runner().state(), other.runner().state());
   }
 
   private ServedMachine<S, C, R> twin() {
     if (twin == null || stepsLeft < 0) {
       RecordMachine<S, C, R> fresh = machines.get();
       fresh.observe(types, this::onEvent);
+      ServedMachine<S, C, R> served = new ServedMachine<>(fresh, types);
       try {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         snapshot().writeTo(bytes);
-        fresh.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        served.restore(new ByteArrayInputStream(bytes.toByteArray()));
         used.restore(new ByteArrayInputStream(bytes.toByteArray()));
       } catch (IOException e) {
         throw new IllegalStateException("a snapshot cannot be restored: " + e.getMessage(), e);
       }
-      twin = new ServedMachine<>(fresh, types);
-      stepsLeft = types.state().size(fresh.state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
+      twin = served;
+      stepsLeft = types.state().size(served.runner().state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
     }
     return twin;
   }
 
-  /** Returns the frames of an exception up to the first one of this class or its superclass. */
+  /** Returns the frames of an exception up to the first one of the library. */
   private static String placeOf(RuntimeException thrown) {
     Throwable first = thrown.getStackTrace().length == 0 ? thrown.getCause() : thrown;
     return Stream.ofNullable(first)
         .flatMap(it -> Stream.of(it.getStackTrace()))
-        .takeWhile(it -> !it.getClassName().equals(ServedMachine.class.getName()))
+        .takeWhile(it -> !it.getClassName().equals(RecordRunner.class.getName()))
         .limit(MAX_FRAMES)
         .map(it -> "\n\tat " + it)
         .collect(Collectors.joining());

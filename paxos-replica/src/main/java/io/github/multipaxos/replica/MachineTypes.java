@@ -6,6 +6,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
+import io.github.multipaxos.table.store.Schema;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -26,23 +27,35 @@ import org.jspecify.annotations.Nullable;
  * @param state stores, copies and hashes the state
  * @param results compares results
  * @param service has the codecs
+ * @param tables the components of the state of a {@link TableMachine}; null for another machine
  */
 record MachineTypes<S, C, R>(
-    CborState<S> state, CborState<R> results, Service<C, R, Object> service) {
+    CborState<S> state,
+    CborState<R> results,
+    Service<C, R, Object> service,
+    @Nullable Schema<S> tables) {
 
   static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
     Converter<?>[] converters = machine.converters().toArray(Converter<?>[]::new);
     String name = machine.getClass().getName();
     Class<?> event = machine.eventType();
-    CborState<S> state = naming("state", name, () -> CborState.of(types.get(0), converters));
+    Schema<S> tables =
+        machine instanceof TableMachine
+            ? naming("state", name, () -> Schema.of(types.get(0), converters))
+            : null;
+    CborState<S> state =
+        tables != null
+            ? tables.type()
+            : naming("state", name, () -> CborState.of(types.get(0), converters));
     Codec<C> commands = naming("commands", name, () -> CborCodec.ofType(types.get(1), converters));
     Codec<R> replies = naming("results", name, () -> CborCodec.ofType(types.get(2), converters));
     Codec<Object> events = naming("events", name, () -> CborCodec.ofType(event, converters));
     return new MachineTypes<>(
         state,
         CborState.of(types.get(2), converters),
-        Service.of(machine.name(), commands, ReplyCodec.around(replies), checked(event, events)));
+        Service.of(machine.name(), commands, ReplyCodec.around(replies), checked(event, events)),
+        tables);
   }
 
   /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A state machine whose state fits the heap. A subclass implements only {@link #apply(Object,
  * Moment) apply}; codecs, snapshots and the comparison of replicas follow from its three types. Run
- * it with {@link Replica}.
+ * it with {@link Replica}. New programs extend {@link TableMachine}, in which an exception fails
+ * only its caller.
  *
  * <pre>{@code
  * class Stock extends RecordMachine<Stock.State, Stock.Add, Integer> {
@@ -53,7 +54,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
 
   private final Feed<Object> feed =
       Feed.retaining(FEED_BYTES, event -> types().events().encode(event).length);
-  private final S initial;
+  private final @Nullable S initial;
   private @Nullable S state;
   private final transient RareWarning lostEvents = new RareWarning(Replica.class);
   private transient volatile @Nullable MachineTypes<S, C, R> types;
@@ -67,6 +68,11 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    */
   protected RecordMachine(S initial) {
     this.initial = Objects.requireNonNull(initial, "the initial state is null");
+  }
+
+  /** Creates a {@link TableMachine}, which overrides all that uses the initial state. */
+  RecordMachine() {
+    this.initial = null;
   }
 
   /**
@@ -86,7 +92,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
    */
   protected S state() {
     if (state == null) { // not in the constructor, where converters() could not use its fields
-      state = types().state().initial(initial);
+      state = types().state().initial(Objects.requireNonNull(initial));
     }
     return state;
   }
@@ -201,7 +207,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
     return StateComparison.digestIfSmall(types().state(), state());
   }
 
-  private MachineTypes<S, C, R> types() {
+  final MachineTypes<S, C, R> types() {
     MachineTypes<S, C, R> known = types;
     if (known == null) {
       known = MachineTypes.of(this);

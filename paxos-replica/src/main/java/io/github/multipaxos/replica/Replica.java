@@ -1,10 +1,13 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Registration;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
@@ -13,6 +16,7 @@ import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,10 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process's replica of a {@link RecordMachine}. Thread-safe.
+ * This process's replica of a {@link TableMachine} or a {@link RecordMachine}. Thread-safe.
  *
  * <pre>{@code
  * try (var stock = Replica.start(new Stock(), 1, "1=a:7001,2=b:7001,3=c:7001", directory)) {
@@ -50,6 +57,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final Endpoint<C, R, Object> endpoint;
   private final PaxosNode<SessionRequest<C>, SessionResponse<Object>> node;
   private final @Nullable PaxosHost host;
+  private final Outboxes outboxes = new Outboxes();
   private @Nullable PaxosClient<C, R, Object> client;
   private volatile @Nullable ClientServer server;
   private volatile Runnable closeStatus = () -> {};
@@ -65,13 +73,19 @@ public final class Replica<S, C, R> implements AutoCloseable {
     this.served = served;
     this.host = host;
     var unused = served.machine().state(); // an initial state that cannot be stored fails here
-    endpoint =
-        (Endpoint<C, R, Object>)
-            Endpoint.start(
-                served.service(),
-                served,
-                limits,
-                options.andThen(it -> it.warnings(served::warnings)));
+    Runner<S, C> runner = served.runner();
+    Supplier<List<NodeWarning>> warnings =
+        () -> Stream.concat(runner.warnings().stream(), outboxes.warnings().stream()).toList();
+    runner.setRunning(true);
+    try {
+      endpoint =
+          (Endpoint<C, R, Object>)
+              Endpoint.start(
+                  served.service(), served, limits, options.andThen(it -> it.warnings(warnings)));
+    } catch (IOException | RuntimeException | Error e) {
+      runner.setRunning(false);
+      throw e;
+    }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
   }
 
@@ -191,6 +205,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * <p>The future fails with the {@link RefusedException} of {@code apply}; with a {@link
    * io.github.multipaxos.RejectedException} if the command was not applied and may be sent again;
    * and with an {@link io.github.multipaxos.OutcomeUnknownException} if it may have been applied.
+   * That has the code {@code APPLY_FAILED} if {@code apply} of a {@link TableMachine} has thrown.
    *
    * @throws IllegalArgumentException if the command cannot be encoded
    */
@@ -232,7 +247,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
               if (reply instanceof UncopiedResult uncopied) {
                 return result.completeExceptionally(uncopied.failure());
               }
-              return reply instanceof RefusedException refusal
+              RuntimeException refusal = ApplyFailure.failureOf(reply);
+              return refusal != null
                   ? result.completeExceptionally(refusal)
                   : result.complete((R) reply);
             });
@@ -243,7 +259,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * Runs a query that sees every command acknowledged before the call, on any replica.
    *
    * @param query must be quick and change nothing. The collections, arrays and records that it
-   *     returns are copied, so they may be parts of the state. A stream or an iterator is refused
+   *     returns are copied, so they may be parts of the state. A table leaves as a read-only
+   *     version, at constant cost. A stream or an iterator is refused
    */
   public <T> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
     return read(Consistency.LINEARIZABLE, query);
@@ -258,6 +275,34 @@ public final class Replica<S, C, R> implements AutoCloseable {
   public <T> CompletableFuture<T> read(
       Consistency level, Function<? super S, ? extends T> query, Duration timeout) {
     return node.read(level, at -> served.read(query), timeout);
+  }
+
+  /**
+   * Delivers the rows of an outbox to another system whenever this replica leads, in the order of
+   * their keys and at least once. Call it on every member.
+   *
+   * <pre>{@code
+   * replica.deliver(State::mails, Sent::new, (batch, grant) -> mailer.send(batch));
+   * }</pre>
+   *
+   * @param outbox returns a table of a {@link TableMachine}, whose keys {@code apply} draws from
+   *     {@link io.github.multipaxos.Tokens}. Each consumer needs a table of its own
+   * @param sent creates the command that removes all rows up to and including a key. It is proposed
+   *     without a session after each batch
+   * @return ends the delivery, which otherwise lasts until the replica is closed
+   * @throws IllegalArgumentException if {@code outbox} does not return a component of the state
+   * @throws IllegalStateException if the table has a consumer on this replica already
+   * @since 0.1.0
+   */
+  public <V> Registration deliver(
+      Function<? super S, ? extends Table<Long, V>> outbox,
+      LongFunction<? extends C> sent,
+      Delivery<V> consumer) {
+    Objects.requireNonNull(
+        sent, "deliver(…) needs a function that creates a command, which is null");
+    Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
+    String name = served.runner().placeOf(outbox);
+    return outboxes.start(new Outbox<>(this, outbox, name, sent, consumer), node);
   }
 
   /**
@@ -349,6 +394,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       } else {
         host.close();
       }
+      served.runner().setRunning(false);
       closeStatus.run();
     }
   }

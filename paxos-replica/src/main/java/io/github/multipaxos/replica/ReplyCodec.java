@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -34,6 +35,8 @@ final class ReplyCodec implements Codec<Object> {
       String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
+    } else if (reply instanceof ApplyFailure) {
+      return encode(ApplyFailure.asRefusal());
     } else if (reply instanceof UncopiedResult uncopied) {
       throw uncopied.cause();
     }

@@ -7,7 +7,6 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
-import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.LiveSession.Stamp;
 import io.github.multipaxos.client.logic.LiveSession.Timed;
 import io.github.multipaxos.retry.CallQueue;
@@ -259,8 +258,9 @@ final class SessionCommands<C, R> {
     if (lost != null) {
       call.fail(lost);
     } else if (response.reply() instanceof SessionReply.Applied<R> applied) {
-      if (applied.result() instanceof RefusedException refusal) {
-        call.fail(refusal);
+      RuntimeException failure = ApplyFailure.failureOf(applied.result());
+      if (failure != null) {
+        call.fail(failure);
       } else {
         call.complete(new Answer<>(applied.result(), response.slot()));
       }

@@ -400,6 +400,7 @@ public final class ReplicatedState<C, R> {
           Announcement said = Announcement.decode(run.payload(index));
           names = names.after(run.id(index), said, at.slot(), configuration);
         }
+        requireSameClass(names);
         return;
       }
       for (;
@@ -447,6 +448,13 @@ public final class ReplicatedState<C, R> {
           outcomes.applied(run, index, apply(run, index, at, cursor));
         }
       }
+    }
+  }
+
+  private void requireSameClass(MemberNames announced) throws StateMachineFailure {
+    Optional<String> problem = snapshots.names().otherClass(announced);
+    if (problem.isPresent()) {
+      throw new StateMachineFailure(problem.get(), null);
     }
   }
 
@@ -787,6 +795,7 @@ public final class ReplicatedState<C, R> {
       requireSameMembers(from.configuration());
       requireSupport(from.configuration());
       kind.require(from.written().kind(), "snapshot");
+      requireSameClass(from.names());
       if (store != null) {
         store.requireNothingBeyond(from);
       }

@@ -64,6 +64,11 @@ final class HttpAnswers {
     if (failure instanceof RejectedException rejected
         && rejected.reason() != RejectionReason.INSIDE_STATE_MACHINE) {
       return rejected(rejected);
+    } else if (failure instanceof OutcomeUnknownException failed
+        && failed.code().equals(ErrorCodes.APPLY_FAILED)) {
+      String detail =
+          "The application has failed on a command of the request. Do not repeat it unchanged.";
+      return problem(HttpStatus.INTERNAL_SERVER_ERROR, detail, failed).build();
     } else if (failure instanceof OutcomeUnknownException unknown) {
       String detail =
           unknown.reason() == UnknownOutcomeReason.RESULT_LOST

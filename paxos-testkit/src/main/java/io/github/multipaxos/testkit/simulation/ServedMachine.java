@@ -9,6 +9,7 @@ import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.wrapper.Adapters;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -27,7 +28,7 @@ final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, Sessi
             bytes -> {
               throw new IllegalStateException("simulated clients repeat no command");
             });
-    this.sessions = new OwningSessions<>(own, results, SessionLimits.defaults());
+    this.sessions = new OwningSessions<>(Adapters.around(own), results, SessionLimits.defaults());
   }
 
   OwningStateMachine<C, R> own() {

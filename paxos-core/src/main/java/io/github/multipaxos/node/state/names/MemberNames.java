@@ -151,6 +151,11 @@ public final class MemberNames {
     if (!members.members().containsKey(id.origin()) || !place.isAfter(before.announced)) {
       return this;
     }
+    // If members of both classes announce at once, the first decides and only the others stop.
+    if (entries.values().stream()
+        .anyMatch(it -> StateNames.differInTables(it.release.state(), said.state()))) {
+      return this;
+    }
     SortedMap<NodeId, Entry> next = new TreeMap<>(entries);
     ReleaseNames release = new ReleaseNames(said.names(), said.state());
     // The first word on the state is no change of the release.

@@ -53,6 +53,24 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
                         + ". If restore() converts that state, first take a snapshot on this node with the previous release");
   }
 
+  /**
+   * Returns why this release must not use the log or the snapshots of a cluster, if only one of the
+   * two is a {@code TableMachine} (rule TB11).
+   */
+  public Optional<String> otherClass(MemberNames known) {
+    if (known.releases().values().stream()
+        .noneMatch(it -> StateNames.differInTables(state, it.state))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        (StateNames.hasTables(state)
+                ? "this node runs a TableMachine, but its cluster does not"
+                : "the cluster runs a TableMachine, but this node does not")
+            + ", and the same commands can have other effects in the two. The data is intact: start"
+            + " this node with the previous release. To change the class, take a backup and restore"
+            + " it into a new cluster (docs/use/record-machine.md#move-to-tables)");
+  }
+
   /** Returns why this release must not apply the commands of one with other names (rule C7). */
   public Optional<String> misreading(NodeId origin, Set<String> written) {
     List<Gap> gaps =

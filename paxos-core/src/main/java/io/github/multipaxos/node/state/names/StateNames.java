@@ -36,6 +36,16 @@ public final class StateNames {
     return names.contains("0 " + TypeGraph.MEANINGS);
   }
 
+  /** Returns whether a state is that of a {@code TableMachine}. */
+  static boolean hasTables(Set<String> names) {
+    return names.contains("0 " + TypeGraph.TABLES);
+  }
+
+  /** Returns whether two states are known, and just one of them has tables (rule TB11). */
+  static boolean differInTables(Set<String> one, Set<String> other) {
+    return !one.isEmpty() && !other.isEmpty() && hasTables(one) != hasTables(other);
+  }
+
   /** Returns whether both releases have a digest, and compute it alike. */
   public static boolean haveOneDigest(Set<String> one, Set<String> other) {
     return one.stream().anyMatch(it -> it.startsWith(DIGEST) && other.contains(it));

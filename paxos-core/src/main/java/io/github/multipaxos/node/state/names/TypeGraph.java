@@ -32,6 +32,9 @@ public final class TypeGraph {
   /** The fact that a component without a {@link #MEANING} has no default value and no set. */
   public static final String MEANINGS = MEANING + "s";
 
+  /** The fact that a state is that of a {@code TableMachine}. */
+  public static final String TABLES = "tables";
+
   /** Begins the meaning of a component that has a default value. */
   public static final String DEFAULT = "default:";
 

@@ -1,0 +1,54 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.RefusedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the place of the result of a command that has thrown and was undone (rule TB5). It is
+ * stored and sent as a refusal. Like a refusal it is no record, so the hash of the results, which
+ * replicas compare, leaves it out.
+ */
+public final class ApplyFailure {
+
+  /** Clients recognize the refusal by its code and this text, so neither ever changes. */
+  private static final String TEXT =
+      "the state machine has thrown an exception; see the log of a member";
+
+  private final Throwable cause;
+
+  public ApplyFailure(Throwable cause) {
+    this.cause = cause;
+  }
+
+  /** Returns the form in which the failure is stored and sent. */
+  public static RefusedException asRefusal() {
+    return new RefusedException(TEXT).withCode(ErrorCodes.APPLY_FAILED);
+  }
+
+  /** Returns what the caller of a command gets for a reply; null if the reply is a result. */
+  public static @Nullable RuntimeException failureOf(@Nullable Object reply) {
+    if (reply instanceof ApplyFailure failure) {
+      return unknown("the state machine has thrown " + failure.cause).withCause(failure.cause);
+    } else if (reply instanceof RefusedException refusal) {
+      boolean isFailure =
+          refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());
+      return isFailure ? unknown(TEXT) : refusal;
+    }
+    return null;
+  }
+
+  private static OutcomeUnknownException unknown(String what) {
+    return new OutcomeUnknownException(
+            UnknownOutcomeReason.DEADLINE,
+            what + ". The command has no effect, unless the members run different releases")
+        .withCode(ErrorCodes.APPLY_FAILED);
+  }
+
+  @Override
+  public String toString() {
+    return "the exception " + cause;
+  }
+}

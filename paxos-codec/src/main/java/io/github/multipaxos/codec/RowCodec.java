@@ -1,0 +1,87 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.table.store.Keys;
+import io.github.multipaxos.table.store.RowFormat;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * Encodes the keys and values of a table like the components of a command (rule TB2).
+ *
+ * @param owner the record of the state, for errors
+ * @param place that record and the component, for errors
+ * @param key the stored form of the keys; for a cell it is not used
+ */
+record RowCodec(
+    Kind kind,
+    String name,
+    Class<?> owner,
+    String place,
+    Keys keys,
+    StoredType key,
+    StoredType value)
+    implements RowFormat {
+
+  /** In a snapshot, a row lies within the array of the state's name, its record and the table. */
+  private static final int DEPTH_IN_SNAPSHOT = 3;
+
+  private static final int USUAL_BYTES = 48;
+  private static final byte[] NO_BYTES = {};
+
+  @Override
+  public byte[] encodeKey(Object live) {
+    return kind == Kind.CELL ? NO_BYTES : encode(key, live);
+  }
+
+  @Override
+  public byte[] encodeNewKey(Object live) {
+    byte[] bytes = encodeKey(live);
+    if (!key.isLeaf() && keys.compare(live, decode(key, bytes)) != 0) {
+      throw changedByRestore("key");
+    }
+    return bytes;
+  }
+
+  @Override
+  public byte[] encodeValue(Object live) {
+    byte[] bytes = encode(value, live);
+    // No code of the application runs when a scalar or a constant is decoded.
+    if (!value.isLeaf() && !Arrays.equals(bytes, encode(value, decode(value, bytes)))) {
+      throw changedByRestore("value");
+    }
+    return bytes;
+  }
+
+  @Override
+  public Object decodeValue(byte[] bytes) {
+    return decode(value, bytes);
+  }
+
+  private IllegalArgumentException changedByRestore(String what) {
+    return path()
+        .error(
+            "a restart would change this "
+                + what
+                + ", because a constructor or a converter alters what it reads; let it keep every"
+                + " value that it has produced");
+  }
+
+  private byte[] encode(StoredType type, Object live) {
+    CborWriter out = new CborWriter(path(), USUAL_BYTES);
+    type.encode(live, out);
+    return out.finish();
+  }
+
+  private Object decode(StoredType type, byte[] bytes) {
+    return type.read(new CborReader(ByteBuffer.wrap(bytes), path()));
+  }
+
+  private ValuePath path() {
+    ValuePath path = new ValuePath("store a row of", owner);
+    path.moveTo(place);
+    for (int i = 0; i < DEPTH_IN_SNAPSHOT; i++) {
+      path.enter();
+    }
+    return path;
+  }
+}

@@ -1,0 +1,129 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.table.store.RowFormat.Kind;
+import io.github.multipaxos.table.store.Rows;
+import java.util.LinkedHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table, stored as a map; deadlines, stored as {@link TimersType timers}; or a cell, stored as an
+ * optional. So a {@code TableMachine} reads the snapshot of a {@code RecordMachine} (rule TB9).
+ */
+final class RowsType implements StoredType {
+
+  private final RowCodec codec;
+  private final Rows empty;
+
+  /** The type that a RecordMachine has in this place, which gives the names. */
+  private final StoredType plain;
+
+  /**
+   * The rows of a snapshot.
+   *
+   * @param uses receives the uses of the rows when they are written; null if none matter
+   */
+  private record Captured(Rows rows, @Nullable ValuePath uses) {}
+
+  RowsType(RowCodec codec) {
+    this.codec = codec;
+    this.empty = Rows.empty(codec);
+    this.plain =
+        codec.kind() == Kind.CELL
+            ? codec.value()
+            : new MapType(
+                new Element(codec.key(), Element.Nulls.NEVER),
+                new Element(codec.value(), Element.Nulls.NEVER),
+                KeyOrder.INSERTED,
+                LinkedHashMap::new,
+                /* isReadOnly= */ true);
+  }
+
+  Rows emptyRows() {
+    return empty;
+  }
+
+  /** Takes constant time. Like any collection, it is captured as an array that may be empty. */
+  @Override
+  public Object capture(Object value, ValuePath path) {
+    Rows rows = Rows.of(value);
+    return rows.size() == 0 ? new Object[0] : new Object[] {new Captured(rows, path.forUses())};
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    Captured version = (Captured) ((Object[]) captured)[0];
+    ValuePath uses = version.uses();
+    BiConsumer<Object, byte[]> row =
+        (key, bytes) -> {
+          if (uses != null) {
+            codec.key().capture(key, uses);
+            codec.value().capture(codec.decodeValue(bytes), uses);
+          }
+          out.writeEncoded(codec.encodeKey(key));
+          out.writeEncoded(bytes);
+        };
+    if (codec.kind() == Kind.CELL) {
+      version.rows().forEach(row);
+    } else {
+      out.startMap(version.rows().size());
+      version.rows().forEach(row);
+      out.end();
+    }
+  }
+
+  /** Encodes each row again, so that its bytes do not depend on the release that wrote them. */
+  @Override
+  public Object read(CborReader in) {
+    if (codec.kind() == Kind.CELL) {
+      return with(empty, Rows.CELL_KEY, present(codec.value(), in), in).asComponent();
+    }
+    Rows rows = empty;
+    for (int left = in.startMap(); left > 0; left--) {
+      rows = with(rows, present(codec.key(), in), present(codec.value(), in), in);
+    }
+    in.end();
+    return rows.asComponent();
+  }
+
+  private static Object present(StoredType type, CborReader in) {
+    if (in.skipNull()) {
+      throw in.path()
+          .error(
+              "a table has no nulls; remove them with a command of the RecordMachine, and take"
+                  + " another backup");
+    }
+    return type.read(in);
+  }
+
+  private Rows with(Rows rows, Object key, Object value, CborReader in) {
+    Rows next = rows.with(codec.keys().checked(key), null, codec.encodeValue(value));
+    KeyOrder.NATURAL.add(() -> next.size() > rows.size(), in.path());
+    return next;
+  }
+
+  @Override
+  public Object empty() {
+    return empty.asComponent();
+  }
+
+  @Override
+  public String sets() {
+    return plain.sets();
+  }
+
+  @Override
+  public String describe(TypeNames names) {
+    return plain.describe(names);
+  }
+
+  @Override
+  public boolean visitParts(Object value, Parts parts) {
+    Rows rows = Rows.of(value);
+    if (codec.kind() != Kind.CELL) {
+      return parts.visit(null, plain, rows.asTable());
+    }
+    byte[] bytes = rows.get(Rows.CELL_KEY);
+    return parts.visit(null, plain, bytes == null ? null : codec.decodeValue(bytes));
+  }
+}

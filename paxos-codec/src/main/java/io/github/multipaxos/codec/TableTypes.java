@@ -1,0 +1,231 @@
+package io.github.multipaxos.codec;
+
+import static io.github.multipaxos.codec.TypeResolver.rejected;
+
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.table.Cell;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.Keys;
+import io.github.multipaxos.table.store.RowFormat.Kind;
+import io.github.multipaxos.table.store.Schema;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out how the state of a {@code TableMachine} is stored, and enforces rules TB1 to TB3. */
+final class TableTypes {
+
+  private static final Map<Class<?>, Kind> KINDS =
+      Map.of(Table.class, Kind.TABLE, Cell.class, Kind.CELL, Deadlines.class, Kind.DEADLINES);
+
+  private static final Set<Class<?>> SCALAR_KEYS =
+      Set.of(
+          String.class,
+          Integer.class,
+          Long.class,
+          Boolean.class,
+          UUID.class,
+          Instant.class,
+          LocalDate.class);
+
+  private final Class<?> state;
+
+  /** Whether the state itself is being resolved, so that it can only be met again in a row. */
+  private boolean isBegun;
+
+  private TableTypes(Class<?> state) {
+    this.state = state;
+  }
+
+  static Schema<Object> schema(Type type, Converter<?>[] converters) {
+    Class<?> raw = Declared.erased(type);
+    if (!raw.isRecord() || Arrays.stream(converters).anyMatch(it -> it.type() == raw)) {
+      throw rejected(
+          raw.getSimpleName(),
+          "the state of a TableMachine is a record without a converter; declare one such as record"
+              + " State(Table<String, Long> balances) {}");
+    }
+    TableTypes rules = new TableTypes(raw);
+    TypeResolver resolver = TypeResolver.ofTables(rules, converters);
+    StoredType stored = resolver.root(type);
+    rules.isBegun = false; // the finished state is only looked up
+    RecordType record = (RecordType) resolver.resolve(Declared.of(type), raw.getSimpleName());
+    List<RecordField> fields = record.components();
+    List<Schema.Part> parts = new ArrayList<>();
+    for (RecordField field : fields) {
+      parts.add(
+          new Schema.Part(
+              field.name(),
+              field.place(),
+              field.type() instanceof RowsType rows ? rows.emptyRows() : null,
+              it -> field.valueIn(it, null)));
+    }
+    Constructor<?> constructor = TypeResolver.constructor(raw);
+    return new Schema<>(
+        CborState.ofTables(raw, stored, converters),
+        List.copyOf(parts),
+        components -> create(constructor, fields, components));
+  }
+
+  private static Object create(
+      Constructor<?> constructor, List<RecordField> fields, Object[] components) {
+    String name = constructor.getDeclaringClass().getSimpleName();
+    String wayOut = "; the library creates its components, so leave them as they are";
+    Object created;
+    try {
+      created = constructor.newInstance(components);
+    } catch (ReflectiveOperationException e) {
+      throw rejected(name, "its constructor throws " + e.getCause() + wayOut);
+    }
+    for (RecordField field : fields) {
+      if (!Copies.isSame(field.valueIn(created, null), components[field.index()])) {
+        throw rejected(field.place(), "its constructor or its accessor replaces it" + wayOut);
+      }
+    }
+    return created;
+  }
+
+  /** Refuses a table, a cell or deadlines in any other place than the state's own record. */
+  static void refuseMisplaced(Class<?> type, String place) {
+    if (KINDS.containsKey(type)) {
+      throw rejected(
+          place,
+          "a "
+              + type.getSimpleName()
+              + " must itself be a component of the state of a TableMachine. In a result or an"
+              + " event, declare a Map or an Optional. In place of a table within a table, use one"
+              + " whose key is a record, with startingWith");
+    }
+  }
+
+  boolean isState(Class<?> type) {
+    return type == state;
+  }
+
+  /** Refuses a type in a value whose decoded copy could be changed without changing the row. */
+  void refuseInValue(Class<?> type, String place) {
+    boolean isCollection =
+        Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
+    if (isCollection && type != List.class && type != Set.class && type != Map.class) {
+      throw rejected(
+          place,
+          "a row is read as a copy, so a change of its "
+              + type.getSimpleName()
+              + " would be lost; declare a List, a Set or a Map, which are read-only, or make it a"
+              + " Table of its own");
+    } else if (type == Timers.class || type == Tokens.class) {
+      throw rejected(
+          place,
+          "a row is read as a copy, so a change of it would be lost; give the state itself a"
+              + " component of the type "
+              + (type == Tokens.class ? "Tokens" : "Deadlines"));
+    } else if (type == state && isBegun) {
+      throw rejected(place, "a row cannot contain the state; declare another record for it");
+    }
+    isBegun |= type == state;
+  }
+
+  /** Returns the stored form of a component of the state. */
+  StoredType component(Declared declared, String name, String place, TypeResolver resolver) {
+    Kind kind = KINDS.get(declared.raw());
+    List<Declared> arguments = declared.arguments();
+    if (declared.raw() == Tokens.class) {
+      return new TokensType();
+    } else if (kind == null) {
+      throw rejected(
+          place,
+          "the state of a TableMachine has only Tables, Cells, Deadlines and Tokens; declare it as "
+              + replacement(declared.raw()));
+    } else if (arguments.isEmpty()) {
+      throw rejected(place, "it has no type arguments; add them, as in Table<String, Long>");
+    }
+    Declared key = kind == Kind.CELL ? Declared.of(Boolean.class) : arguments.get(0);
+    Keys keys = keys(key, place, resolver, List.of());
+    Declared value =
+        kind == Kind.DEADLINES ? Declared.of(Long.class) : arguments.get(arguments.size() - 1);
+    if (OptionalKind.of(value.raw()) != null) {
+      throw rejected(
+          place, "a missing value is a missing row, or an empty cell; leave out the Optional");
+    }
+    return new RowsType(
+        new RowCodec(
+            kind,
+            name,
+            state,
+            place,
+            keys,
+            resolver.resolve(key, place),
+            resolver.resolve(value, place)));
+  }
+
+  private static String replacement(Class<?> type) {
+    if (Map.class.isAssignableFrom(type)) {
+      return "a Table";
+    } else if (Set.class.isAssignableFrom(type)) {
+      return "a Table whose values are Booleans, or as a Cell if it stays small";
+    } else if (Collection.class.isAssignableFrom(type)) {
+      return "a Table whose keys come from Tokens, or as a Cell if it stays small";
+    }
+    return type == Timers.class ? "Deadlines" : "a Cell";
+  }
+
+  /**
+   * Returns the order of a key.
+   *
+   * @param outer the records of which this key is a component
+   */
+  private static Keys keys(
+      Declared key, String place, TypeResolver resolver, List<Class<?>> outer) {
+    Class<?> type = MethodType.methodType(key.raw()).wrap().returnType();
+    if (SCALAR_KEYS.contains(type) || type.isEnum()) {
+      return new Keys(type);
+    }
+    RecordType record =
+        type.isRecord() && !outer.contains(type) ? recordOf(key, place, resolver) : null;
+    if (record == null) {
+      throw rejected(
+          place,
+          type.getSimpleName()
+              + " cannot be a key, or a part of one; use a String, an int, a long, a boolean, a"
+              + " UUID, an Instant, a LocalDate, an enum, or a record of these without a converter");
+    }
+    List<Class<?>> within = new ArrayList<>(outer);
+    within.add(type);
+    List<Keys.Part> parts = new ArrayList<>();
+    for (RecordField field : record.components()) {
+      if (field.element().isDeclared()) {
+        throw rejected(
+            field.place(),
+            "a part of a key cannot be null; use a value such as \"\" or 0 for none");
+      }
+      Declared part = Declared.of(field.accessor().getGenericReturnType(), null, key.variables());
+      parts.add(
+          new Keys.Part(it -> partOf(field, it), keys(part, field.place(), resolver, within)));
+    }
+    return new Keys(type, parts);
+  }
+
+  private static @Nullable RecordType recordOf(Declared key, String place, TypeResolver resolver) {
+    return resolver.resolve(key, place) instanceof RecordType record ? record : null;
+  }
+
+  private static Object partOf(RecordField field, Object key) {
+    Object part = field.valueIn(key, null);
+    if (part == null) {
+      throw new NullPointerException(field.place() + " is null; a key has no nulls");
+    }
+    return part;
+  }
+}

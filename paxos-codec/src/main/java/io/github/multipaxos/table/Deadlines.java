@@ -1,0 +1,41 @@
+package io.github.multipaxos.table;
+
+import io.github.multipaxos.Timers;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * One timer for each key, as a component of the state of a {@code TableMachine}. When its deadline
+ * has come by the {@linkplain io.github.multipaxos.Moment#timeMillis() replicated clock}, the
+ * library removes the timer and calls the handler that the machine has given to {@code onDue}.
+ *
+ * <p>If the handler throws, its changes are undone and the timer is <em>parked</em>: it stays, with
+ * the deadline {@link Timers#NONE}, until a command schedules or cancels it.
+ *
+ * @param <K> the type of the keys, which are those of a {@link Table}
+ * @since 0.1.0
+ */
+public interface Deadlines<K> {
+
+  /** Sets the deadline of a key, in place of an earlier one. {@link Timers#NONE} parks it. */
+  void schedule(K key, long atMillis);
+
+  /** Removes the timer of a key, and returns whether there was one. */
+  boolean cancel(K key);
+
+  /** Returns the deadline of a key; empty if it has no timer. */
+  OptionalLong deadlineMillis(K key);
+
+  /** Returns the earliest deadline, or {@link Timers#NONE}. */
+  long nextDeadlineMillis();
+
+  /** Returns the number of timers, with the parked ones. */
+  int size();
+
+  /** Returns all deadlines as they are now, read-only and in the order of their keys. */
+  Map<K, Long> deadlinesMillis();
+
+  /** Returns the keys of the parked timers, in their order. */
+  List<K> parked();
+}

@@ -1,0 +1,61 @@
+package io.github.multipaxos.table;
+
+import java.util.NavigableMap;
+
+/**
+ * A sorted map without nulls, as a component of the state of a {@code TableMachine}.
+ *
+ * <p><b>Keys</b> are strings, {@code int}s, {@code long}s, booleans, {@code UUID}s, {@code
+ * Instant}s, {@code LocalDate}s or enums, in their natural order, or records of keys, which are
+ * compared by their components as they are declared.
+ *
+ * <p><b>Values</b> are kept as bytes. Every method that returns a value returns a decoded copy,
+ * whose lists, sets and maps are read-only. To change a row, put it again. {@code put} throws an
+ * {@link IllegalArgumentException} for a value that a restart could not bring back, such as one
+ * with an undeclared null.
+ *
+ * <p><b>Views</b>, the {@code remove} of an iterator and the {@code setValue} of its entries change
+ * the table. A range of a range has the keys that are in both. An iterator shows the table as it
+ * was when the iterator was created, so a loop may change the table.
+ *
+ * <p>A table or a view that leaves the state machine, in a result, an event or the answer of a
+ * read, is a read-only version of that moment. It costs no copy, and any thread may use it.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
+ * @since 0.1.0
+ */
+public interface Table<K, V> extends NavigableMap<K, V> {
+
+  /**
+   * Returns the view of the keys that begin with a prefix. It takes the place of a nested
+   * collection: with the keys {@code record Entry(String account, long number)}, {@code
+   * startingWith("ann")} has the entries of exactly that account.
+   *
+   * @param prefix the first components of a key that is a record, or the beginning of a key that is
+   *     a string
+   * @throws IllegalArgumentException if the keys cannot begin in this way
+   */
+  Table<K, V> startingWith(Object... prefix);
+
+  @Override
+  Table<K, V> descendingMap();
+
+  @Override
+  Table<K, V> subMap(K fromKey, boolean fromInclusive, K toKey, boolean toInclusive);
+
+  @Override
+  Table<K, V> subMap(K fromKey, K toKey);
+
+  @Override
+  Table<K, V> headMap(K toKey, boolean inclusive);
+
+  @Override
+  Table<K, V> headMap(K toKey);
+
+  @Override
+  Table<K, V> tailMap(K fromKey, boolean inclusive);
+
+  @Override
+  Table<K, V> tailMap(K fromKey);
+}

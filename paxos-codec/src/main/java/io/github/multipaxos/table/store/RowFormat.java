@@ -1,0 +1,40 @@
+package io.github.multipaxos.table.store;
+
+/** How the rows of one component of the state become bytes. Thread-safe. */
+public interface RowFormat {
+
+  /** The kinds of component that have rows. */
+  enum Kind {
+    TABLE,
+    /** It has at most one row, whose key has no bytes. */
+    CELL,
+    /** The value of each row is its deadline. */
+    DEADLINES
+  }
+
+  Kind kind();
+
+  /** Returns the stored name of the component. */
+  String name();
+
+  Keys keys();
+
+  /** Encodes a key that a row already has. */
+  byte[] encodeKey(Object key);
+
+  /**
+   * Encodes the key of a new row.
+   *
+   * @throws IllegalArgumentException if a restore would fail, or would make another key of it
+   */
+  byte[] encodeNewKey(Object key);
+
+  /**
+   * Encodes a value.
+   *
+   * @throws IllegalArgumentException if a restore would fail, or would make other bytes of it
+   */
+  byte[] encodeValue(Object value);
+
+  Object decodeValue(byte[] bytes);
+}

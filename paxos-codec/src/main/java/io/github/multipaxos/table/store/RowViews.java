@@ -1,0 +1,159 @@
+package io.github.multipaxos.table.store;
+
+import java.util.AbstractCollection;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The values and the entries of a table, and the iterator that all its views share. */
+@SuppressWarnings("unchecked") // the format of the rows is that of K and V
+final class RowViews {
+
+  private RowViews() {}
+
+  /** Goes through the rows that a table has now. Only {@code remove} uses the table again. */
+  static <T> Iterator<T> iterator(TableView<?, ?> table, BiFunction<Object, byte[], T> element) {
+    Iterator<Map.Entry<Object, byte[]>> rows = table.range().entrySet().iterator();
+    return new Iterator<>() {
+      private @Nullable Object lastKey;
+
+      @Override
+      public boolean hasNext() {
+        return rows.hasNext();
+      }
+
+      @Override
+      public T next() {
+        Map.Entry<Object, byte[]> row = rows.next();
+        lastKey = row.getKey();
+        return element.apply(row.getKey(), row.getValue());
+      }
+
+      @Override
+      public void remove() {
+        if (lastKey == null) {
+          throw new IllegalStateException("remove() must follow next()");
+        }
+        table.place().replace(lastKey, null);
+        lastKey = null;
+      }
+    };
+  }
+
+  /** Binds at once, because another thread of a parallel stream could not use a live table. */
+  static <T> Spliterator<T> spliterator(Iterator<T> elements, int size, int traits) {
+    return Spliterators.spliterator(
+        elements, size, traits | Spliterator.ORDERED | Spliterator.NONNULL);
+  }
+
+  /** The values of a table. */
+  static final class Values<V> extends AbstractCollection<V> implements Versioned {
+
+    private final TableView<?, V> table;
+
+    Values(TableView<?, V> table) {
+      this.table = table;
+    }
+
+    @Override
+    public Iterator<V> iterator() {
+      RowFormat format = table.place().rows().format();
+      return RowViews.iterator(table, (key, bytes) -> (V) format.decodeValue(bytes));
+    }
+
+    @Override
+    public Spliterator<V> spliterator() {
+      return RowViews.spliterator(iterator(), size(), 0);
+    }
+
+    @Override
+    public int size() {
+      return table.size();
+    }
+
+    @Override
+    public void clear() {
+      table.clear();
+    }
+
+    @Override
+    public Object version() {
+      return table.version().values();
+    }
+  }
+
+  /** The entries of a table. */
+  static final class Entries<K, V> extends AbstractSet<Map.Entry<K, V>> implements Versioned {
+
+    private final TableView<K, V> table;
+
+    Entries(TableView<K, V> table) {
+      this.table = table;
+    }
+
+    @Override
+    public Iterator<Map.Entry<K, V>> iterator() {
+      RowFormat format = table.place().rows().format();
+      return RowViews.iterator(
+          table, (key, bytes) -> new Row<>(table, (K) key, (V) format.decodeValue(bytes)));
+    }
+
+    @Override
+    public Spliterator<Map.Entry<K, V>> spliterator() {
+      return RowViews.spliterator(iterator(), size(), Spliterator.DISTINCT);
+    }
+
+    @Override
+    public int size() {
+      return table.size();
+    }
+
+    @Override
+    public boolean contains(@Nullable Object other) {
+      V value = other instanceof Map.Entry<?, ?> entry ? table.get(entry.getKey()) : null;
+      return other instanceof Map.Entry<?, ?> entry
+          && value != null
+          && value.equals(entry.getValue());
+    }
+
+    @Override
+    public boolean remove(@Nullable Object other) {
+      return other instanceof Map.Entry<?, ?> entry
+          && contains(entry)
+          && table.remove(entry.getKey()) != null;
+    }
+
+    @Override
+    public void clear() {
+      table.clear();
+    }
+
+    @Override
+    public Object version() {
+      return table.version().entrySet();
+    }
+  }
+
+  /** An entry whose {@code setValue} puts the row again. */
+  private static final class Row<K, V> extends AbstractMap.SimpleEntry<K, V> {
+    private static final long serialVersionUID = 1L;
+
+    private final transient TableView<K, V> table;
+
+    Row(TableView<K, V> table, K key, V value) {
+      super(key, value);
+      this.table = table;
+    }
+
+    @Override
+    public V setValue(V value) {
+      table.put(getKey(), value);
+      return super.setValue(table.get(getKey()));
+    }
+  }
+}

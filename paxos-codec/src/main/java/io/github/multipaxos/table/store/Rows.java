@@ -1,0 +1,159 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.Timers;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/** One version of a table, a cell or some deadlines, with the sum of its hashes. Immutable. */
+public final class Rows {
+
+  /** The key of the only row of a cell. */
+  public static final Object CELL_KEY = true;
+
+  /** About what a row takes besides its bytes: a node, the head of an array, and a key object. */
+  private static final int ROW_BYTES = 96;
+
+  /** What a timer takes in addition: another node, and its {@link Due}. */
+  private static final int TIMER_BYTES = 64;
+
+  /** A timer in the order in which the timers of one component fire. */
+  record Due(long atMillis, Object key) {}
+
+  private final RowFormat format;
+  private final long seed;
+  private final TreePMap<Object, byte[]> tree;
+  private final @Nullable TreePSet<Due> byTime;
+  private final long hash;
+  private final long heapBytes;
+
+  private Rows(
+      RowFormat format,
+      long seed,
+      TreePMap<Object, byte[]> tree,
+      @Nullable TreePSet<Due> byTime,
+      long hash,
+      long heapBytes) {
+    this.format = format;
+    this.seed = seed;
+    this.tree = tree;
+    this.byTime = byTime;
+    this.hash = hash;
+    this.heapBytes = heapBytes;
+  }
+
+  public static Rows empty(RowFormat format) {
+    Comparator<Due> order =
+        Comparator.comparingLong(Due::atMillis).thenComparing(Due::key, format.keys());
+    TreePSet<Due> byTime = format.kind() == RowFormat.Kind.DEADLINES ? TreePSet.empty(order) : null;
+    return new Rows(
+        format, RowHash.seed(format.name()), TreePMap.empty(format.keys()), byTime, 0, 0);
+  }
+
+  /** Returns the rows behind a table, a cell or some deadlines that the library has created. */
+  public static Rows of(Object component) {
+    return ((Component) component).place().rows();
+  }
+
+  /** Returns these rows as a read-only table, cell or deadlines. */
+  public Object asComponent() {
+    return Component.at(() -> this, format.kind());
+  }
+
+  /** Returns these rows as a read-only table, whatever their kind. */
+  public Object asTable() {
+    return Component.at(() -> this, RowFormat.Kind.TABLE);
+  }
+
+  public int size() {
+    return tree.size();
+  }
+
+  /** Passes each key and the bytes of its value, in the order of the keys. */
+  public void forEach(BiConsumer<Object, byte[]> row) {
+    tree.entrySet().forEach(it -> row.accept(it.getKey(), it.getValue()));
+  }
+
+  RowFormat format() {
+    return format;
+  }
+
+  TreePMap<Object, byte[]> tree() {
+    return tree;
+  }
+
+  long hash() {
+    return hash;
+  }
+
+  /** Returns an estimate for a JVM with compressed pointers. */
+  long heapBytes() {
+    return heapBytes;
+  }
+
+  /** Returns the bytes of a key's value, or null if it has no row. */
+  public byte @Nullable [] get(Object key) {
+    return tree.get(format.keys().checked(key));
+  }
+
+  /**
+   * Returns the version in which a key has another value.
+   *
+   * @param old what {@link #get} returns for the key
+   * @param value null to remove the row
+   */
+  public Rows with(Object key, byte @Nullable [] old, byte @Nullable [] value) {
+    if (old == null && value == null) {
+      return this;
+    }
+    byte[] keyBytes = old == null ? format.encodeNewKey(key) : format.encodeKey(key);
+    long ofKey = RowHash.add(seed, keyBytes);
+    int overhead = ROW_BYTES + (byTime == null ? 0 : TIMER_BYTES) + keyBytes.length;
+    long nextHash = hash;
+    long nextBytes = heapBytes;
+    TreePSet<Due> times = byTime;
+    if (old != null) {
+      nextHash -= RowHash.add(ofKey, old);
+      nextBytes -= overhead + old.length;
+      times = times == null ? null : times.minus(due(key, old));
+    }
+    if (value != null) {
+      nextHash += RowHash.add(ofKey, value);
+      nextBytes += overhead + value.length;
+      times = times == null ? null : times.plus(due(key, value));
+    }
+    TreePMap<Object, byte[]> next = value == null ? tree.minus(key) : tree.plus(key, value);
+    return new Rows(format, seed, next, times, nextHash, nextBytes);
+  }
+
+  private Due due(Object key, byte[] deadline) {
+    return new Due((Long) format.decodeValue(deadline), key);
+  }
+
+  /** Returns the timer that fires first, or null if there is none or all are parked. */
+  @Nullable Due firstDue() {
+    Due first = byTime == null || byTime.isEmpty() ? null : byTime.first();
+    return first == null || first.atMillis == Timers.NONE ? null : first;
+  }
+
+  int parkedCount() {
+    return byTime == null ? 0 : parked(byTime).size();
+  }
+
+  List<Object> parkedKeys() {
+    List<Object> keys = new ArrayList<>();
+    Iterator<Due> each = byTime == null ? Collections.emptyIterator() : parked(byTime).iterator();
+    each.forEachRemaining(it -> keys.add(it.key));
+    return Collections.unmodifiableList(keys);
+  }
+
+  private static TreePSet<Due> parked(TreePSet<Due> all) {
+    return all.tailSet(new Due(Timers.NONE, Keys.end(/* isAfter= */ false)));
+  }
+}

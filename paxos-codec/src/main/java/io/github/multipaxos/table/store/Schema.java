@@ -1,0 +1,54 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.Converter;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record that is the state of a {@code TableMachine}. Immutable.
+ *
+ * @param type stores a state whose components are read-only versions
+ * @param parts the components, in the order of the record's constructor
+ * @param create calls that constructor
+ */
+public record Schema<S>(CborState<S> type, List<Part> parts, Function<Object[], S> create) {
+
+  /**
+   * A component of the state.
+   *
+   * @param name its stored name
+   * @param place the record and the component, for messages
+   * @param empty its rows in a new cluster; null for {@code Tokens}
+   * @param getter returns it from a state. Null is possible only in the backup of a RecordMachine
+   */
+  public record Part(
+      String name, String place, @Nullable Rows empty, Function<Object, @Nullable Object> getter) {}
+
+  /** The codec registers this, because a public method in its exported package would be API. */
+  private static volatile @Nullable BiFunction<Type, Converter<?>[], Schema<?>> examiner;
+
+  public static void register(BiFunction<Type, Converter<?>[], Schema<?>> examine) {
+    examiner = examine;
+  }
+
+  /**
+   * Examines the type of a state.
+   *
+   * @throws IllegalArgumentException if it breaks one of the rules TB1 to TB3
+   */
+  @SuppressWarnings("unchecked") // the caller knows that S is this type
+  public static <S> Schema<S> of(Type type, Converter<?>... converters) {
+    try {
+      MethodHandles.lookup().ensureInitialized(CborState.class);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the class is public", e);
+    }
+    return (Schema<S>) Objects.requireNonNull(examiner).apply(type, converters);
+  }
+}

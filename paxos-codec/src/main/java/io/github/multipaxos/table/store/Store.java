@@ -1,0 +1,230 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.table.Deadlines;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live state of a {@code TableMachine}. A change replaces the immutable rows of a component, so
+ * a call is undone by putting the earlier rows back. One thread at a time uses it.
+ *
+ * @param <S> the record whose components are views of this store
+ */
+public final class Store<S> {
+
+  /** The timer that fires next. */
+  public record Timer(Deadlines<Object> deadlines, Object key, long atMillis) {}
+
+  /** The size of a component that has rows. */
+  public record Size(String place, int rows, int parked, long heapBytes) {}
+
+  private final Schema<S> schema;
+  private final S state;
+
+  /** For each component of the record, its {@link Slot} or its {@link TokenSource}. */
+  private final Object[] owners;
+
+  /** In the order of their stored names, in which timers with the same deadline fire. */
+  private final List<Slot> slots = new ArrayList<>();
+
+  private final List<TokenSource> tokens = new ArrayList<>();
+  private volatile boolean isGuarded;
+
+  /** Not volatile, because a thread only asks whether it has written itself here. */
+  private @Nullable Thread caller;
+
+  private boolean isWriting;
+
+  /** The rows of one component. */
+  private final class Slot implements Place {
+    private final Schema.Part part;
+    private final Component view;
+    private Rows rows;
+    private Rows before;
+
+    Slot(Schema.Part part, Rows empty) {
+      this.part = part;
+      this.view = Component.at(this, empty.format().kind());
+      this.rows = empty;
+      this.before = empty;
+    }
+
+    @Override
+    public Rows rows() {
+      if (!isCaller() && isGuarded) {
+        throw new IllegalStateException(
+            part.place()
+                + " is used outside the calls of its replica. Read it with Replica.read, which"
+                + " returns a version that any thread may keep");
+      }
+      return rows;
+    }
+
+    @Override
+    public void set(Rows next) {
+      if (isCaller() ? !isWriting : isGuarded) {
+        throw new IllegalStateException(
+            part.place()
+                + " can be changed only in apply(), in onSessionEnd() and in the handler of a"
+                + " timer; propose a command");
+      }
+      rows = next;
+    }
+  }
+
+  /** Creates an empty state. */
+  public Store(Schema<S> schema) {
+    this.schema = schema;
+    owners = new Object[schema.parts().size()];
+    Object[] views = new Object[owners.length];
+    for (int i = 0; i < owners.length; i++) {
+      Schema.Part part = schema.parts().get(i);
+      Rows empty = part.empty();
+      if (empty == null) {
+        TokenSource source = new TokenSource(part.name());
+        tokens.add(source);
+        owners[i] = source;
+        views[i] = source.live();
+      } else {
+        Slot slot = new Slot(part, empty);
+        slots.add(slot);
+        owners[i] = slot;
+        views[i] = slot.view;
+      }
+    }
+    slots.sort(Comparator.comparing(it -> it.part.name()));
+    state = schema.create().apply(views);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
+  private boolean isCaller() {
+    return caller == Thread.currentThread();
+  }
+
+  /** Returns the live state, which is always the same object. */
+  public S state() {
+    return state;
+  }
+
+  /** Says whether a replica runs the machine, so that only its calls may use the state. */
+  public void setGuarded(boolean isGuarded) {
+    settleTokens();
+    this.isGuarded = isGuarded;
+  }
+
+  /** Tokens that were drawn outside a call count only while no replica runs the machine. */
+  private void settleTokens() {
+    for (TokenSource source : tokens) {
+      if (isGuarded) {
+        source.undo();
+      } else {
+        source.commit();
+      }
+    }
+  }
+
+  /** Begins a call on this thread. {@link #commit} or {@link #undo} must follow. */
+  public void begin(boolean mayWrite) {
+    settleTokens();
+    for (Slot slot : slots) {
+      slot.before = slot.rows;
+    }
+    isWriting = mayWrite;
+    caller = Thread.currentThread();
+  }
+
+  /** Ends a call, and keeps its changes. */
+  public void commit() {
+    for (TokenSource source : tokens) {
+      source.commit();
+    }
+    for (Slot slot : slots) {
+      slot.before = slot.rows; // so that the heap need not keep what the call has removed
+    }
+    caller = null;
+  }
+
+  /** Ends a call, and drops its changes. */
+  public void undo() {
+    for (TokenSource source : tokens) {
+      source.undo();
+    }
+    for (Slot slot : slots) {
+      slot.rows = slot.before;
+    }
+    caller = null;
+  }
+
+  /** Returns a read-only state that keeps the present content. Called between two calls. */
+  public S version() {
+    settleTokens();
+    Object[] components = new Object[owners.length];
+    for (int i = 0; i < owners.length; i++) {
+      components[i] =
+          owners[i] instanceof Store<?>.Slot slot
+              ? slot.rows.asComponent()
+              : ((TokenSource) owners[i]).version();
+    }
+    return schema.create().apply(components);
+  }
+
+  /** Replaces the content of all components with that of a snapshot. */
+  public void restore(InputStream in) throws IOException {
+    for (Slot slot : slots) { // so that the heap need not hold two states
+      slot.rows = Objects.requireNonNull(slot.part.empty());
+      slot.before = slot.rows;
+    }
+    S restored = schema.type().restore(in);
+    for (int i = 0; i < owners.length; i++) {
+      Object component = schema.parts().get(i).getter().apply(restored);
+      if (owners[i] instanceof TokenSource source) {
+        source.restore(component == null ? 0 : ((Tokens) component).last());
+      } else if (component != null) {
+        ((Store<?>.Slot) owners[i]).rows = Rows.of(component);
+      }
+    }
+  }
+
+  /** Returns the sum of the hashes of all rows (rule TB8). Called between two calls. */
+  public long digest() {
+    settleTokens();
+    long sum = 0;
+    for (Slot slot : slots) {
+      sum += slot.rows.hash();
+    }
+    for (TokenSource source : tokens) {
+      sum += source.hash();
+    }
+    return Math.max(sum, StateMachine.NO_DIGEST + 2); // the two lowest values have other meanings
+  }
+
+  /** Returns the timer that fires next, or null if there is none or all are parked. */
+  @SuppressWarnings("unchecked") // only deadlines have timers
+  public @Nullable Timer nextTimer() {
+    Timer next = null;
+    for (Slot slot : slots) {
+      Rows.Due first = slot.rows.firstDue();
+      if (first != null && (next == null || first.atMillis() < next.atMillis)) {
+        next = new Timer((Deadlines<Object>) slot.view, first.key(), first.atMillis());
+      }
+    }
+    return next;
+  }
+
+  /** Returns the sizes of a recent moment. Any thread may call it, since rows are immutable. */
+  public List<Size> sizes() {
+    List<Size> sizes = new ArrayList<>();
+    for (Slot slot : slots) {
+      Rows rows = slot.rows;
+      sizes.add(new Size(slot.part.place(), rows.size(), rows.parkedCount(), rows.heapBytes()));
+    }
+    return sizes;
+  }
+}

@@ -1,0 +1,60 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.Tokens;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * A {@link Tokens} of the state. The library cannot see it change, so it keeps the number that is
+ * in effect, and sets the live object back to that after a call that must have no effect.
+ */
+final class TokenSource {
+
+  private final Tokens live = new Tokens();
+  private final long seed;
+  private long last;
+
+  TokenSource(String storedName) {
+    seed = RowHash.seed(storedName);
+  }
+
+  Tokens live() {
+    return live;
+  }
+
+  /** Lets the tokens count that were drawn since the last call. */
+  void commit() {
+    last = live.last();
+  }
+
+  void undo() {
+    if (live.last() != last) {
+      set(live, last);
+    }
+  }
+
+  void restore(long restored) {
+    last = restored;
+    undo();
+  }
+
+  Tokens version() {
+    Tokens copy = new Tokens();
+    set(copy, last);
+    return copy;
+  }
+
+  long hash() {
+    return last == 0 ? 0 : RowHash.add(seed, last);
+  }
+
+  private static void set(Tokens tokens, long last) {
+    try {
+      tokens.restore(
+          new ByteArrayInputStream(ByteBuffer.allocate(Long.BYTES).putLong(last).array()));
+    } catch (IOException e) {
+      throw new IllegalStateException("the snapshot of tokens is one long", e);
+    }
+  }
+}

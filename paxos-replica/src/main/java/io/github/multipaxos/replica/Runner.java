@@ -1,0 +1,49 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Sampler;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls of a {@link ServedMachine} that depend on who owns the state: the application, or
+ * the library.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ */
+interface Runner<S, C> {
+
+  /** Applies a command, and returns its copied result or what takes the place of that. */
+  Object run(C command, @Nullable SessionId session, Moment at);
+
+  void onTime(Moment at);
+
+  void onSessionEnd(SessionId session, boolean hasExpired, Moment at);
+
+  /** Makes a call that must not change the state. */
+  <T> T read(Supplier<T> call);
+
+  /** Returns the state in a form that the library may look at between two calls. */
+  S state();
+
+  Sampler sampler();
+
+  /** Returns when an idle cluster needs a slot. */
+  long nextDeadlineMillis();
+
+  /** Returns the present warnings. Called by any thread. */
+  List<NodeWarning> warnings();
+
+  /** Returns the name of the component of the state that a function returns. */
+  default String placeOf(Function<? super S, ?> component) {
+    throw new IllegalArgumentException("an outbox is a Table, so it needs a TableMachine");
+  }
+
+  /** Reports that a replica begins to run the machine, or has ceased to. */
+  default void setRunning(boolean isRunning) {}
+}

@@ -1,0 +1,174 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.table.Cell;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.wrapper.Adapters;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state machine whose commands are transactions: an exception undoes its command, and fails only
+ * its caller. A subclass implements only {@link #apply(Object, Moment) apply}. Run it with {@link
+ * Replica}.
+ *
+ * <pre>{@code
+ * class Stock extends TableMachine<Stock.State, Stock.Add, Integer> {
+ *   record State(Table<String, Integer> items) {}
+ *   record Add(String item, int count) {}
+ *
+ *   public Integer apply(Add add, Moment at) {
+ *     return state().items().merge(add.item(), add.count(), Math::addExact);
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>The state is a record of {@link Table}s, {@link Cell}s, {@link Deadlines} and {@link
+ * io.github.multipaxos.Tokens}, which the library creates, empty. It sees every change, so replicas
+ * are compared all the time and a snapshot copies nothing. Other fields of the machine are neither
+ * undone nor saved.
+ *
+ * <p>{@code apply}, {@code onSessionEnd} and the {@linkplain #onDue handlers of timers} may change
+ * the state, and all other calls may only read it. While a replica runs the machine, the state
+ * throws outside its calls. In a unit test you can call {@code apply} and {@code onTime} yourself,
+ * but then an exception in {@code apply} undoes nothing.
+ *
+ * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
+ * or {@code nextDeadlineMillis}.
+ *
+ * @param <S> the type of the state
+ * @param <C> the type of commands, and of the queries of clients
+ * @param <R> the result type
+ * @since 0.1.0
+ */
+// No method is final, because a proxy of a subclass could not pass it on to its target.
+public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
+
+  /** The methods that belong to the library, each with what a subclass does instead. */
+  private static final Map<String, String> RESERVED =
+      Map.of(
+          "snapshot[]", "the library saves the tables",
+          "restore[class java.io.InputStream]", "convert old rows with a command",
+          "digest[]", "the library hashes the tables",
+          "onTime[class io.github.multipaxos.Moment]", "pass a handler to onDue()",
+          "nextDeadlineMillis[]", "the library knows the Deadlines of the state");
+
+  static {
+    Adapters.register(
+        TableMachine.class, it -> ServedMachine.simulated((TableMachine<?, ?, ?>) it));
+  }
+
+  private final transient List<Transactions.OnDue<S>> handlers = new ArrayList<>();
+  private transient @Nullable Transactions<S> transactions;
+
+  /**
+   * Creates a state machine with an empty state.
+   *
+   * @throws IllegalArgumentException if the subclass overrides a method that belongs to the library
+   */
+  protected TableMachine() {
+    for (Class<?> type = getClass(); type != TableMachine.class; type = type.getSuperclass()) {
+      // The subclass that a framework generates overrides every method, and only passes it on.
+      for (Method method : type.isSynthetic() ? new Method[0] : type.getDeclaredMethods()) {
+        String wayOut = RESERVED.get(method.getName() + List.of(method.getParameterTypes()));
+        if (wayOut != null && !method.isSynthetic()) {
+          throw new IllegalArgumentException(
+              "%s is a TableMachine, and must not override %s(); remove the method: %s"
+                  .formatted(type.getName(), method.getName(), wayOut));
+        }
+      }
+    }
+  }
+
+  /**
+   * Applies a command to the {@linkplain #state state}, on every replica. The new state and the
+   * result must depend only on the state, the command and {@code at}: no clock, no random numbers,
+   * no I/O. The result may contain tables and their views, which leave as read-only versions.
+   *
+   * <p>If it throws an exception, its changes and its events are dropped, and the replica goes on.
+   * The caller gets a {@link RefusedException} as it is. For any other exception it gets an unknown
+   * outcome with the code {@link io.github.multipaxos.ErrorCodes#APPLY_FAILED}. An {@link Error}
+   * stops every replica.
+   */
+  @Override
+  public abstract R apply(C command, Moment at);
+
+  /**
+   * Says what happens when a timer is due. The constructor must call this once for each {@link
+   * Deadlines} of the state, as in {@code onDue(State::holds, this::release)}.
+   *
+   * <p>Up to 1,000 due timers fire before each request, in the order of their deadlines. The rest
+   * fire with the next requests, so a command may still find a timer whose deadline has passed.
+   *
+   * @param handler gets the key of a timer that has just been removed. Each call is a transaction,
+   *     and must be as deterministic as {@code apply}
+   */
+  @SuppressWarnings("unchecked") // the handler gets only keys of these deadlines
+  protected <K> void onDue(
+      Function<? super S, ? extends Deadlines<K>> deadlines,
+      BiConsumer<? super K, Moment> handler) {
+    Objects.requireNonNull(deadlines, "onDue(…) needs deadlines, which are null");
+    Objects.requireNonNull(handler, "onDue(…) needs a handler, which is null");
+    handlers.add(new Transactions.OnDue<>(deadlines, (BiConsumer<Object, Moment>) handler));
+  }
+
+  /** Returns the state, which is always the same object. Other threads use {@link Replica#read}. */
+  @Override
+  protected S state() {
+    return transactions().store().state();
+  }
+
+  /** Always throws, because the library owns the state. */
+  @Override
+  protected void setState(S next) {
+    throw new UnsupportedOperationException(
+        "the state of a TableMachine cannot be replaced; keep a single value in a Cell, and set it");
+  }
+
+  /** Fires the timers that are due. */
+  @Override
+  public void onTime(Moment at) {
+    transactions().fireTimers(at);
+  }
+
+  @Override
+  public long nextDeadlineMillis() {
+    return transactions().nextDeadlineMillis();
+  }
+
+  /** Keeps a version of the state, at a cost that does not depend on its size. */
+  @Override
+  public Snapshot snapshot() {
+    return transactions().snapshot();
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    transactions().store().restore(in);
+  }
+
+  /** Returns the sum of the hashes of all rows, which every change keeps up to date. */
+  @Override
+  public long digest() {
+    return transactions().store().digest();
+  }
+
+  private Transactions<S> transactions() {
+    if (transactions
+        == null) { // not in the constructor, where converters() could not use its fields
+      transactions = new Transactions<>(Objects.requireNonNull(types().tables()), feed(), handlers);
+    }
+    return transactions;
+  }
+}

@@ -1,0 +1,125 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Sampler;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs each call of a {@link TableMachine} as a transaction (rule TB4). It is its own sampler,
+ * because the digest of tables is always current.
+ *
+ * @param <S> the type of the state
+ * @param <C> the command type
+ */
+final class TableRunner<S, C> implements Runner<S, C>, Sampler {
+
+  private final TableMachine<S, C, ?> machine;
+  private final Transactions<S> transactions;
+  private final LongSupplier digest;
+
+  TableRunner(TableMachine<S, C, ?> machine, LongSupplier digest) {
+    this.machine = machine;
+    this.transactions = Transactions.of(machine);
+    this.digest = digest;
+    transactions.requireReadyToStart(machine.getClass());
+  }
+
+  @Override
+  public Object run(C command, @Nullable SessionId session, Moment at) {
+    try {
+      return transactions.write(
+          () ->
+              transactions.detach(
+                  session == null
+                      ? machine.apply(command, at)
+                      : machine.apply(command, session, at)));
+    } catch (RefusedException refusal) {
+      return refusal;
+    } catch (Exception e) { // Kotlin throws checked ones too
+      transactions.warnings().onFailure("the command " + command.getClass().getName(), e, at);
+      return new ApplyFailure(e);
+    }
+  }
+
+  @Override
+  public void onTime(Moment at) {
+    machine.onTime(at);
+  }
+
+  @Override
+  public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
+    transactions.attempt("onSessionEnd()", () -> machine.onSessionEnd(session, hasExpired, at), at);
+  }
+
+  @Override
+  public <T> T read(Supplier<T> call) {
+    return transactions.read(call);
+  }
+
+  @Override
+  public S state() {
+    return transactions.store().version();
+  }
+
+  @Override
+  public long nextDeadlineMillis() {
+    return transactions.nextDeadlineMillis();
+  }
+
+  @Override
+  public List<NodeWarning> warnings() {
+    return transactions.warnings().all();
+  }
+
+  @Override
+  public String placeOf(Function<? super S, ?> component) {
+    return transactions.placeOf(component);
+  }
+
+  @Override
+  public void setRunning(boolean isRunning) {
+    transactions.store().setGuarded(isRunning);
+    transactions.warnings().setRunning(isRunning);
+  }
+
+  @Override
+  public Sampler sampler() {
+    return this;
+  }
+
+  @Override
+  public boolean prepare(Request request) {
+    return true;
+  }
+
+  @Override
+  public Digest digest() {
+    return new Digest(PRESENT, digest.getAsLong(), StateMachine.NO_DIGEST);
+  }
+
+  @Override
+  public boolean isPortable() {
+    return true;
+  }
+
+  /** A restart brings back exactly the rows, so there is never a hazard. */
+  @Override
+  public String hazard() {
+    return "";
+  }
+
+  @Override
+  public void onSnapshotWritten() {}
+
+  @Override
+  public void onRestored(String hazard) {}
+}

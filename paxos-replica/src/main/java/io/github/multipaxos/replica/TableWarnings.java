@@ -1,0 +1,138 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.table.store.Store;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The warnings about the failed calls, the parked timers and the size of tables. Thread-safe. */
+final class TableWarnings {
+
+  private static final long FAILURE_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** While a snapshot is written, the heap may hold each row twice. */
+  private static final int PERCENT_OF_HEAP = 40;
+
+  private static final int NAMED_TABLES = 3;
+
+  private static final String REPAIR =
+      ". To turn the exception into a RefusedException is safe. A repair that lets the call"
+          + " succeed needs a command version, because members run old commands again"
+          + " (docs/use/replica.md#repair-a-failing-command)";
+
+  /** All groups of a process share its heap. */
+  private static final Set<TableWarnings> RUNNING =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private final Supplier<List<Store.Size>> sizes;
+  private final RareWarning log = new RareWarning(Replica.class);
+  private boolean isRunning;
+  private long failures;
+  private String lastCall = "";
+  private Class<?> lastException = Exception.class;
+  private long lastMillis;
+
+  TableWarnings(Supplier<List<Store.Size>> sizes) {
+    this.sizes = sizes;
+  }
+
+  /** The copies of a machine that tests and simulations run are never running, and log nothing. */
+  synchronized void setRunning(boolean isRunning) {
+    this.isRunning = isRunning;
+    if (isRunning) {
+      RUNNING.add(this);
+    } else {
+      RUNNING.remove(this);
+    }
+  }
+
+  synchronized void onFailure(String call, Exception cause, Moment at) {
+    failures++;
+    lastCall = call;
+    lastException = cause.getClass();
+    lastMillis = at.timeMillis();
+    if (isRunning) {
+      log.log(call + " has thrown and is undone, and the replica goes on slot=" + at.slot(), cause);
+    }
+  }
+
+  List<NodeWarning> all() {
+    List<NodeWarning> all = new ArrayList<>();
+    addFailures(all);
+    List<Store.Size> own = sizes.get();
+    String parked =
+        own.stream()
+            .filter(it -> it.parked() > 0)
+            .map(it -> it.parked() + " of " + it.place())
+            .collect(Collectors.joining(", "));
+    if (!parked.isEmpty()) {
+      all.add(
+          NodeWarning.of(
+              NodeWarning.TIMERS_PARKED,
+              "timers are parked, because their handler has thrown: "
+                  + parked
+                  + ". parked() lists them, and a command can schedule or cancel them"));
+    }
+    addSize(all, own);
+    return all;
+  }
+
+  /** The message of the exception is left out, because it may quote the data of users. */
+  private synchronized void addFailures(List<NodeWarning> all) {
+    if (failures > 0 && System.currentTimeMillis() - lastMillis < FAILURE_MILLIS) {
+      all.add(
+          NodeWarning.of(
+              NodeWarning.APPLY_FAILED,
+              "calls that have thrown and were undone since this replica started: "
+                  + failures
+                  + ". The last was "
+                  + lastCall
+                  + ", with a "
+                  + lastException.getName()
+                  + "; the log has a stack trace"
+                  + REPAIR));
+    }
+  }
+
+  private static void addSize(List<NodeWarning> all, List<Store.Size> own) {
+    List<TableWarnings> running = List.of(RUNNING.toArray(new TableWarnings[0]));
+    List<Store.Size> ofProcess = running.stream().flatMap(it -> it.sizes.get().stream()).toList();
+    if (!own.isEmpty()) {
+      aboutSize(ofProcess, Runtime.getRuntime().maxMemory()).ifPresent(all::add);
+    }
+  }
+
+  /** Returns the warning for a process with these tables, if they are large for its heap. */
+  static Optional<NodeWarning> aboutSize(List<Store.Size> tables, long heapBytes) {
+    long bytes = tables.stream().mapToLong(Store.Size::heapBytes).sum();
+    if (bytes < heapBytes / 100 * PERCENT_OF_HEAP) {
+      return Optional.empty();
+    }
+    String largest =
+        tables.stream()
+            .sorted(Comparator.comparingLong(Store.Size::heapBytes).reversed())
+            .limit(NAMED_TABLES)
+            .map(it -> it.place() + " (" + it.rows() + " rows, " + (it.heapBytes() >> 20) + " MiB)")
+            .collect(Collectors.joining(", "));
+    return Optional.of(
+        NodeWarning.of(
+            NodeWarning.LARGE_STATE,
+            "the tables of this process take about "
+                + (bytes >> 20)
+                + " MiB of a heap of "
+                + (heapBytes >> 20)
+                + " MiB, and a full heap stops the replica. The largest are "
+                + largest
+                + ". Remove rows, or raise -Xmx on one member after the other"));
+  }
+}
