@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class StateWarnings {
 
   private static final String WAY_OUT =
-      ". The way out is a state of tables: plain maps from immutable keys to immutable records, without hash collections"
-          + " (docs/use/replica.md#what-a-restart-changes)";
+      ". The way out is a TableMachine, whose tables a restart does not change"
+          + " (docs/use/record-machine.md#move-to-tables)";
 
   /** What the objects of the live state have that no snapshot keeps; empty if nothing. */
   private String hazard = "";

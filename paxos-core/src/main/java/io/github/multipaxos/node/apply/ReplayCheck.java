@@ -25,7 +25,7 @@ public final class ReplayCheck {
           + " them. The order of Map.of, Set.of, Set.copyOf and hash collections can differ in every process: look for"
           + " one that is copied into a LinkedHashMap or LinkedHashSet, also in the initial state or"
           + " in the constructor of a command. Then let a command fill the collection again in sorted order"
-          + " (docs/use/replica.md#what-a-restart-changes)";
+          + " (docs/use/record-machine.md#what-a-restart-changes)";
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final String FACT = "agreed";

@@ -177,12 +177,13 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
       throw new IOException("'paxos restore' has ended with " + exitCode);
     }
     ports.put(4, port(1));
+    running.put(4, launch(4, restoredMember(data)));
+  }
+
+  /** Returns what sets the place of the member that {@link #restore} has created. */
+  public final Consumer<PaxosNode.Builder<?, ?>> restoredMember(Path data) {
     String members = "4=" + addressOf(4);
-    running.put(
-        4,
-        launch(
-            4,
-            it -> place(it, 4).cluster("again").members(members).log(FileLog.in(data)).existing()));
+    return it -> place(it, 4).cluster("again").members(members).log(FileLog.in(data)).existing();
   }
 
   /** Cuts the power of a member. Records that its log has not synced are lost. */

@@ -1,0 +1,52 @@
+package io.github.multipaxos.table.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.testing.NavigableMapTestSuiteBuilder;
+import com.google.common.collect.testing.TestStringSortedMapGenerator;
+import com.google.common.collect.testing.features.CollectionFeature;
+import com.google.common.collect.testing.features.CollectionSize;
+import com.google.common.collect.testing.features.MapFeature;
+import io.github.multipaxos.table.Table;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import junit.framework.TestResult;
+import org.junit.jupiter.api.Test;
+
+/** Runs Guava's suite for a NavigableMap, which also covers its ranges and all their views. */
+class TableContractTest {
+
+  record State(Table<String, String> texts) {}
+
+  private static final Schema<State> SCHEMA = Schema.of(State.class);
+
+  @Test
+  void aTableIsANavigableMap() {
+    TestResult result = new TestResult();
+
+    NavigableMapTestSuiteBuilder.using(
+            new TestStringSortedMapGenerator() {
+              @Override
+              protected SortedMap<String, String> create(Map.Entry<String, String>[] entries) {
+                Table<String, String> table = new Store<>(SCHEMA).state().texts();
+                for (Map.Entry<String, String> entry : entries) {
+                  table.put(entry.getKey(), entry.getValue());
+                }
+                return table;
+              }
+            })
+        .named("Table")
+        .withFeatures(
+            CollectionSize.ANY,
+            MapFeature.GENERAL_PURPOSE,
+            CollectionFeature.SUPPORTS_ITERATOR_REMOVE,
+            CollectionFeature.KNOWN_ORDER)
+        .createTestSuite()
+        .run(result);
+
+    assertThat(Collections.list(result.failures()).stream().limit(10)).isEmpty();
+    assertThat(Collections.list(result.errors()).stream().limit(10)).isEmpty();
+    assertThat(result.runCount()).isGreaterThan(10_000);
+  }
+}

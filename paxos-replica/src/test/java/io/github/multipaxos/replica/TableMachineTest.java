@@ -1,0 +1,173 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.replica.Ledger.Add;
+import io.github.multipaxos.replica.Ledger.Ring;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.testkit.simulation.Simulation;
+import io.github.multipaxos.testkit.simulation.SimulationFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** What a TableMachine is refused for, and what the tools of its users find in one. */
+class TableMachineTest {
+
+  private static void start(RecordMachine<?, ?, ?> machine) {
+    new Replicas(1, id -> machine).close();
+  }
+
+  @Test
+  void aSubclassCannotTakeOverWhatTheLibraryOwns() {
+    class Polling extends Ledger {
+      @Override
+      public void onTime(Moment at) {}
+    }
+    class Below extends Polling {}
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(Below::new)
+        .withMessageContaining("Polling is a TableMachine, and must not override onTime()")
+        .withMessageContaining("onDue()");
+    assertThatThrownBy(() -> new Ledger().setState(null)).hasMessageContaining("in a Cell");
+  }
+
+  @Test
+  void deadlinesWithoutAHandlerAndDataFromAConstructorFailTheStart() {
+    record Bells(Deadlines<Long> all) {}
+    class Deaf extends TableMachine<Bells, Long, Long> {
+      @Override
+      public Long apply(Long command, Moment at) {
+        return command;
+      }
+    }
+    class Rich extends Ledger {
+      Rich() {
+        state().balances().put("ann", 5L);
+      }
+    }
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> start(new Deaf()))
+        .withMessageContaining("call onDue(Bells::all, handler) once in the constructor");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> start(new Rich()))
+        .withMessageContaining("add the first data with a command");
+  }
+
+  @Test
+  void theStatusNamesTheLargestTablesWellBeforeTheHeapIsFull() {
+    List<Store.Size> tables =
+        List.of(
+            new Store.Size("State.few", 1, 0, 1 << 20),
+            new Store.Size("State.jobs", 9, 0, 40 << 20));
+
+    assertThat(TableWarnings.aboutSize(tables, 110 << 20)).isEmpty();
+    assertThat(TableWarnings.aboutSize(tables, 100 << 20).map(NodeWarning::toString))
+        .get()
+        .asString()
+        .contains("LARGE_STATE", "State.jobs (9 rows, 40 MiB), State.few", "raise -Xmx");
+  }
+
+  @Test
+  void aTestClusterPassesARefusalAfterAChangeAndGivesTheCauseOfAFailure() {
+    try (var cluster = TestCluster.start(Ledger::new)) {
+      cluster.propose(new Add("ann", 5)).join();
+      cluster.propose(new Ring(12, 2, 60_000)).join();
+
+      assertThatThrownBy(cluster.propose(new Add("ann", -6))::join)
+          .hasMessageEndingWith("insufficient funds");
+      assertThatThrownBy(cluster.replica(2).client().exec(new Add("ann", Long.MAX_VALUE))::join)
+          .hasRootCauseInstanceOf(ArithmeticException.class);
+      cluster.advanceTime(Duration.ofMinutes(2));
+
+      assertThat(cluster.read(Ledger.State::rung).join()).containsValue("bell 12").hasSize(1);
+      assertThat(cluster.read(it -> it.bells().parked()).join()).containsExactly(13L);
+    }
+  }
+
+  record Numbers(Table<String, Long> all) {}
+
+  static class Clock extends TableMachine<Numbers, String, Long> {
+    @Override
+    public Long apply(String key, Moment at) {
+      state().all().put(key, System.nanoTime());
+      return 0L;
+    }
+  }
+
+  /** Only the commands that fail change its field. */
+  static class Counting extends TableMachine<Numbers, String, Long> {
+    private long failures;
+
+    @Override
+    public Long apply(String key, Moment at) {
+      if (key.isEmpty()) {
+        failures++;
+        throw new IllegalArgumentException("no key");
+      }
+      state().all().put(key, failures);
+      return failures;
+    }
+  }
+
+  private static void assertFound(Supplier<TableMachine<Numbers, String, Long>> machines) {
+    var cluster = TestCluster.start(machines);
+    var unused = cluster.propose("").exceptionally(failure -> 0L).join();
+
+    assertThatThrownBy(cluster.propose("key")::join).hasMessageContaining("Numbers.all[");
+    assertThatThrownBy(cluster::close).hasMessageContaining("replicas differ after");
+  }
+
+  @Test
+  void aTestClusterFindsAClockAndAFieldThatAFailedCommandHasChanged() {
+    assertFound(Clock::new);
+    assertFound(Counting::new);
+  }
+
+  @Test
+  void theSimulatorUndoesFailedCommandsAndFiresTimers() {
+    var service = new Ledger().service();
+
+    var report =
+        Simulation.of(3, Ledger::new)
+            .commands(
+                service.requests(),
+                random ->
+                    switch ((int) random.between(0, 3)) {
+                      case 0 -> new Ring(random.between(10, 14), 1, random.between(0, 900));
+                      case 1 -> new Add("ann", Long.MAX_VALUE);
+                      default -> new Add("ann", random.between(-9, 9));
+                    })
+            .results(service.replies())
+            .events(service.events())
+            .duration(Duration.ofSeconds(15))
+            .attempt();
+
+    assertThat(report.finding()).isEmpty();
+  }
+
+  @Test
+  void theSimulatorFindsAFieldThatAFailedCommandHasChanged() {
+    var outcome =
+        Simulation.of(3, Counting::new)
+            .commands(
+                new Counting().service().requests(),
+                random -> "k".repeat((int) random.between(0, 2)))
+            .duration(Duration.ofSeconds(15))
+            .attempt();
+
+    assertThat(outcome.finding().orElseThrow().failure())
+        .isInstanceOf(SimulationFailure.class)
+        .message()
+        .doesNotContain("no key");
+  }
+}
