@@ -1,6 +1,6 @@
 package io.github.multipaxos.wrapper;
 
-import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.StateMachine;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -11,22 +11,22 @@ import java.util.function.UnaryOperator;
  */
 public final class Adapters {
 
-  private static final Map<Class<?>, UnaryOperator<OwningStateMachine<?, ?>>> BY_SUPERCLASS =
+  private static final Map<Class<?>, UnaryOperator<StateMachine<?, ?>>> BY_SUPERCLASS =
       new ConcurrentHashMap<>();
 
   private Adapters() {}
 
   /** Says how to adapt the subclasses of a class. The result of a call that has failed is null. */
-  public static void register(Class<?> superclass, UnaryOperator<OwningStateMachine<?, ?>> adapt) {
+  public static void register(Class<?> superclass, UnaryOperator<StateMachine<?, ?>> adapt) {
     BY_SUPERCLASS.put(superclass, adapt);
   }
 
   /** Returns the adapter of a state machine, or the machine itself if it needs none. */
   @SuppressWarnings("unchecked") // an adapter keeps the commands and the results
-  public static <C, R> OwningStateMachine<C, R> around(OwningStateMachine<C, R> machine) {
+  public static <C, R> StateMachine<C, R> around(StateMachine<C, R> machine) {
     for (var each : BY_SUPERCLASS.entrySet()) {
       if (each.getKey().isInstance(machine)) {
-        return (OwningStateMachine<C, R>) each.getValue().apply(machine);
+        return (StateMachine<C, R>) each.getValue().apply(machine);
       }
     }
     return machine;

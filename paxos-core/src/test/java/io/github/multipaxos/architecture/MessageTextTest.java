@@ -28,6 +28,7 @@ class MessageTextTest {
           Map.entry("TlsAlert.java", 1L),
           Map.entry("TlsFailure.java", 1L),
           // Words of released servers, which are part of the wire format.
+          Map.entry("ApplyFailure.java", 1L),
           Map.entry("Messages.java", 1L),
           Map.entry("ProgressText.java", 2L),
           // Puts the name of a flag before a message that begins with the name of its setting.

@@ -70,6 +70,7 @@ final class QuickStart implements AutoCloseable {
         file,
         Files.readString(file)
             .replace(", 5))", ", 5)" + minute)
+            .replace("MAX_VALUE))", "MAX_VALUE)" + minute)
             .replace(
                 "read(State::balances)",
                 "read(io.github.multipaxos.Consistency.LINEARIZABLE, State::balances" + minute));

@@ -28,7 +28,9 @@ final class ServedMachine<C, R> implements StateMachine<SessionRequest<C>, Sessi
             bytes -> {
               throw new IllegalStateException("simulated clients repeat no command");
             });
-    this.sessions = new OwningSessions<>(Adapters.around(own), results, SessionLimits.defaults());
+    this.sessions =
+        new OwningSessions<>(
+            (OwningStateMachine<C, R>) Adapters.around(own), results, SessionLimits.defaults());
   }
 
   OwningStateMachine<C, R> own() {
