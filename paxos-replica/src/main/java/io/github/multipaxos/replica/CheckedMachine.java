@@ -44,6 +44,9 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
 
   private static final int MAX_FRAMES = 12;
 
+  private static final List<String> RUNNERS =
+      List.of(RecordRunner.class.getName(), TableRunner.class.getName());
+
   private static final String CAUSES =
       ". Look for a clock, a random number, the order of a hash collection, or a field outside the"
           + " state";
@@ -179,7 +182,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
             .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
       }
       twin(); // now, so that a state that cannot be stored is blamed on this step
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError e) {
       report(step + " would stop the cluster, or lose its result: " + e + placeOf(e));
     }
     return problem.get() == null ? reply : refusal();
@@ -253,11 +256,11 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   }
 
   /** Returns the frames of an exception up to the first one of the library. */
-  private static String placeOf(RuntimeException thrown) {
+  private static String placeOf(Throwable thrown) {
     Throwable first = thrown.getStackTrace().length == 0 ? thrown.getCause() : thrown;
     return Stream.ofNullable(first)
         .flatMap(it -> Stream.of(it.getStackTrace()))
-        .takeWhile(it -> !it.getClassName().equals(RecordRunner.class.getName()))
+        .takeWhile(it -> !RUNNERS.contains(it.getClassName()))
         .limit(MAX_FRAMES)
         .map(it -> "\n\tat " + it)
         .collect(Collectors.joining());

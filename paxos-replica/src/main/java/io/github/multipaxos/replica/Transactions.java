@@ -181,6 +181,10 @@ final class Transactions<S> {
 
   /** Fires due timers, each in a transaction of its own, and parks those whose handler throws. */
   void fireTimers(Moment at) {
+    if (store.isCaller()) {
+      throw new IllegalStateException(
+          "the library fires the timers before each command; remove the call of onTime()");
+    }
     for (int fired = 0; fired < TIMERS_PER_REQUEST; fired++) {
       Store.Timer timer = store.nextTimer();
       if (timer == null || timer.atMillis() > at.timeMillis()) {

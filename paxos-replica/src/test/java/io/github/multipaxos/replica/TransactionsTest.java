@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a cluster does when the calls of a TableMachine throw, and when its timers are due. */
@@ -240,5 +241,54 @@ class TransactionsTest {
     System.gc();
     assertThat(early.get()).isNull();
     assertThat(served.runner().warnings()).singleElement().asString().contains("started: 100000.");
+  }
+
+  @Test
+  void aCommandThatCallsTheLibrarysMethodsStaysOneTransaction() {
+    class Calling extends Ledger {
+      @Override
+      long sum(long one, long other, Moment at) {
+        var unused = digest();
+        if (other == 2) {
+          onTime(at);
+        }
+        return one + other;
+      }
+    }
+    try (var cluster = new Replicas(1, id -> new Calling())) {
+      cluster.propose(new Add("ann", 1));
+      long first = read(cluster, 1, State::ids).last();
+      cluster.propose(new Add("ann", 1));
+      State before = read(cluster, 1, it -> it);
+
+      assertThatThrownBy(cluster.replica(1).propose(new Add("ann", 2))::join)
+          .hasMessageContaining("remove the call of onTime()");
+
+      assertThat(before.ids().last()).isGreaterThan(first);
+      assertThat(TransactionsTest.<State>read(cluster, 1, it -> it)).isEqualTo(before);
+    }
+  }
+
+  /** The clock is held, so the test counts the timers of each slot instead of timing them. */
+  @Test
+  @Tag("full")
+  void aMillionTimersThatAreDueTogetherFireInSmallStepsUnderOneLeader() {
+    try (var cluster = new Replicas(3, id -> new Ledger())) {
+      for (int first = 100; first < 1_000_100; first += 10_000) {
+        cluster.propose(new Ring(first, 10_000, 600_000));
+      }
+      var before = cluster.caughtUp(1).status();
+
+      cluster.stepClocks(Duration.ofMinutes(20));
+      while (read(cluster, 1, it -> it.bells().size()) > 0) {
+        cluster.propose(new Add("ann", 1));
+      }
+
+      var after = cluster.caughtUp(1).status();
+      assertThat(after.appliedSlot() - before.appliedSlot()).isGreaterThanOrEqualTo(500);
+      assertThat(after.ballot()).isEqualTo(before.ballot());
+      assertThat(read(cluster, 3, State::bells).size()).isZero();
+      assertThat(cluster.failures()).isEmpty();
+    }
   }
 }

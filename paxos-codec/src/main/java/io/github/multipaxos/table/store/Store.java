@@ -103,8 +103,9 @@ public final class Store<S> {
     state = schema.create().apply(views);
   }
 
+  /** Returns whether this thread is between {@link #begin} and the end of that call. */
   @SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
-  private boolean isCaller() {
+  public boolean isCaller() {
     return caller == Thread.currentThread();
   }
 
@@ -115,24 +116,23 @@ public final class Store<S> {
 
   /** Says whether a replica runs the machine, so that only its calls may use the state. */
   public void setGuarded(boolean isGuarded) {
-    settleTokens();
+    acceptTokens();
     this.isGuarded = isGuarded;
   }
 
   /** Tokens that were drawn outside a call count only while no replica runs the machine. */
-  private void settleTokens() {
-    for (TokenSource source : tokens) {
-      if (isGuarded) {
-        source.undo();
-      } else {
-        source.commit();
-      }
+  private void acceptTokens() {
+    if (!isGuarded && !isCaller()) {
+      tokens.forEach(TokenSource::commit);
     }
   }
 
   /** Begins a call on this thread. {@link #commit} or {@link #undo} must follow. */
   public void begin(boolean mayWrite) {
-    settleTokens();
+    acceptTokens();
+    for (TokenSource source : tokens) {
+      source.undo();
+    }
     for (Slot slot : slots) {
       slot.before = slot.rows;
     }
@@ -164,7 +164,7 @@ public final class Store<S> {
 
   /** Returns a read-only state that keeps the present content. Called between two calls. */
   public S version() {
-    settleTokens();
+    acceptTokens();
     Object[] components = new Object[owners.length];
     for (int i = 0; i < owners.length; i++) {
       components[i] =
@@ -194,7 +194,7 @@ public final class Store<S> {
 
   /** Returns the sum of the hashes of all rows (rule TB8). Called between two calls. */
   public long digest() {
-    settleTokens();
+    acceptTokens();
     long sum = 0;
     for (Slot slot : slots) {
       sum += slot.rows.hash();

@@ -72,7 +72,7 @@ final class WakeUps<C> {
       overdue = deadline;
       if (repeats == SUSPICIOUS_REPEATS) {
         LOG.warn(
-            "the state machine leaves a deadline in place that has passed, so it is woken at every tick deadline_ms={} action=poll the timers in apply(), or in onTime() of an OwningStateMachine",
+            "the state machine leaves a deadline in place that has passed, so it is woken at every tick deadline_ms={} action=poll the timers in apply(), or in onTime() of an OwningStateMachine; a TableMachine with many due timers needs nothing",
             deadline.dueMillis());
       }
     }
