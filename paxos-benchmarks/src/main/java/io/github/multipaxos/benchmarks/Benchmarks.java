@@ -13,6 +13,7 @@ import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.overload.OverloadCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
 import io.github.multipaxos.benchmarks.state.StateCommand;
+import io.github.multipaxos.benchmarks.tables.TablesCommand;
 import io.github.multipaxos.benchmarks.transfer.TransferCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,14 +36,15 @@ import picocli.CommandLine.Spec;
       OverloadCommand.class,
       FailoverCommand.class,
       StateCommand.class,
+      TablesCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
             + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
-            + " many groups in one process, overload, failover, and the comparison of large"
-            + " states.")
+            + " many groups in one process, overload, failover, the comparison of large"
+            + " states, and tables.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -67,6 +69,6 @@ public final class Benchmarks implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups,"
-            + " overload, failover, state or --help");
+            + " overload, failover, state, tables or --help");
   }
 }

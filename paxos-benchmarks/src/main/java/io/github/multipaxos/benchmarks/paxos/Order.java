@@ -4,7 +4,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
 
 /** The commands of the systems that use records, with components as an application has them. */
-sealed interface Order {
+public sealed interface Order {
 
   Codec<Order> CODEC = CborCodec.of(Order.class);
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.benchmarks.flood;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.benchmarks.child.GcPauses;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.process.Answers;

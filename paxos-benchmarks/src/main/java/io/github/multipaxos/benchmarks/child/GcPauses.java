@@ -1,4 +1,4 @@
-package io.github.multipaxos.benchmarks.flood;
+package io.github.multipaxos.benchmarks.child;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
 import java.lang.management.GarbageCollectorMXBean;
@@ -12,13 +12,15 @@ import javax.management.openmbean.CompositeData;
  * Measures the garbage collection pauses of this JVM. Requires a collector without concurrent
  * phases.
  */
-final class GcPauses {
+public final class GcPauses {
 
   private final AtomicLong longestMillis = new AtomicLong();
   private final AtomicLong totalMillis = new AtomicLong();
 
+  private GcPauses() {}
+
   /** Starts measuring. */
-  static GcPauses watch() {
+  public static GcPauses watch() {
     GcPauses pauses = new GcPauses();
     for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
       ((NotificationEmitter) bean)
@@ -38,11 +40,13 @@ final class GcPauses {
     }
   }
 
-  long longestMillis() {
+  /** Returns the longest pause so far. */
+  public long longestMillis() {
     return longestMillis.get();
   }
 
-  long totalMillis() {
+  /** Returns the sum of all pauses so far. */
+  public long totalMillis() {
     return totalMillis.get();
   }
 }

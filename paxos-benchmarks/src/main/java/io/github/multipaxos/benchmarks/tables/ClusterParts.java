@@ -1,0 +1,169 @@
+package io.github.multipaxos.benchmarks.tables;
+
+import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The measurements on three processes. The first leads, and proposes the commands. */
+final class ClusterParts {
+
+  private static final int FAILING_PER_SECOND = 10_000;
+  private static final int JOBS_PER_STEP = 500_000;
+
+  private final Site site;
+  private final Report report;
+  private final Progress progress;
+  private final long turnMillis;
+  private final List<ReplicaProcess> processes = new ArrayList<>();
+
+  ClusterParts(Site site, Report report, Progress progress, double turnSeconds) {
+    this.site = site;
+    this.report = report;
+    this.progress = progress;
+    this.turnMillis = Math.round(turnSeconds * 1000);
+  }
+
+  private static Line request(String verb, String cluster) {
+    return Line.of(verb).with("cluster", cluster);
+  }
+
+  /** Sends a request to a member, whose process is started when it is first needed. */
+  private Line call(int id, Line request) throws IOException, InterruptedException {
+    if (id > processes.size()) {
+      ReplicaProcess process =
+          site.start("member-" + id, MemberProcess.class, site.directory(), id);
+      process.bePatient();
+      process.awaitReady();
+      processes.add(process);
+    }
+    return processes.get(id - 1).call(request, "figures");
+  }
+
+  private void callAll(Line request) throws IOException, InterruptedException {
+    for (int id = 1; id <= 3; id++) {
+      call(id, request);
+    }
+  }
+
+  /** Starts and fills a cluster, and returns the request that has opened its members. */
+  private Line open(String cluster, int rows) throws IOException, InterruptedException {
+    String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
+    Line open = request("open", cluster).with("members", members);
+    callAll(open);
+    call(1, request("lead", cluster));
+    for (int from = 0; from < rows; from += JOBS_PER_STEP) {
+      progress.say("filling " + cluster + ": " + from + " of " + rows + " rows");
+      int to = Math.min(rows, from + JOBS_PER_STEP);
+      call(1, request("fill", cluster).with("from", from).with("to", to));
+    }
+    callAll(request("catch-up", cluster));
+    call(1, request("lead", cluster));
+    return open;
+  }
+
+  private static String freeAddress() {
+    return "127.0.0.1:" + Loopback.freePort();
+  }
+
+  private void begin(String cluster, int rows, int window, int failing)
+      throws IOException, InterruptedException {
+    Line load = request("begin", cluster).with("rows", rows).with("window", window);
+    call(1, load.with("millis", turnMillis).with("failing", failing));
+  }
+
+  private Line run(String cluster, int rows, int window, int failing)
+      throws IOException, InterruptedException {
+    call(1, request("lead", cluster));
+    begin(cluster, rows, window, failing);
+    return call(1, request("end", cluster));
+  }
+
+  /** Lets a map, a table, a table with failing commands and a larger table take turns. */
+  void propose(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
+    open("map", rows);
+    open("table", rows);
+    open("large", 10 * rows);
+    long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
+    for (long left = warm - System.nanoTime(); left > 0; left = warm - System.nanoTime()) {
+      progress.say("warm-up, " + TimeUnit.NANOSECONDS.toSeconds(left) + " s left");
+      turn(rows, 256, new Report());
+    }
+    for (int turn = 1; turn <= repeat; turn++) {
+      progress.say("propose, turn " + turn + " of " + repeat);
+      turn(rows, 16, report);
+      turn(rows, 256, report);
+    }
+  }
+
+  private void turn(int rows, int window, Report into) throws IOException, InterruptedException {
+    Line map = run("map", rows, window, 0);
+    Line table = run("table", rows, window, 0);
+    Line failing = run("table", rows, window, FAILING_PER_SECOND);
+    Line large = run("large", 10 * rows, window, 0);
+    String at = "W = " + window + ": ";
+    long rate = table.number("rate");
+    into.add(at + "commands/s, " + rows + " rows", rate, "map", map.number("rate"));
+    into.add(at + "commands/s, " + 10 * rows + " rows", large.number("rate"), rows + " rows", rate);
+    into.add(at + "commands/s beside failing ones", failing.number("rate"), "alone", rate);
+    into.add(at + "failing commands/s", failing.number("thrown"), "offered", FAILING_PER_SECOND);
+    long errors =
+        List.of(map, table, failing, large).stream().mapToLong(it -> it.number("errors")).sum();
+    if (errors > 0) {
+      into.add(at + "unexpected failures in a turn that had any", errors);
+    }
+  }
+
+  /** Measures the pauses under load alone, during snapshots, and while a fourth member joins. */
+  void jobs(int jobs, int warmupSeconds) throws IOException, InterruptedException {
+    Line open = open("jobs", jobs);
+    begin("jobs", jobs, 16, 0);
+    progress.say("warm-up");
+    TimeUnit.SECONDS.sleep(warmupSeconds);
+    long ballot = call(1, request("pauses", "jobs")).number("ballot");
+    callAll(request("pauses", "jobs"));
+    Thread.sleep(5 * turnMillis);
+    double quiet = pauses("load alone", 0);
+    progress.say("a snapshot on each member");
+    long start = System.nanoTime();
+    callAll(request("snapshot", "jobs"));
+    report.add("snapshots: three in turn, s", (System.nanoTime() - start) / 1e9);
+    pauses("snapshots", quiet);
+    progress.say("a member joins");
+    String address = freeAddress();
+    start = System.nanoTime();
+    call(4, open.with("address", address));
+    call(1, request("add", "jobs").with("address", address));
+    call(4, request("catch-up", "jobs"));
+    report.add("join: until it answers a read, s", (System.nanoTime() - start) / 1e9);
+    pauses("join", quiet);
+    Line load = call(1, request("end", "jobs"));
+    report.add("commands/s", load.number("rate"));
+    report.add("failed commands", load.number("errors"));
+    long last = call(1, request("pauses", "jobs")).number("ballot");
+    report.add("elections (rise of the ballot)", last - ballot);
+  }
+
+  /** Reports the pauses since the last call, and returns that of apply at the first member. */
+  private double pauses(String phase, double quietMillis) throws IOException, InterruptedException {
+    List<Line> all = new ArrayList<>();
+    for (int id = 1; id <= 3; id++) {
+      all.add(call(id, request("pauses", "jobs")));
+    }
+    double millis = all.get(0).number("gap") / 1e6;
+    String against = quietMillis > 0 ? "load alone" : "";
+    report.add(phase + ": leader's longest pause without GC, ms", millis, against, quietMillis);
+    report.add(phase + ": longest GC pause of a member, ms", most(all, "gc"));
+    report.add(phase + ": most GC time of a member, ms", most(all, "sum"));
+    return millis;
+  }
+
+  private static long most(List<Line> lines, String name) {
+    return lines.stream().mapToLong(it -> it.number(name)).max().orElseThrow();
+  }
+}

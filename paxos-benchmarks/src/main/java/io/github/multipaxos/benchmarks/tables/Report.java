@@ -1,0 +1,57 @@
+package io.github.multipaxos.benchmarks.tables;
+
+import io.github.multipaxos.benchmarks.report.Spread;
+import io.github.multipaxos.benchmarks.report.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** Figures with what they are compared to. Repeated measurements of a figure give its median. */
+final class Report {
+
+  private record Pair(double value, double reference) {}
+
+  private final Map<List<String>, List<Pair>> figures = new LinkedHashMap<>();
+
+  void add(String figure, double value) {
+    add(figure, value, "", 0);
+  }
+
+  void add(String figure, double value, String against, double reference) {
+    figures
+        .computeIfAbsent(List.of(figure, against), key -> new ArrayList<>())
+        .add(new Pair(value, reference));
+  }
+
+  List<String> lines() {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("figure", "against", "value", "reference", "ratio (range)"));
+    figures.forEach(
+        (names, pairs) -> {
+          boolean hasRatio = pairs.stream().allMatch(it -> it.reference() > 0);
+          rows.add(
+              List.of(
+                  names.get(0),
+                  names.get(1),
+                  median(pairs, Pair::value),
+                  hasRatio ? median(pairs, Pair::reference) : "",
+                  hasRatio ? ratio(pairs) : ""));
+        });
+    return Table.aligned(rows, 2);
+  }
+
+  private static String median(List<Pair> pairs, ToDoubleFunction<Pair> part) {
+    Spread spread = Spread.of(pairs.stream().map(part::applyAsDouble).toList());
+    return String.format(Locale.ROOT, "%,.1f", spread.median());
+  }
+
+  private static String ratio(List<Pair> pairs) {
+    Spread it = Spread.of(pairs.stream().map(pair -> pair.value() / pair.reference()).toList());
+    return pairs.size() == 1
+        ? String.format(Locale.ROOT, "%.2f", it.median())
+        : String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", it.median(), it.min(), it.max());
+  }
+}

@@ -1,0 +1,137 @@
+package io.github.multipaxos.benchmarks.tables;
+
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
+import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.Site;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Measures the speed and the size of tables, each against a reference in the same run. */
+@Command(
+    name = "tables",
+    sortOptions = false,
+    description = {
+      "Measures a TableMachine, and prints medians with their ratios to a reference. The parts:",
+      "rows: a transaction and the heap against a TreeMap; taking a version.",
+      "codec: CborCodec against a hand-written codec, warm and in a new process.",
+      "growth: snapshot, restore and heap against a tenth of the rows.",
+      "propose: three members against a RecordMachine with a map; ten times the rows; 10,000"
+          + " failing commands a second.",
+      "jobs: pauses and elections with a timer for each job, while snapshots are taken and a"
+          + " member joins. By default it starts four processes of up to 4 GiB."
+    },
+    footerHeading = "%nExit codes: 0 success, 1 the measurement failed, 2 invalid options.%n")
+public final class TablesCommand implements Callable<Integer> {
+
+  private static final List<String> PARTS = List.of("rows", "codec", "growth", "propose", "jobs");
+
+  @Option(
+      names = "--parts",
+      split = ",",
+      paramLabel = "PART",
+      description = "The parts to run. Default: all.")
+  private List<String> parts = new ArrayList<>(PARTS);
+
+  @Option(
+      names = "--rows",
+      paramLabel = "COUNT",
+      description = "The rows of a small table, in rows and propose. Default: ${DEFAULT-VALUE}.")
+  private int rows = 10_000;
+
+  @Option(
+      names = "--large-rows",
+      paramLabel = "COUNT",
+      description = "The rows of a large table, in rows and growth. Default: ${DEFAULT-VALUE}.")
+  private int largeRows = 1_000_000;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "COUNT",
+      description = "The jobs, each with a timer. Default: ${DEFAULT-VALUE}.")
+  private int jobs = 5_000_000;
+
+  @Option(
+      names = "--operations",
+      paramLabel = "COUNT",
+      description =
+          "The transactions in a turn of rows. A turn of codec has five times as many round trips."
+              + " Default: ${DEFAULT-VALUE}.")
+  private int operations = 200_000;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "TIME",
+      description =
+          "The duration of one load in propose. In jobs, the load runs alone for five times as"
+              + " long. Default: ${DEFAULT-VALUE}.")
+  private double seconds = 1.5;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "TIME",
+      description = "The seconds of warm-up in propose and jobs. Default: ${DEFAULT-VALUE}.")
+  private int warmupSeconds = 90;
+
+  @Option(
+      names = "--repeat",
+      paramLabel = "COUNT",
+      description = "The number of turns. Default: ${DEFAULT-VALUE}.")
+  private int repeat = 5;
+
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx4g -XX:+UseG1GC");
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** Creates the command with its default options. */
+  public TablesCommand() {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    processes.require(
+        PARTS.containsAll(parts), "--parts must be among " + PARTS + ", was " + parts);
+    processes.requireRange("--rows", rows, 100, 10_000_000);
+    processes.requireRange("--large-rows", largeRows, 1000, 100_000_000);
+    processes.requireRange("--jobs", jobs, 100, 100_000_000);
+    processes.requireRange("--operations", operations, 100, 100_000_000);
+    processes.require(
+        seconds >= 0.05 && seconds <= 600, "--seconds must be 0.05 to 600, was " + seconds);
+    processes.requireRange("--warmup", warmupSeconds, 0, 600);
+    processes.requireRange("--repeat", repeat, 1, 1000);
+    PrintWriter out = spec.commandLine().getOut();
+    try (Progress progress =
+        Progress.of(parts.size(), "parts", spec.commandLine().getErr()::println)) {
+      for (String part : parts) {
+        progress.beginStep();
+        progress.report(part);
+        measure(part, progress).lines().forEach(out::println);
+        out.println();
+        out.flush();
+      }
+    }
+    return 0;
+  }
+
+  private Report measure(String part, Progress progress) throws IOException, InterruptedException {
+    Report report = new Report();
+    try (Site site = Site.in(processes.directory(), processes.jvm())) {
+      LocalParts local = new LocalParts(site, report, progress, repeat, operations);
+      ClusterParts cluster = new ClusterParts(site, report, progress, seconds);
+      switch (part) {
+        case "rows" -> local.rows(rows, largeRows);
+        case "codec" -> local.codec();
+        case "growth" -> local.growth(largeRows);
+        case "propose" -> cluster.propose(rows, warmupSeconds, repeat);
+        default -> cluster.jobs(jobs, warmupSeconds);
+      }
+    }
+    return report;
+  }
+}

@@ -1,0 +1,72 @@
+package io.github.multipaxos.benchmarks.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.benchmarks.Benchmarks;
+import io.github.multipaxos.benchmarks.paxos.Order;
+import io.github.multipaxos.testkit.process.Jvm;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TablesCommandTest {
+
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  private int run(String... args) {
+    return Benchmarks.commandLine()
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(err))
+        .execute(args);
+  }
+
+  @Test
+  void bothCodecsHaveTheSameBytes() {
+    assertThat(CodecProcess.order()).isEqualTo(Order.ofSize(128));
+    CodecProcess.requireSameBytes(CodecProcess.order());
+    CodecProcess.requireSameBytes(new Order.Place(Long.MIN_VALUE, "é", 200, -1, "n".repeat(300)));
+  }
+
+  @Test
+  void reportsTheMedianOfTheRatiosOfTheTurns() {
+    Report report = new Report();
+    report.add("time", 10, "map", 10);
+    report.add("time", 20, "map", 5);
+    report.add("time", 60, "map", 20);
+
+    assertThat(String.join("\n", report.lines()).replaceAll(" +", " "))
+        .contains("| time | map | 20.0 | 10.0 | 3.00 (1.00 to 4.00) |");
+  }
+
+  @Test
+  void refusesAnUnknownPart() {
+    assertThat(run("tables", "--parts=rows,chairs")).isEqualTo(2);
+    assertThat(err.toString()).contains("--parts must be among");
+  }
+
+  @Tag("full")
+  @Test
+  void runsEveryPart(@TempDir Path directory) {
+    int code =
+        run(
+            "tables",
+            "--rows=100",
+            "--large-rows=2000",
+            "--jobs=1000",
+            "--operations=100",
+            "--seconds=0.1",
+            "--warmup=0",
+            "--repeat=1",
+            "--jvm=" + String.join(" ", Jvm.smallOptions(256)),
+            "--directory=" + directory);
+
+    assertThat(code).as(err.toString()).isZero();
+    assertThat(out.toString())
+        .contains("transaction", "round trips", "restore", "beside failing ones", "elections");
+    assertThat(directory).isEmptyDirectory();
+  }
+}
