@@ -22,11 +22,15 @@ interface Place {
     return () -> now;
   }
 
+  /** Returns the bytes of a key's value, or null if it has no row. */
+  default byte @Nullable [] bytesOf(Object key) {
+    return rows().get(key);
+  }
+
   /** Returns a decoded copy of a key's value, or null if it has no row. */
   default @Nullable Object get(Object key) {
-    Rows rows = rows();
-    byte[] bytes = rows.get(key);
-    return bytes == null ? null : rows.format().decodeValue(bytes);
+    byte[] bytes = bytesOf(key);
+    return bytes == null ? null : rows().format().decodeValue(bytes);
   }
 
   /** Stores a value, and returns the bytes of the one that it replaces. */
@@ -38,9 +42,8 @@ interface Place {
 
   /** Stores the bytes of a value, or removes the row for null. Returns the bytes that it had. */
   default byte @Nullable [] replace(Object key, byte @Nullable [] bytes) {
-    Rows rows = rows();
-    byte[] old = rows.get(key);
-    set(rows.with(key, old, bytes));
+    byte[] old = bytesOf(key);
+    set(rows().with(key, old, bytes));
     return old;
   }
 }

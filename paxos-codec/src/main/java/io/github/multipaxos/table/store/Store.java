@@ -49,6 +49,11 @@ public final class Store<S> {
     private Rows rows;
     private Rows before;
 
+    /** The last key that this call has looked up. A put usually follows a get of the same key. */
+    private @Nullable Object foundKey;
+
+    private byte @Nullable [] found;
+
     Slot(Schema.Part part, Rows empty) {
       this.part = part;
       this.view = Component.at(this, empty.format().kind());
@@ -76,6 +81,19 @@ public final class Store<S> {
                 + " timer; propose a command");
       }
       rows = next;
+      foundKey = null;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // an equal key only costs another search
+    public byte @Nullable [] bytesOf(Object key) {
+      if (!isCaller()) {
+        return rows().get(key);
+      } else if (key != foundKey || foundKey == null) {
+        found = rows.get(key);
+        foundKey = key;
+      }
+      return found;
     }
   }
 
@@ -135,6 +153,7 @@ public final class Store<S> {
     }
     for (Slot slot : slots) {
       slot.before = slot.rows;
+      slot.foundKey = null;
     }
     isWriting = mayWrite;
     caller = Thread.currentThread();

@@ -22,6 +22,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   private final Cut lower;
   private final Cut upper;
   private final boolean isDescending;
+  private final boolean isWhole;
 
   TableView(Place place) {
     this(place, Keys.end(/* isAfter= */ false), Keys.end(/* isAfter= */ true), false);
@@ -32,6 +33,8 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
     this.lower = lower;
     this.upper = upper;
     this.isDescending = isDescending;
+    this.isWhole =
+        lower.equals(Keys.end(/* isAfter= */ false)) && upper.equals(Keys.end(/* isAfter= */ true));
   }
 
   @Override
@@ -48,22 +51,16 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
     return place.rows().format().keys();
   }
 
-  private boolean isWhole() {
-    return lower.equals(Keys.end(/* isAfter= */ false))
-        && upper.equals(Keys.end(/* isAfter= */ true));
-  }
-
   /** Returns the present rows of this view, in its order. That takes logarithmic time. */
   TreePMap<Object, byte[]> range() {
     TreePMap<Object, byte[]> tree = place.rows().tree();
-    TreePMap<Object, byte[]> range = isWhole() ? tree : tree.tailMap(lower).headMap(upper);
+    TreePMap<Object, byte[]> range = isWhole ? tree : tree.tailMap(lower).headMap(upper);
     return isDescending ? range.descendingMap() : range;
   }
 
   private boolean covers(Object key) {
-    Keys keys = keys();
-    Object checked = keys.checked(key);
-    return isWhole() || (keys.compare(lower, checked) < 0 && keys.compare(upper, checked) > 0);
+    return isWhole
+        || (keys().compare(lower, keys().checked(key)) < 0 && keys().compare(upper, key) > 0);
   }
 
   private @Nullable V decode(byte @Nullable [] bytes) {
@@ -77,7 +74,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public boolean containsKey(Object key) {
-    return covers(key) && place.rows().get(key) != null;
+    return covers(key) && place.bytesOf(key) != null;
   }
 
   @Override
@@ -111,7 +108,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public void clear() {
-    if (isWhole()) {
+    if (isWhole) {
       place.set(Rows.empty(place.rows().format()));
     } else {
       range().keySet().forEach(key -> place.replace(key, null));
