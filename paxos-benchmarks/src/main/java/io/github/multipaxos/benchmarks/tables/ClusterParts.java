@@ -56,14 +56,14 @@ final class ClusterParts {
     String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
     Line open = request("open", cluster).with("members", members);
     callAll(open);
-    call(1, request("lead", cluster));
+    callAll(request("yield", cluster));
     for (int from = 0; from < rows; from += JOBS_PER_STEP) {
       progress.say("filling " + cluster + ": " + from + " of " + rows + " rows");
       int to = Math.min(rows, from + JOBS_PER_STEP);
       call(1, request("fill", cluster).with("from", from).with("to", to));
     }
     callAll(request("catch-up", cluster));
-    call(1, request("lead", cluster));
+    callAll(request("yield", cluster));
     return open;
   }
 
@@ -79,7 +79,7 @@ final class ClusterParts {
 
   private Line run(String cluster, int rows, int window, int failing)
       throws IOException, InterruptedException {
-    call(1, request("lead", cluster));
+    callAll(request("yield", cluster));
     begin(cluster, rows, window, failing);
     return call(1, request("end", cluster));
   }

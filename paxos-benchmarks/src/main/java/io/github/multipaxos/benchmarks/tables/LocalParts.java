@@ -28,9 +28,7 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
   /** Measures transactions, the heap and versions at each size, and how they grow. */
   void rows(int small, int large) throws IOException, InterruptedException {
     ReplicaProcess process = start(RowsProcess.class);
-    call(
-        process,
-        Line.of("fill").with("rows", small)); // The classes are loaded before the heap is read.
+    loadClasses(process);
     for (int rows : List.of(small, large)) {
       progress.say("transactions on " + rows + " rows");
       String size = rows + " rows: ";
@@ -50,6 +48,12 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
     compare("estimated bytes of a timer", timers, "estimate", "measured", "heap", large);
     capture(process, large + " rows and timers: ");
     process.stop();
+  }
+
+  /** The first use of tables allocates what must not count as the heap of rows. */
+  private static void loadClasses(ReplicaProcess process) throws IOException, InterruptedException {
+    call(process, Line.of("fill").with("rows", 100));
+    call(process, Line.of("capture"));
   }
 
   private void compare(
@@ -72,6 +76,9 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
     ReplicaProcess whole = start(RowsProcess.class);
     String size = rows + " rows: ";
     String against = rows / 10 + " rows";
+    for (ReplicaProcess process : List.of(tenth, whole)) {
+      loadClasses(process);
+    }
     long tenthHeap = call(tenth, Line.of("fill").with("rows", rows / 10)).number("heap");
     long wholeHeap = call(whole, Line.of("fill").with("rows", rows)).number("heap");
     report.add(size + "heap, MB", wholeHeap / 1e6, against, tenthHeap / 1e6);

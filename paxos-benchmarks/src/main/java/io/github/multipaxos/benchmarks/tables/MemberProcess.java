@@ -4,6 +4,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.benchmarks.child.GcPauses;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.process.Answers;
@@ -51,9 +52,11 @@ final class MemberProcess implements Answers {
     Member member = Objects.requireNonNull(members.get(request.text("cluster")));
     Replica<?, Machines.Add, Long> replica = member.replica();
     switch (request.verb()) {
-      case "lead" -> {
+      case "yield" -> {
         replica.whenReady().join();
-        replica.node().transferLeadership(NodeId.of(id)).join();
+        if (id != 1 && replica.node().status().role() == Role.LEADER) {
+          replica.node().transferLeadership(NodeId.of(1)).join();
+        }
       }
       case "fill" -> fill(replica, request.count("from"), request.count("to"));
       case "catch-up" -> catchUp(replica);
