@@ -125,7 +125,6 @@ final class ClusterParts {
     begin("jobs", jobs, 16, 0);
     progress.say("warm-up");
     TimeUnit.SECONDS.sleep(warmupSeconds);
-    long ballot = call(1, request("pauses", "jobs")).number("ballot");
     callAll(request("pauses", "jobs"));
     Thread.sleep(5 * turnMillis);
     double quiet = pauses("load alone", 0);
@@ -145,8 +144,6 @@ final class ClusterParts {
     Line load = call(1, request("end", "jobs"));
     report.add("commands/s", load.number("rate"));
     report.add("failed commands", load.number("errors"));
-    long last = call(1, request("pauses", "jobs")).number("ballot");
-    report.add("elections (rise of the ballot)", last - ballot);
   }
 
   /** Reports the pauses since the last call, and returns that of apply at the first member. */
@@ -160,6 +157,7 @@ final class ClusterParts {
     report.add(phase + ": leader's longest pause without GC, ms", millis, against, quietMillis);
     report.add(phase + ": longest GC pause of a member, ms", most(all, "gc"));
     report.add(phase + ": most GC time of a member, ms", most(all, "sum"));
+    report.add(phase + ": elections", most(all, "elections"));
     return millis;
   }
 

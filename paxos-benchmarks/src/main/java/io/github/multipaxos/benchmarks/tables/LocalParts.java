@@ -7,7 +7,15 @@ import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.util.List;
 
-/** The measurements that need no cluster. */
+/**
+ * The measurements that need no cluster.
+ *
+ * @param site starts the processes
+ * @param report takes the figures
+ * @param progress takes a line for each step
+ * @param repeat the number of measured turns
+ * @param operations the number of transactions in a turn
+ */
 record LocalParts(Site site, Report report, Progress progress, int repeat, int operations) {
 
   private static final int WARMUP_TURNS = 3;

@@ -29,6 +29,7 @@ final class MemberProcess implements Answers {
   private final int id;
   private final Map<String, Member> members = new HashMap<>();
   private final Gaps gaps = new Gaps();
+  private final Elections elections = new Elections();
   private GcPauses pauses = GcPauses.watch();
   private @Nullable Load load;
 
@@ -71,7 +72,7 @@ final class MemberProcess implements Answers {
         return Objects.requireNonNull(load).stop();
       }
       case "pauses" -> {
-        return takePauses().with("ballot", replica.node().status().ballot().counter());
+        return takePauses().with("elections", elections.take());
       }
       default -> throw new IllegalArgumentException("unknown request " + request);
     }
@@ -99,7 +100,8 @@ final class MemberProcess implements Answers {
           case "jobs" -> new Machines.Jobs(gaps::onApply);
           default -> new Machines.InTable();
         };
-    return new Member(host, Replica.start(machine, host.main()));
+    return new Member(
+        host, Replica.start(machine, host.main().andThen(node -> node.listener(elections))));
   }
 
   private static void fill(Replica<?, Machines.Add, Long> replica, int from, int to) {

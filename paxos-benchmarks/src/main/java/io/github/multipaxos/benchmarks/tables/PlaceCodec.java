@@ -64,7 +64,7 @@ final class PlaceCodec implements Codec<Order> {
 
   private static void putHead(ByteBuffer out, int type, long value) {
     if (value < 24) {
-      out.put((byte) (type | value));
+      out.put((byte) (type | (int) value));
     } else if (value < 1 << 8) {
       out.put((byte) (type | 24)).put((byte) value);
     } else if (value < 1 << 16) {

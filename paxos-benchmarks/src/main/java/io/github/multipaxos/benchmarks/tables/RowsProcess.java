@@ -53,7 +53,7 @@ final class RowsProcess implements Answers {
     System.gc();
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)
-        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .mapToLong(pool -> Objects.requireNonNull(pool.getCollectionUsage()).getUsed())
         .sum();
   }
 

@@ -2,12 +2,16 @@ package io.github.multipaxos.benchmarks.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.benchmarks.Benchmarks;
 import io.github.multipaxos.benchmarks.paxos.Order;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.process.Jvm;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +44,26 @@ class TablesCommandTest {
 
     assertThat(String.join("\n", report.lines()).replaceAll(" +", " "))
         .contains("| time | map | 20.0 | 10.0 | 3.00 (1.00 to 4.00) |");
+  }
+
+  @Test
+  void countsNoElectionThatAChangeOfTheMembersNeeds() {
+    Elections elections = new Elections();
+    long nextEpoch = Ballot.lowestOf(1).counter();
+    elections.onEvent(elected(1, 1));
+    assertThat(elections.take()).isOne();
+
+    elections.onEvent(elected(nextEpoch + 1, 1));
+    assertThat(elections.take()).isZero();
+
+    elections.onEvent(elected(nextEpoch + 2, 1));
+    elections.onEvent(elected(2 * nextEpoch + 1, 2));
+    assertThat(elections.take()).isEqualTo(2);
+  }
+
+  private static NodeEvent elected(long counter, int id) {
+    return new NodeEvent.LeaderChanged(
+        Optional.of(NodeId.of(id)), new Ballot(counter, NodeId.of(id)));
   }
 
   @Test
