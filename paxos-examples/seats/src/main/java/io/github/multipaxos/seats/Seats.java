@@ -1,28 +1,27 @@
 package io.github.multipaxos.seats;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Timers;
-import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.seats.Change.Job;
 import io.github.multipaxos.seats.Change.Seat;
 import io.github.multipaxos.seats.Change.Status;
-import java.io.IOException;
-import java.io.InputStream;
+import io.github.multipaxos.table.Cell;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /** The state machine: seats, the holds that expire, and the last run of the job. */
 @Component
-final class Seats extends RecordMachine<Seats.State, Command, Reply> {
+final class Seats extends TableMachine<Seats.State, Command, Reply> {
 
   static final int COUNT = 40;
 
-  record State(TreeMap<Long, Seat> taken, Timers<Long> holds, Job job) {}
+  record State(Table<Long, Seat> taken, Deadlines<Long> holds, Cell<Job> job) {}
 
   Seats() {
-    super(new State(new TreeMap<>(), new Timers<>(), new Job(0, 0, 0)));
+    onDue(State::holds, this::release);
   }
 
   @Override
@@ -73,23 +72,23 @@ final class Seats extends RecordMachine<Seats.State, Command, Reply> {
 
   /** The check of the token keeps out a deposed leader that has not noticed yet. */
   private Reply report(Command.Report report) {
-    Job job = state().job();
+    Job job = job();
     if (report.token() < job.token()) {
       return new Reply.Conflict("the job has moved to instance " + job.instance());
     }
     Job next = new Job(report.token(), report.instance(), job.runs() + 1);
-    setState(new State(state().taken(), state().holds(), next));
+    state().job().set(next);
     publish("job", next);
     return new Reply.Done();
   }
 
-  @Override
-  public void onTime(Moment at) {
-    Timers<Long> holds = state().holds();
-    for (var due = holds.pollDue(at); due.isPresent(); due = holds.pollDue(at)) {
-      state().taken().remove(due.get());
-      publish("seats", free(due.get()));
-    }
+  private Job job() {
+    return state().job().get().orElse(new Job(0, 0, 0));
+  }
+
+  private void release(long number, Moment at) {
+    state().taken().remove(number);
+    publish("seats", free(number));
   }
 
   private static Seat free(long number) {
@@ -97,13 +96,8 @@ final class Seats extends RecordMachine<Seats.State, Command, Reply> {
   }
 
   @Override
-  public long nextDeadlineMillis() {
-    return state().holds().nextDeadlineMillis();
-  }
-
-  @Override
   public Reply query(Command query, Moment at) {
-    List<Change> changes = new ArrayList<>(List.of(state().job()));
+    List<Change> changes = new ArrayList<>(List.of(job()));
     for (long number = 1; number <= COUNT; number++) {
       changes.add(state().taken().getOrDefault(number, free(number)));
     }
@@ -113,10 +107,5 @@ final class Seats extends RecordMachine<Seats.State, Command, Reply> {
   @Override
   protected Class<?> eventType() {
     return Change.class;
-  }
-
-  @Override
-  public void restore(InputStream in) throws IOException {
-    super.restore(TimersFirst.converted(in));
   }
 }

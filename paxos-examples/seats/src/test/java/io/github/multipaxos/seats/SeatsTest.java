@@ -1,6 +1,7 @@
 package io.github.multipaxos.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
@@ -38,8 +39,9 @@ class SeatsTest {
 
   record State(TreeMap<Long, Change.Seat> taken, Change.Job job) {}
 
+  /** The example of commit e21705e9 converts it, so its backups are the way for such data. */
   @Test
-  void restoresASnapshotThatBeginsWithTheTimers() throws IOException {
+  void refusesASnapshotThatBeginsWithTheTimers() throws IOException {
     Timers<Long> holds = new Timers<>();
     holds.schedule(1L, 5000);
     Change.Seat seat = new Change.Seat(1, Change.Status.HELD, "Ada", 5000);
@@ -49,10 +51,8 @@ class SeatsTest {
         .capture(new State(new TreeMap<>(Map.of(1L, seat)), new Change.Job(9, 2, 1)))
         .writeTo(bytes);
 
-    seats.restore(new ByteArrayInputStream(bytes.toByteArray()));
-
-    assertThat(seats.nextDeadlineMillis()).isEqualTo(5000);
-    assertThat(seats.apply(new Command.Book(1, "Ada"), at(0))).isEqualTo(new Reply.Done());
+    assertThatThrownBy(() -> seats.restore(new ByteArrayInputStream(bytes.toByteArray())))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
