@@ -67,6 +67,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Runs a state machine that Kotlin has compiled. -->
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>2.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Reads the values of the chart, and what Helm renders. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 
 /**
@@ -136,6 +137,55 @@ class ModularApplicationIT {
       }
       """;
 
+  private static final String TABLES =
+      """
+      package app;
+
+      import io.github.multipaxos.Moment;
+      import io.github.multipaxos.OutcomeUnknownException;
+      import io.github.multipaxos.replica.Replica;
+      import io.github.multipaxos.replica.TableMachine;
+      import io.github.multipaxos.table.Cell;
+      import io.github.multipaxos.table.Deadlines;
+      import io.github.multipaxos.table.Table;
+      import io.github.multipaxos.text.Settings;
+      import java.io.IOException;
+      import java.util.Map;
+
+      final class Main extends TableMachine<Main.State, Main.Add, Long> {
+        record Key(String shelf, int place) {}
+        record State(Table<Key, Long> counts, Cell<Add> last, Deadlines<Key> ends) {}
+        record Add(Key key, long amount) {}
+
+        Main() {
+          onDue(State::ends, (key, at) -> state().counts().remove(key));
+        }
+
+        @Override
+        public Long apply(Add add, Moment at) {
+          state().last().set(add);
+          state().ends().schedule(add.key(), at.timeMillis() + 3_600_000);
+          return state().counts().merge(add.key(), add.amount(), Math::addExact);
+        }
+
+        public static void main(String[] args) throws IOException {
+          var settings = Settings.of(Map.of("id", 1, "members", "1=127.0.0.1:" + args[0],
+              "data", args[1], "max-reconnect", "50ms", "segment-bytes", "1m"));
+          try (var replica = Replica.start(new Main(), settings)) {
+            replica.whenReady().join();
+            replica.propose(new Add(new Key("a", 1), 5)).join();
+            var failure = replica.propose(new Add(new Key("a", 1), Long.MAX_VALUE))
+                .handle((sum, thrown) -> (OutcomeUnknownException)
+                    (thrown instanceof OutcomeUnknownException ? thrown : thrown.getCause()));
+            System.out.println("code " + failure.join().code());
+            replica.node().snapshot().join();
+            System.out.println(replica.read(it -> it.counts().startingWith("a")).join());
+            System.out.println("last " + replica.read(it -> it.last().get().get().amount()).join());
+          }
+        }
+      }
+      """;
+
   /** One class from each jar that the application needs. */
   private static final List<Class<?>> LIBRARIES =
       List.of(
@@ -147,6 +197,7 @@ class ModularApplicationIT {
           PaxosHost.class,
           Replica.class,
           Logger.class,
+          TreePMap.class,
           ByteString.class,
           ByteBuf.class,
           Timer.class,
@@ -171,6 +222,16 @@ class ModularApplicationIT {
 
     assertThat(compileAndRun(module.formatted(""), RECORDS)).contains(opens);
     assertThat(compileAndRun(module.formatted(opens), RECORDS)).contains("Total[sum=5]");
+  }
+
+  @Test
+  void runsATableMachineOrSaysWhatToOpen() throws Exception {
+    String module = "module app { requires io.github.multipaxos.replica; %s }";
+    String opens = "opens app to io.github.multipaxos.codec;";
+
+    assertThat(compileAndRun(module.formatted(""), TABLES)).contains(opens);
+    assertThat(compileAndRun(module.formatted(opens), TABLES))
+        .contains("code APPLY_FAILED", "{Key[shelf=a, place=1]=5}", "last 5");
   }
 
   private String compileAndRun(String descriptor, String source) throws Exception {

@@ -105,7 +105,8 @@ class FrameworkIT {
         Pattern.compile(
             "("
                 + String.join("|", names)
-                + "|paxos-(core|log|transport|codec|host|client)|slf4j|netty|protobuf-java)-.*");
+                + "|paxos-(core|log|transport|codec|host|client)|slf4j|netty|protobuf-java"
+                + "|pcollections)-.*");
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(jar -> wanted.matcher(new File(jar).getName()).matches())
         .collect(Collectors.joining(File.pathSeparator));
