@@ -1,0 +1,289 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Grant;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.table.Table;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rule TB12: {@link Replica#deliver}. */
+class OutboxTest {
+
+  record State(Table<Long, Integer> mails, Table<Long, Integer> bills, Tokens keys) {}
+
+  sealed interface Command {}
+
+  record Add(int from, int to) implements Command {}
+
+  record Sent(long lastKey) implements Command {}
+
+  record Billed(long lastKey) implements Command {}
+
+  static final class Office extends TableMachine<State, Command, Boolean> {
+    @Override
+    public Boolean apply(Command command, Moment at) {
+      if (command instanceof Add add) {
+        for (int number = add.from(); number < add.to(); number++) {
+          state().mails().put(state().keys().next(at), number);
+          state().bills().put(state().keys().next(at), number);
+        }
+      } else if (command instanceof Sent sent) {
+        state().mails().headMap(sent.lastKey(), true).clear();
+      } else if (command instanceof Billed billed) {
+        state().bills().headMap(billed.lastKey(), true).clear();
+      }
+      return true;
+    }
+  }
+
+  /** Drops the keys that are not above its highest, and notes every batch. */
+  private static final class Receiver implements Delivery<Integer> {
+    final List<NavigableMap<Long, Integer>> batches = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void deliver(NavigableMap<Long, Integer> batch, Grant grant) {
+      batches.add(new TreeMap<>(batch));
+    }
+
+    void assertHasStored(List<Integer> expected) {
+      List<Integer> stored = new ArrayList<>();
+      Map<Long, Integer> seen = new TreeMap<>();
+      long highest = 0;
+      for (var batch : batches) {
+        batch.forEach(
+            (key, row) ->
+                assertThat(seen.computeIfAbsent(key, any -> row)).as("key %d", key).isEqualTo(row));
+        stored.addAll(batch.tailMap(highest, false).values());
+        highest = Math.max(highest, batch.lastKey());
+      }
+      assertThat(stored).isEqualTo(expected);
+    }
+  }
+
+  private final Replicas cluster = new Replicas(3, id -> new Office());
+  private final Receiver receiver = new Receiver();
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void onlyTheLeaderDeliversInOrderAndInBatchesOfAtMost100() {
+    cluster.propose(new Add(0, 201));
+    List.of(3, 2, 1).forEach(id -> deliver(id, receiver));
+    awaitEmpty(1);
+    cluster.propose(new Add(201, 301));
+    awaitEmpty(1);
+
+    assertThat(receiver.batches.stream().map(Map::size)).containsExactly(100, 100, 1, 100);
+    receiver.assertHasStored(numbers(0, 301));
+  }
+
+  @Test
+  void aConsumerThatThrowsIsRetriedAndShowsInTheStatusUntilItSucceeds() {
+    AtomicBoolean isDown = new AtomicBoolean(true);
+    cluster.propose(new Add(0, 3));
+    deliver(
+        1,
+        (batch, grant) -> {
+          receiver.deliver(batch, grant);
+          if (isDown.get()) {
+            throw new IOException("a secret");
+          }
+        });
+    cluster.restUntil(() -> receiver.batches.size() >= 2);
+
+    assertThat(cluster.warnings(1))
+        .singleElement()
+        .asString()
+        .startsWith(NodeWarning.DELIVERY_FAILED)
+        .contains("mails", "3 rows", "its consumer", "IOException")
+        .doesNotContain("a secret");
+
+    isDown.set(false);
+    awaitEmpty(1);
+    cluster.restUntil(() -> cluster.warnings(1).isEmpty());
+    assertThat(receiver.batches).containsOnly(receiver.batches.get(0));
+    receiver.assertHasStored(numbers(0, 3));
+  }
+
+  @Test
+  void anInterruptWithinTheTermDoesNotEndTheDelivery() {
+    cluster.propose(new Add(0, 3));
+    deliver(
+        1,
+        (batch, grant) -> {
+          receiver.deliver(batch, grant);
+          if (receiver.batches.size() == 1) {
+            throw new InterruptedException();
+          } else if (receiver.batches.size() == 2) {
+            Thread.currentThread().interrupt(); // as a library does after a timeout of its own
+            throw new IOException();
+          }
+        });
+
+    awaitEmpty(1);
+    assertThat(receiver.batches).hasSize(3);
+  }
+
+  @Test
+  void aCommandThatRemovesNothingShowsInTheStatus() {
+    cluster.propose(new Add(0, 3));
+    try (var unused = replica(1).deliver(State::mails, Billed::new, receiver)) {
+      cluster.restUntil(() -> !cluster.warnings(1).isEmpty());
+
+      assertThat(cluster.warnings(1))
+          .singleElement()
+          .asString()
+          .startsWith(NodeWarning.DELIVERY_FAILED)
+          .contains("3 rows", "the command that removes");
+    }
+    cluster.restUntil(() -> cluster.warnings(1).isEmpty());
+  }
+
+  @Test
+  void aTableHasOneConsumerAtATime() {
+    Receiver closed = new Receiver();
+    Receiver accountant = new Receiver();
+    try (var unused = replica(1).deliver(State::mails, Sent::new, closed)) {
+      assertThatThrownBy(() -> deliver(1, receiver))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContainingAll("mails", "a table of its own");
+    }
+    deliver(1, receiver);
+    cluster.own(replica(1).deliver(State::bills, Billed::new, accountant));
+
+    cluster.propose(new Add(0, 3));
+    awaitEmpty(1);
+    cluster.restUntil(() -> !accountant.batches.isEmpty());
+
+    receiver.assertHasStored(numbers(0, 3));
+    accountant.assertHasStored(numbers(0, 3));
+    assertThat(closed.batches).isEmpty();
+  }
+
+  @Test
+  void theSuccessorOfAKilledLeaderRepeatsItsLastBatch() {
+    cluster.propose(new Add(0, 250));
+    deliver(
+        1,
+        (batch, grant) -> {
+          receiver.deliver(batch, grant);
+          if (receiver.batches.size() == 2) {
+            new CountDownLatch(1).await();
+          }
+        });
+    deliver(2, receiver);
+    deliver(3, receiver);
+    cluster.restUntil(() -> receiver.batches.size() == 2);
+
+    cluster.kill(1);
+    int next = cluster.leader();
+    add(next, 250, 260);
+    awaitEmpty(next);
+
+    assertThat(receiver.batches.get(2)).isEqualTo(receiver.batches.get(1));
+    receiver.assertHasStored(numbers(0, 260));
+  }
+
+  @Test
+  void aPausedLeaderDeliversAfterItsSuccessorAndRemovesNoNewerRow() {
+    CompletableFuture<Grant> paused = new CompletableFuture<>();
+    CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+    cluster.propose(new Add(0, 150));
+    deliver(
+        1,
+        (batch, grant) -> {
+          paused.complete(grant);
+          resumed.join(); // ignores the interrupt, as a paused process does
+          receiver.deliver(batch, grant);
+        });
+    try {
+      cluster.restUntil(paused::isDone);
+      cluster.isolate(1);
+      cluster.elect(2);
+      try (var unused = replica(2).deliver(State::mails, Sent::new, receiver)) {
+        awaitEmpty(2);
+      }
+      add(2, 150, 160);
+      cluster.heal();
+      cluster.restUntil(() -> paused.join().lost().isDone());
+    } finally {
+      resumed.complete(true);
+    }
+    cluster.restUntil(() -> receiver.batches.size() >= 3);
+    cluster.elect(1);
+    awaitEmpty(1);
+
+    assertThat(receiver.batches.get(2)).isEqualTo(receiver.batches.get(0));
+    receiver.assertHasStored(numbers(0, 160));
+    assertThat(cluster.failures()).isEmpty();
+  }
+
+  @Test
+  void aRestoredBackupRepeatsItsRowsAndUsesNoKeyAgain(@TempDir Path directory) throws IOException {
+    cluster.propose(new Add(0, 5));
+    cluster.node(1).backup(directory.resolve("backup")).join();
+    cluster.propose(new Add(5, 10));
+    deliver(1, receiver);
+    awaitEmpty(1);
+
+    cluster.stepClocks(Duration.ofSeconds(1));
+    cluster.restore(directory.resolve("backup"), directory.resolve("data"));
+    add(4, 10, 15);
+    deliver(4, receiver);
+    awaitEmpty(4);
+
+    assertThat(receiver.batches.get(1).values()).containsExactly(0, 1, 2, 3, 4, 10, 11, 12, 13, 14);
+    receiver.assertHasStored(numbers(0, 15));
+    cluster.stop(4);
+  }
+
+  private Replica<State, Object, Object> replica(int id) {
+    return cluster.replica(id);
+  }
+
+  private void deliver(int id, Delivery<Integer> consumer) {
+    Registration unused = replica(id).deliver(State::mails, Sent::new, consumer);
+  }
+
+  private void add(int id, int from, int to) {
+    var added = replica(id).propose(new Add(from, to));
+    cluster.restUntil(added::isDone);
+    assertThat(added.join()).isEqualTo(true);
+  }
+
+  private void awaitEmpty(int id) {
+    var caughtUp = replica(id).read(it -> true);
+    cluster.restUntil(
+        () ->
+            caughtUp.isDone()
+                && replica(id).read(Consistency.LOCAL, it -> it.mails().isEmpty()).join());
+  }
+
+  private static List<Integer> numbers(int from, int to) {
+    return IntStream.range(from, to).boxed().toList();
+  }
+}
