@@ -151,15 +151,15 @@ class OutboxTest {
   @Test
   void aCommandThatRemovesNothingShowsInTheStatus() {
     cluster.propose(new Add(0, 3));
-    try (var unused = replica(1).deliver(State::mails, Billed::new, receiver)) {
-      cluster.restUntil(() -> !cluster.warnings(1).isEmpty());
+    Registration delivery = replica(1).deliver(State::mails, Billed::new, receiver);
+    cluster.restUntil(() -> !cluster.warnings(1).isEmpty());
 
-      assertThat(cluster.warnings(1))
-          .singleElement()
-          .asString()
-          .startsWith(NodeWarning.DELIVERY_FAILED)
-          .contains("3 rows", "the command that removes");
-    }
+    assertThat(cluster.warnings(1))
+        .singleElement()
+        .asString()
+        .startsWith(NodeWarning.DELIVERY_FAILED)
+        .contains("3 rows", "the command that removes");
+    delivery.close();
     cluster.restUntil(() -> cluster.warnings(1).isEmpty());
   }
 
@@ -167,11 +167,11 @@ class OutboxTest {
   void aTableHasOneConsumerAtATime() {
     Receiver closed = new Receiver();
     Receiver accountant = new Receiver();
-    try (var unused = replica(1).deliver(State::mails, Sent::new, closed)) {
-      assertThatThrownBy(() -> deliver(1, receiver))
-          .isInstanceOf(IllegalStateException.class)
-          .hasMessageContainingAll("mails", "a table of its own");
-    }
+    Registration delivery = replica(1).deliver(State::mails, Sent::new, closed);
+    assertThatThrownBy(() -> deliver(1, receiver))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("mails", "a table of its own");
+    delivery.close();
     deliver(1, receiver);
     cluster.own(replica(1).deliver(State::bills, Billed::new, accountant));
 
@@ -224,9 +224,9 @@ class OutboxTest {
       cluster.restUntil(paused::isDone);
       cluster.isolate(1);
       cluster.elect(2);
-      try (var unused = replica(2).deliver(State::mails, Sent::new, receiver)) {
-        awaitEmpty(2);
-      }
+      Registration delivery = replica(2).deliver(State::mails, Sent::new, receiver);
+      awaitEmpty(2);
+      delivery.close();
       add(2, 150, 160);
       cluster.heal();
       cluster.restUntil(() -> paused.join().lost().isDone());

@@ -92,14 +92,15 @@ public final class OutboxExample {
                 "serve.listen",
                 "127.0.0.1:" + port));
     Receiver receiver = new Receiver(url);
-    try (var replica = Replica.start(new Jobs(), settings);
-        var unusedDelivery =
-            replica.deliver(
-                Jobs.State::outbox, Jobs.Sent::new, (batch, grant) -> receiver.store(batch));
-        var unusedNotice =
-            replica
-                .node()
-                .whileLeading(grant -> System.out.println("leading from slot " + grant.token()))) {
+    try (var replica = Replica.start(new Jobs(), settings)) {
+      // Both tasks end with the replica.
+      var unusedDelivery =
+          replica.deliver(
+              Jobs.State::outbox, Jobs.Sent::new, (batch, grant) -> receiver.store(batch));
+      var unusedNotice =
+          replica
+              .node()
+              .whileLeading(grant -> System.out.println("leading from slot " + grant.token()));
       Optional<String> failure = replica.awaitStop();
       failure.ifPresent(System.err::println);
       return failure.isPresent() ? 1 : 0;
@@ -132,8 +133,10 @@ public final class OutboxExample {
               description = "Ports for clients, as host:port,host:port.")
           String servers) {
     try (var client = RemoteClient.builder(new Jobs().service()).seeds(servers).start()) {
-      Optional<Job> job;
-      while ((job = client.exec(new Jobs.Take(LEASE_MILLIS)).join()).isPresent()) {
+      var take = new Jobs.Take(LEASE_MILLIS);
+      for (Optional<Job> job = client.exec(take).join();
+          job.isPresent();
+          job = client.exec(take).join()) {
         System.out.println(
             "finished " + client.exec(new Jobs.Finish(job.get().id())).join().orElseThrow());
       }

@@ -14,8 +14,10 @@ final class Receiver {
 
   private static final String SCHEMA =
       """
-      CREATE TABLE IF NOT EXISTS finished_jobs (position bigserial, key bigint, job bigint, title text);
-      CREATE TABLE IF NOT EXISTS outbox_progress (highest bigint NOT NULL, one boolean PRIMARY KEY CHECK (one));
+      CREATE TABLE IF NOT EXISTS finished_jobs
+        (position bigserial, key bigint, job bigint, title text);
+      CREATE TABLE IF NOT EXISTS outbox_progress
+        (highest bigint NOT NULL, one boolean PRIMARY KEY CHECK (one));
       INSERT INTO outbox_progress VALUES (0, true) ON CONFLICT DO NOTHING
       """;
 
@@ -28,7 +30,8 @@ final class Receiver {
         SELECT key, job, title FROM unnest(?, ?, ?) AS batch (key, job, title), progress
         WHERE key > highest ORDER BY key
         RETURNING key)
-      UPDATE outbox_progress SET highest = (SELECT max(key) FROM stored) WHERE EXISTS (SELECT FROM stored)
+      UPDATE outbox_progress SET highest = (SELECT max(key) FROM stored)
+      WHERE EXISTS (SELECT FROM stored)
       """;
 
   private final String url;
