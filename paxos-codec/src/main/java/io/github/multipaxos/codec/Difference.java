@@ -98,7 +98,7 @@ final class Difference {
     return " is " + one + " on one side and " + other + " on the other";
   }
 
-  private static String text(@Nullable Object value) {
+  static String text(@Nullable Object value) {
     String text = value instanceof byte[] bytes ? Arrays.toString(bytes) : String.valueOf(value);
     return text.codePointCount(0, text.length()) <= MAX_CHARS
         ? text

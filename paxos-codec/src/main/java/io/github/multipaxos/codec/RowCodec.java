@@ -1,9 +1,11 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.store.Keys;
 import io.github.multipaxos.table.store.RowFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * Encodes the keys and values of a table like the components of a command (rule TB2).
@@ -27,6 +29,8 @@ record RowCodec(
 
   private static final int USUAL_BYTES = 48;
   private static final byte[] NO_BYTES = {};
+  private static final Set<Class<?>> PLAIN =
+      Set.of(Long.class, Integer.class, Boolean.class, String.class, byte[].class, Bytes.class);
 
   @Override
   public byte[] encodeKey(Object live) {
@@ -36,7 +40,7 @@ record RowCodec(
   @Override
   public byte[] encodeNewKey(Object live) {
     byte[] bytes = encodeKey(live);
-    if (!key.isLeaf() && keys.compare(live, decode(key, bytes)) != 0) {
+    if (!isPlain(key) && keys.compare(live, decode(key, bytes)) != 0) {
       throw changedByRestore("key");
     }
     return bytes;
@@ -45,8 +49,7 @@ record RowCodec(
   @Override
   public byte[] encodeValue(Object live) {
     byte[] bytes = encode(value, live);
-    // No code of the application runs when a scalar or a constant is decoded.
-    if (!value.isLeaf() && !Arrays.equals(bytes, encode(value, decode(value, bytes)))) {
+    if (!isPlain(value) && !Arrays.equals(bytes, encode(value, decode(value, bytes)))) {
       throw changedByRestore("value");
     }
     return bytes;
@@ -55,6 +58,12 @@ record RowCodec(
   @Override
   public Object decodeValue(byte[] bytes) {
     return decode(value, bytes);
+  }
+
+  /** Returns whether every value is known to come back. Not every URI does, for example. */
+  private static boolean isPlain(StoredType type) {
+    return type instanceof EnumType
+        || (type instanceof ScalarType<?> scalar && PLAIN.contains(scalar.type()));
   }
 
   private IllegalArgumentException changedByRestore(String what) {

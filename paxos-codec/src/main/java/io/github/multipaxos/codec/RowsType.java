@@ -80,7 +80,13 @@ final class RowsType implements StoredType {
     }
     Rows rows = empty;
     for (int left = in.startMap(); left > 0; left--) {
-      rows = with(rows, present(codec.key(), in), present(codec.value(), in), in);
+      Object key = present(codec.key(), in);
+      try {
+        rows = with(rows, key, present(codec.value(), in), in);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            e.getMessage() + " (in the row " + Difference.text(key) + ")", e);
+      }
     }
     in.end();
     return rows.asComponent();

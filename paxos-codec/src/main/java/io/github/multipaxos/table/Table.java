@@ -19,7 +19,8 @@ import java.util.NavigableMap;
  * was when the iterator was created, so a loop may change the table.
  *
  * <p>A table or a view that leaves the state machine, in a result, an event or the answer of a
- * read, is a read-only version of that moment. It costs no copy, and any thread may use it.
+ * read, is a read-only version of that moment. It costs no copy, and any thread may use it. An
+ * event, and an answer to a client, is also encoded.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

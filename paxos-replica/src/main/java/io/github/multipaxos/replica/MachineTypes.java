@@ -73,8 +73,8 @@ record MachineTypes<S, C, R>(
       return "";
     }
     return switch (unstorable.remedy()) {
-      case CONVERTER -> ". A RecordMachine returns them from converters()";
-      case TYPE_ARGUMENTS -> ". A RecordMachine names them in its extends clause";
+      case CONVERTER -> ". A TableMachine or RecordMachine returns them from converters()";
+      case TYPE_ARGUMENTS -> ". A TableMachine or RecordMachine names them in its extends clause";
     };
   }
 

@@ -81,6 +81,7 @@ final class Outbox<S, C, V> implements LeaderTask {
         call(batch, grant);
         step = "the command that removes its delivered rows";
         replica.propose(sent.apply(batch.lastKey())).get();
+        step = "the check that the command has removed them";
         if (!read().headMap(batch.lastKey(), true).isEmpty()) {
           throw new IllegalStateException(
               "the outbox still has a key up to "

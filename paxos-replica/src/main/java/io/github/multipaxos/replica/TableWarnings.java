@@ -2,13 +2,16 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -34,8 +37,13 @@ final class TableWarnings {
   private static final Set<TableWarnings> RUNNING =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+  private record Kind(String call, Class<?> exception) {}
+
   private final Supplier<List<Store.Size>> sizes;
-  private final RareWarning log = new RareWarning(Replica.class);
+
+  /** One for each class of command and of exception, so that a frequent bug hides no other. */
+  private final Map<Kind, RareWarning> logs = new HashMap<>();
+
   private boolean isRunning;
   private long failures;
   private String lastCall = "";
@@ -62,7 +70,14 @@ final class TableWarnings {
     lastException = cause.getClass();
     lastMillis = at.timeMillis();
     if (isRunning) {
-      log.log(call + " has thrown and is undone, and the replica goes on slot=" + at.slot(), cause);
+      logs.computeIfAbsent(new Kind(call, cause.getClass()), any -> new RareWarning(Replica.class))
+          .log(
+              call
+                  + " has thrown and is undone, and the replica goes on"
+                  + ApplyFailure.hint(cause)
+                  + " slot="
+                  + at.slot(),
+              cause);
     }
   }
 
@@ -79,7 +94,7 @@ final class TableWarnings {
       all.add(
           NodeWarning.of(
               NodeWarning.TIMERS_PARKED,
-              "timers are parked, because their handler has thrown: "
+              "timers are parked, because their handler has thrown or their deadline is Long.MAX_VALUE: "
                   + parked
                   + ". parked() lists them, and a command can schedule or cancel them"));
     }

@@ -160,7 +160,7 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     for (int ticks = 0; isDue; ticks++) {
       if (ticks == MAX_TICKS) {
         throw new AssertionError(
-            "nextDeadlineMillis() stays due; override onTime(), and poll the timers there in a loop");
+            "nextDeadlineMillis() stays due. In a RecordMachine, override onTime(), and poll the timers there in a loop. In a TableMachine, a handler keeps scheduling a timer that is due, or more than 200,000 are due at once");
       }
       first().tick().join();
       isDue = first().millisToDeadline().join().filter(it -> it <= 0).isPresent();

@@ -28,6 +28,9 @@ final class Transactions<S> {
   /** So many timers fire before one request, so that a backlog does not stall the replica. */
   private static final int TIMERS_PER_REQUEST = 1000;
 
+  /** The causes of an exception can form a circle. */
+  private static final int MAX_CAUSES = 20;
+
   /** What the constructor of a machine has passed to {@code onDue}. */
   record OnDue<S>(
       Function<? super S, ? extends Deadlines<?>> deadlines, BiConsumer<Object, Moment> handler) {}
@@ -141,6 +144,9 @@ final class Transactions<S> {
       T result = call.get();
       hasReturned = true;
       return result;
+    } catch (RuntimeException e) {
+      rethrowErrorOfJvm(e);
+      throw e;
     } finally {
       if (hasReturned) {
         store.commit();
@@ -148,6 +154,20 @@ final class Transactions<S> {
         store.undo();
         events.undoCall();
       }
+    }
+  }
+
+  /**
+   * Reflection and the codec wrap what they catch. A lack of memory strikes only this replica, so
+   * it must not pass for the outcome of the command.
+   */
+  private static void rethrowErrorOfJvm(RuntimeException thrown) {
+    Throwable cause = thrown.getCause();
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+      if (cause instanceof VirtualMachineError error) {
+        throw error;
+      }
+      cause = cause.getCause();
     }
   }
 

@@ -180,7 +180,10 @@ class TableReleasesTest {
   static class Buggy extends Ledger {
     @Override
     long sum(long one, long other, Moment at) {
-      return other == 13 ? 1 / (one - one) : super.sum(one, other, at);
+      if (other == 13) {
+        throw new IllegalStateException("a new bug");
+      }
+      return super.sum(one, other, at);
     }
   }
 

@@ -291,4 +291,34 @@ class TransactionsTest {
       assertThat(cluster.failures()).isEmpty();
     }
   }
+
+  @Test
+  void aChangeOfTheCollectionOfARowNamesTheWayOut() {
+    record Index(Table<String, List<Long>> all) {}
+    class Indexing extends TableMachine<Index, Long, Boolean> {
+      @Override
+      public Boolean apply(Long id, Moment at) {
+        return state().all().computeIfAbsent("open", any -> new ArrayList<>()).add(id);
+      }
+    }
+    try (var cluster = new Replicas(1, id -> new Indexing())) {
+      assertThatThrownBy(() -> cluster.propose(1L)).hasMessageContaining("put the row again");
+    }
+  }
+
+  @Test
+  void aWrappedLackOfMemoryIsNoOutcomeOfTheCommand() {
+    class Hungry extends Ledger {
+      @Override
+      long sum(long one, long other, Moment at) {
+        throw new IllegalArgumentException(new OutOfMemoryError("simulated"));
+      }
+    }
+    Ledger machine = new Hungry();
+    var served = new ServedMachine<>(machine, MachineTypes.of(machine));
+    served.apply(new Add("ann", 5), new Moment(1, 1));
+
+    assertThatThrownBy(() -> served.apply(new Add("ann", 5), new Moment(2, 1)))
+        .isInstanceOf(OutOfMemoryError.class);
+  }
 }

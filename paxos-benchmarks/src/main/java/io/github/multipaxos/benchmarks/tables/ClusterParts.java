@@ -107,12 +107,13 @@ final class ClusterParts {
     Line failing = run("table", rows, window, FAILING_PER_SECOND);
     Line large = run("large", 10 * rows, window, 0);
     String at = "W = " + window + ": ";
-    long rate = table.number("rate");
-    into.add(at + "commands/s, " + rows + " rows", rate, "map", map.number("rate"));
-    into.add(at + "commands/s, " + 10 * rows + " rows", large.number("rate"), rows + " rows", rate);
-    into.add(at + "commands/s beside failing ones", failing.number("rate"), "alone", rate);
-    into.add(at + "failing commands/s", failing.number("thrown"), "offered", FAILING_PER_SECOND);
-    long errors =
+    double rate = table.number("rate");
+    into.add(at + "commands/s, " + rows + " rows", rate, "map", figure(map, "rate"));
+    into.add(
+        at + "commands/s, " + 10 * rows + " rows", figure(large, "rate"), rows + " rows", rate);
+    into.add(at + "commands/s beside failing ones", figure(failing, "rate"), "alone", rate);
+    into.add(at + "failing commands/s", figure(failing, "thrown"), "offered", FAILING_PER_SECOND);
+    double errors =
         List.of(map, table, failing, large).stream().mapToLong(it -> it.number("errors")).sum();
     if (errors > 0) {
       into.add(at + "unexpected failures in a turn that had any", errors);
@@ -142,8 +143,8 @@ final class ClusterParts {
     report.add("join: until it answers a read, s", (System.nanoTime() - start) / 1e9);
     pauses("join", quiet);
     Line load = call(1, request("end", "jobs"));
-    report.add("commands/s", load.number("rate"));
-    report.add("failed commands", load.number("errors"));
+    report.add("commands/s", figure(load, "rate"));
+    report.add("failed commands", figure(load, "errors"));
   }
 
   /** Reports the pauses since the last call, and returns that of apply at the first member. */
@@ -161,7 +162,11 @@ final class ClusterParts {
     return millis;
   }
 
-  private static long most(List<Line> lines, String name) {
-    return lines.stream().mapToLong(it -> it.number(name)).max().orElseThrow();
+  private static double most(List<Line> lines, String name) {
+    return lines.stream().mapToDouble(it -> figure(it, name)).max().orElseThrow();
+  }
+
+  private static double figure(Line line, String name) {
+    return (double) line.number(name);
   }
 }

@@ -36,7 +36,7 @@ final class Machines {
     record State(Map<String, Long> balances) {}
 
     InMap() {
-      super(new State(new LinkedHashMap<>()));
+      super(new InMap.State(new LinkedHashMap<>()));
     }
 
     @Override
@@ -65,7 +65,7 @@ final class Machines {
 
     Jobs(Runnable onApply) {
       this.onApply = onApply;
-      onDue(State::timeouts, (id, at) -> state().jobs().remove(id));
+      onDue(Jobs.State::timeouts, (id, at) -> state().jobs().remove(id));
     }
 
     @Override

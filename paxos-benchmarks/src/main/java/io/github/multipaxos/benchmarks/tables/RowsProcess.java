@@ -160,8 +160,11 @@ final class RowsProcess implements Answers {
     Table<String, Long> table = schema.type().detach(store.state().balances());
     store.undo();
     long end = System.nanoTime();
-    Reference.reachabilityFence(snapshot);
-    Reference.reachabilityFence(table);
-    return Line.of("figures").with("capture", middle - start).with("return", end - middle);
+    try {
+      return Line.of("figures").with("capture", middle - start).with("return", end - middle);
+    } finally {
+      Reference.reachabilityFence(snapshot);
+      Reference.reachabilityFence(table);
+    }
   }
 }

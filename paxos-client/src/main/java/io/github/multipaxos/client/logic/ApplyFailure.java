@@ -31,13 +31,21 @@ public final class ApplyFailure {
   /** Returns what the caller of a command gets for a reply; null if the reply is a result. */
   public static @Nullable RuntimeException failureOf(@Nullable Object reply) {
     if (reply instanceof ApplyFailure failure) {
-      return unknown("the state machine has thrown " + failure.cause).withCause(failure.cause);
+      return unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
+          .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
       boolean isFailure =
           refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());
       return isFailure ? unknown(TEXT) : refusal;
     }
     return null;
+  }
+
+  /** Returns the way out of the usual mistake, whose exception has no message; else nothing. */
+  public static String hint(Throwable cause) {
+    return cause instanceof UnsupportedOperationException
+        ? " (the collections of a row or a command are read-only: change a copy, and put the row again)"
+        : "";
   }
 
   private static OutcomeUnknownException unknown(String what) {

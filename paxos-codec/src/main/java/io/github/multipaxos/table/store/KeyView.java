@@ -4,7 +4,6 @@ import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.NavigableSet;
-import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a table. It decodes no values. */
@@ -25,11 +24,6 @@ final class KeyView<K> extends AbstractSet<K> implements NavigableSet<K>, Versio
   @SuppressWarnings("unchecked") // the format of the rows is that of K
   public Iterator<K> iterator() {
     return RowViews.iterator(table, (key, bytes) -> (K) key);
-  }
-
-  @Override
-  public Spliterator<K> spliterator() {
-    return RowViews.spliterator(iterator(), size(), Spliterator.DISTINCT);
   }
 
   @Override

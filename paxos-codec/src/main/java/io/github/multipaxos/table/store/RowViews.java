@@ -45,8 +45,8 @@ final class RowViews {
     };
   }
 
-  /** Binds at once, because another thread of a parallel stream could not use a live table. */
-  static <T> Spliterator<T> spliterator(Iterator<T> elements, int size, int traits) {
+  /** The default spliterator of a collection would not keep the order of the rows. */
+  private static <T> Spliterator<T> spliterator(Iterator<T> elements, int size, int traits) {
     return Spliterators.spliterator(
         elements, size, traits | Spliterator.ORDERED | Spliterator.NONNULL);
   }

@@ -88,6 +88,11 @@ public final class Rows {
     return tree;
   }
 
+  /** Returns a part of these rows, which can be read but has neither a hash nor a size. */
+  Rows onlyWith(TreePMap<Object, byte[]> range) {
+    return new Rows(format, seed, range, null, 0, 0);
+  }
+
   long hash() {
     return hash;
   }

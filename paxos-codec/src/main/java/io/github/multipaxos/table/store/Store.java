@@ -37,7 +37,7 @@ public final class Store<S> {
   private final List<TokenSource> tokens = new ArrayList<>();
   private volatile boolean isGuarded;
 
-  /** Not volatile, because a thread only asks whether it has written itself here. */
+  /** Not volatile: only the caller and the threads to which it hands work must see it. */
   private @Nullable Thread caller;
 
   private boolean isWriting;
@@ -63,7 +63,8 @@ public final class Store<S> {
 
     @Override
     public Rows rows() {
-      if (!isCaller() && isGuarded) {
+      // During a call any thread may read, or a parallel stream would fail on some replicas only.
+      if (caller == null && isGuarded) {
         throw new IllegalStateException(
             part.place()
                 + " is used outside the calls of its replica. Read it with Replica.read, which"

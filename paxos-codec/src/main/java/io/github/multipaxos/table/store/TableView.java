@@ -44,7 +44,9 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public TableView<K, V> version() {
-    return new TableView<>(place.version(), lower, upper, isDescending);
+    // A small range must not keep the whole table in the heap.
+    Rows rows = isWhole ? place.rows() : place.rows().onlyWith(ascending());
+    return new TableView<>(() -> rows, lower, upper, isDescending);
   }
 
   private Keys keys() {
@@ -53,9 +55,12 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   /** Returns the present rows of this view, in its order. That takes logarithmic time. */
   TreePMap<Object, byte[]> range() {
+    return isDescending ? ascending().descendingMap() : ascending();
+  }
+
+  private TreePMap<Object, byte[]> ascending() {
     TreePMap<Object, byte[]> tree = place.rows().tree();
-    TreePMap<Object, byte[]> range = isWhole ? tree : tree.tailMap(lower).headMap(upper);
-    return isDescending ? range.descendingMap() : range;
+    return isWhole ? tree : tree.tailMap(lower).headMap(upper);
   }
 
   private boolean covers(Object key) {

@@ -15,6 +15,7 @@ import io.github.multipaxos.table.Table;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -216,5 +217,16 @@ class SchemaTest {
             () -> new Store<>(Schema.of(Later.Values.class)).restore(snapshotOf(schema, store)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("two stored keys count as the same");
+  }
+
+  record Links(Table<String, URI> all) {}
+
+  @Test
+  void aScalarThatCannotBeReadFailsAtPut() {
+    Table<String, URI> all = new Store<>(Schema.<Links>of(Links.class)).state().all();
+    URI relative = URI.create("http://h/d/").relativize(URI.create("http://h/d/12:30.txt"));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> all.put("k", relative));
+    assertThat(all).isEmpty();
   }
 }

@@ -222,8 +222,7 @@ class StoreTest {
     assertThat(state.notes()).isEmpty();
     assertThat(state.ids().last()).isZero();
     assertThatThrownBy(() -> state.total().set(1L)).hasMessageContaining("only in apply()");
-    assertThatThrownBy(CompletableFuture.supplyAsync(state.notes()::size)::join)
-        .hasMessageContaining("outside the calls");
+    assertThat(CompletableFuture.supplyAsync(state.notes()::size).join()).isZero();
     state.ids().next(AT);
     store.undo();
 
@@ -277,6 +276,17 @@ class StoreTest {
     notes.put(new Entry("ann", 1), new Note(null, List.of()));
     assertThatThrownBy(() -> restored(before.capture(old)))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("Note.text is null");
+        .hasMessageContainingAll("Note.text is null", "the row Entry[account=ann, number=1]");
+  }
+
+  @Test
+  void theVersionOfARangeKeepsOnlyItsRows() {
+    state.notes().put(new Entry("ann", 1), note());
+    state.notes().put(new Entry("bob", 1), note());
+
+    var version = SCHEMA.type().detach(state.notes().startingWith("bob").descendingMap());
+
+    assertThat(Rows.of(version).size()).isOne();
+    assertThat(version).containsOnlyKeys(new Entry("bob", 1));
   }
 }

@@ -67,7 +67,7 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
                 ? "this node runs a TableMachine, but its cluster does not"
                 : "the cluster runs a TableMachine, but this node does not")
             + ", and the same commands can have other effects in the two. The data is intact: start"
-            + " this node with the previous release. To change the class, take a backup and restore"
+            + " this node with the class that the cluster has. To change the class, take a backup and restore"
             + " it into a new cluster (docs/use/record-machine.md#move-to-tables)");
   }
 
