@@ -158,7 +158,7 @@ class OutboxTest {
         .singleElement()
         .asString()
         .startsWith(NodeWarning.DELIVERY_FAILED)
-        .contains("3 rows", "the command that removes");
+        .contains("3 rows", "the check that the command has removed them");
     delivery.close();
     cluster.restUntil(() -> cluster.warnings(1).isEmpty());
   }
