@@ -68,6 +68,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.watch;
   exports io.github.multipaxos.wrapper to
+      io.github.multipaxos.client,
       io.github.multipaxos.commit,
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;

@@ -201,6 +201,13 @@ final class TableTypes {
               + " cannot be a key, or a part of one; use a String, an int, a long, a boolean, a"
               + " UUID, an Instant, a LocalDate, an enum, or a record of these without a converter");
     }
+    if (type.isAnnotationPresent(RemovedComponents.class)) {
+      throw rejected(
+          place,
+          "a key cannot lose a component, because two rows could become one; keep the components of "
+              + type.getSimpleName()
+              + ", or fill a table with another key by a command");
+    }
     List<Class<?>> within = new ArrayList<>(outer);
     within.add(type);
     List<Keys.Part> parts = new ArrayList<>();

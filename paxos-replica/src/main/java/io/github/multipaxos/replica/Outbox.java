@@ -36,6 +36,8 @@ final class Outbox<S, C, V> implements LeaderTask {
   private final LongFunction<? extends C> sent;
   private final Delivery<V> consumer;
   private final RareWarning log = new RareWarning(Replica.class);
+  private long removedKey = Long.MIN_VALUE;
+  private volatile boolean hasLateKey;
   private volatile int waitingRows;
   private volatile @Nullable String problem;
   private volatile @Nullable Long calledNanos;
@@ -78,7 +80,12 @@ final class Outbox<S, C, V> implements LeaderTask {
       if (!rows.isEmpty()) {
         Table<Long, V> batch = first(rows);
         step = "its consumer";
+        hasLateKey |= batch.firstKey() <= removedKey;
         call(batch, grant);
+        if (read().headMap(batch.lastKey(), true).size() > batch.size()) {
+          hasLateKey = true; // the command would remove a row that the consumer has not got
+          return 0;
+        }
         step = "the command that removes its delivered rows";
         replica.propose(sent.apply(batch.lastKey())).get();
         step = "the check that the command has removed them";
@@ -88,12 +95,16 @@ final class Outbox<S, C, V> implements LeaderTask {
                   + batch.lastKey()
                   + "; let the command call headMap(key, true).clear(), and draw keys from Tokens");
         }
+        removedKey = batch.lastKey();
       }
       problem = null;
       return rows.isEmpty() ? POLL_MILLIS : 0;
-    } catch (InterruptedException e) {
-      throw e;
     } catch (Exception | Error e) {
+      if (grant.isValid()) {
+        Thread.interrupted(); // the term goes on, so only the consumer can have interrupted
+      } else if (e instanceof InterruptedException interrupt) {
+        throw interrupt;
+      }
       Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
       if (!lost.isDone()) {
         // Only the log has the message of the exception, which may name a password or a user's
@@ -132,6 +143,15 @@ final class Outbox<S, C, V> implements LeaderTask {
 
   /** Returns why the rows wait, if they do. Called by any thread. */
   Optional<NodeWarning> warning() {
+    if (hasLateKey && problem == null) {
+      return Optional.of(
+          NodeWarning.of(
+              NodeWarning.DELIVERY_FAILED,
+              "the outbox "
+                  + name
+                  + " has got a row below a key that was delivered, and such rows can be lost;"
+                  + " draw each key from Tokens in the command that puts its row"));
+    }
     Long called = calledNanos;
     boolean hangs = called != null && System.nanoTime() - called > HANGS_AFTER.toNanos();
     return Optional.ofNullable(

@@ -286,7 +286,8 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * }</pre>
    *
    * @param outbox returns a table of a {@link TableMachine}, whose keys {@code apply} draws from
-   *     {@link io.github.multipaxos.Tokens}. Each consumer needs a table of its own
+   *     {@link io.github.multipaxos.Tokens} when it puts their rows. Each consumer needs a table of
+   *     its own
    * @param sent creates the command that removes all rows up to and including a key. It is proposed
    *     without a session after each batch
    * @return ends the delivery, which otherwise lasts until the replica is closed

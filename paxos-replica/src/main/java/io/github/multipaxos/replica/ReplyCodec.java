@@ -35,8 +35,8 @@ final class ReplyCodec implements Codec<Object> {
       String text = refusal.code() + " " + Objects.requireNonNullElse(refusal.getMessage(), "");
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       return ByteBuffer.allocate(1 + bytes.length).put(REFUSAL).put(bytes).array();
-    } else if (reply instanceof ApplyFailure) {
-      return encode(ApplyFailure.asRefusal());
+    } else if (reply instanceof ApplyFailure failure) {
+      return encode(failure.asRefusal());
     } else if (reply instanceof UncopiedResult uncopied) {
       throw uncopied.cause();
     }

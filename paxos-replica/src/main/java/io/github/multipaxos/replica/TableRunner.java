@@ -43,7 +43,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
                       ? machine.apply(command, at)
                       : machine.apply(command, session, at)));
     } catch (RefusedException refusal) {
-      return refusal;
+      return new ApplyFailure(refusal);
     } catch (Exception e) { // Kotlin throws checked ones too
       transactions.warnings().onFailure("the command " + command.getClass().getName(), e, at);
       return new ApplyFailure(e);

@@ -36,6 +36,8 @@ class OutboxTest {
 
   record Add(int from, int to) implements Command {}
 
+  record Late(long key) implements Command {}
+
   record Sent(long lastKey) implements Command {}
 
   record Billed(long lastKey) implements Command {}
@@ -48,6 +50,8 @@ class OutboxTest {
           state().mails().put(state().keys().next(at), number);
           state().bills().put(state().keys().next(at), number);
         }
+      } else if (command instanceof Late late) {
+        state().mails().put(late.key(), -1);
       } else if (command instanceof Sent sent) {
         state().mails().headMap(sent.lastKey(), true).clear();
       } else if (command instanceof Billed billed) {
@@ -161,6 +165,28 @@ class OutboxTest {
         .contains("3 rows", "the check that the command has removed them");
     delivery.close();
     cluster.restUntil(() -> cluster.warnings(1).isEmpty());
+  }
+
+  @Test
+  void aRowThatIsPutBelowTheBatchIsNotRemovedUndeliveredAndShowsInTheStatus() {
+    cluster.propose(new Add(0, 1));
+
+    Registration delivery =
+        replica(1)
+            .deliver(
+                State::mails,
+                Sent::new,
+                (batch, grant) -> {
+                  receiver.deliver(batch, grant);
+                  if (receiver.batches.size() == 1) {
+                    cluster.propose(new Late(batch.firstKey() - 1));
+                  }
+                });
+
+    awaitEmpty(1);
+    assertThat(receiver.batches.get(1).values()).containsExactly(-1, 0);
+    assertThat(cluster.warnings(1)).singleElement().asString().contains("below a key");
+    delivery.close();
   }
 
   @Test

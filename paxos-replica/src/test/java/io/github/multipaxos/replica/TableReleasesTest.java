@@ -205,6 +205,45 @@ class TableReleasesTest {
     }
   }
 
+  static class Counts extends TableMachine<Counts.State, String, Integer> {
+    record State(Table<String, Long> all, Table<String, Long> obsolete) {}
+
+    @Override
+    public Integer apply(String name, Moment at) {
+      state().all().put(name, 7L);
+      return 0;
+    }
+  }
+
+  /** Its digest has another version, and it throws on an old command whose result was empty. */
+  static class Tidied extends TableMachine<Tidied.State, String, Integer> {
+    @RemovedComponents("obsolete")
+    record State(Table<String, Long> all) {}
+
+    @Override
+    public Integer apply(String name, Moment at) {
+      throw new IllegalStateException("a new bug");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void anExceptionOnAnOldCommandIsNoticedAlsoWhileDigestsAreNotCompared(int size) {
+    try (var cluster = new Replicas(size, id -> new Counts())) {
+      cluster.propose("bob");
+      cluster.rest();
+
+      restart(cluster, size, Tidied::new);
+
+      cluster.restUntil(() -> !cluster.failures().isEmpty());
+      assertThat(cluster.failures()).hasSize(1);
+      restart(cluster, size, Counts::new);
+      cluster.elect(1);
+      assertThat(cluster.<Counts.State>replica(size).read(Counts.State::all).join())
+          .containsOnlyKeys("bob");
+    }
+  }
+
   static class Unversioned extends Ledger {
     @Override
     long sum(long one, long other, Moment at) {

@@ -4,14 +4,14 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.wrapper.Undone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of the result of a command that has thrown and was undone (rule TB5). It is
- * stored and sent as a refusal. Like a refusal it is no record, so the hash of the results, which
- * replicas compare, leaves it out.
+ * Takes the place of the result of a command that has thrown and was undone (rule TB5), also if it
+ * has thrown a refusal. It is stored and sent as a refusal.
  */
-public final class ApplyFailure {
+public final class ApplyFailure implements Undone {
 
   /** Clients recognize the refusal by its code and this text, so neither ever changes. */
   private static final String TEXT =
@@ -24,15 +24,19 @@ public final class ApplyFailure {
   }
 
   /** Returns the form in which the failure is stored and sent. */
-  public static RefusedException asRefusal() {
-    return new RefusedException(TEXT).withCode(ErrorCodes.APPLY_FAILED);
+  public RefusedException asRefusal() {
+    return cause instanceof RefusedException refusal
+        ? refusal
+        : new RefusedException(TEXT).withCode(ErrorCodes.APPLY_FAILED);
   }
 
   /** Returns what the caller of a command gets for a reply; null if the reply is a result. */
   public static @Nullable RuntimeException failureOf(@Nullable Object reply) {
     if (reply instanceof ApplyFailure failure) {
-      return unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
-          .withCause(failure.cause);
+      return failure.cause instanceof RefusedException refusal
+          ? refusal
+          : unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
+              .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
       boolean isFailure =
           refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());

@@ -9,6 +9,7 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
@@ -64,6 +65,11 @@ class SchemaTest {
 
   record Maybes(Table<Maybe, Long> all) {}
 
+  @RemovedComponents("branch")
+  record Shorter(String name) {}
+
+  record Shorters(Table<Shorter, Long> all) {}
+
   record Reversed(Table<String, Long> all) {
     Reversed {
       all = all.descendingMap();
@@ -85,6 +91,7 @@ class SchemaTest {
         arguments(Real.class, "Double cannot be a key, or a part of one; use a String"),
         arguments(Paths.class, "Path.parts: List cannot be a key"),
         arguments(Maybes.class, "Maybe.name: a part of a key cannot be null"),
+        arguments(Shorters.class, "a key cannot lose a component"),
         arguments(Reversed.class, "Reversed.all: its constructor or its accessor replaces it"));
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state.hash;
 
+import io.github.multipaxos.wrapper.Undone;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -51,6 +52,8 @@ public final class ResultHash {
 
   /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
+
+  private static final long UNDONE = 0x756E_646F_6E65L;
 
   /** By whether they are sparse, and then by whether they hash queues. */
   private static final ResultHash[][] ALL = {
@@ -113,6 +116,8 @@ public final class ResultHash {
         || type == Character.class
         || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))) {
       return (value, levels) -> value.hashCode(); // the JDK specifies these hash codes
+    } else if (Undone.class.isAssignableFrom(type)) {
+      return (value, levels) -> UNDONE;
     } else if (Enum.class.isAssignableFrom(type)) {
       return (value, levels) -> ((Enum<?>) value).name().hashCode();
     } else if (type == byte[].class) {
