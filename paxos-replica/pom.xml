@@ -44,6 +44,12 @@
       <artifactId>paxos-coordination</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- For "paxos restore", and for the runner of the mutants. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -61,11 +67,6 @@
         <dependency>
           <groupId>org.ow2.asm</groupId>
           <artifactId>asm</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>info.picocli</groupId>
-          <artifactId>picocli</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -41,8 +41,11 @@ public final class NodeMetrics implements AutoCloseable {
 
   private static final List<String> WARNINGS =
       List.of(
+          NodeWarning.APPLY_FAILED,
           NodeWarning.COMMAND_HANGS,
+          NodeWarning.DELIVERY_FAILED,
           NodeWarning.DOWNLOAD_FAILED,
+          NodeWarning.LARGE_STATE,
           NodeWarning.NOT_COMPARED,
           NodeWarning.NOT_JOINED,
           NodeWarning.OPTIONS,
@@ -52,7 +55,8 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.SILENT_PEER,
           NodeWarning.SKIP_NOT_STORED,
           NodeWarning.SKIP_REFUSED,
-          NodeWarning.SNAPSHOT_FAILED);
+          NodeWarning.SNAPSHOT_FAILED,
+          NodeWarning.TIMERS_PARKED);
 
   private final PaxosNode<?, ?> node;
   private final MeterRegistry registry;
