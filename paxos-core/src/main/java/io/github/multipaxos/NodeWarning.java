@@ -67,7 +67,8 @@ public final class NodeWarning {
   /**
    * The state has a part that a restarted replica would have in another way, such as the order of a
    * hash map; or its maps and sets have another order than those of another replica; or the only
-   * replica has replayed its log to another state.
+   * replica has replayed its log to another state; or a table is delivered that is not declared as
+   * an outbox.
    *
    * @since 0.1.0
    */

@@ -23,6 +23,10 @@ enum KeyOrder {
   /** The declared type keeps the order in which the keys were inserted. */
   INSERTED;
 
+  static final String SAME_KEYS =
+      "two stored keys count as the same, so one would be lost; if a List has become a Set, or"
+          + " equals or compareTo was changed, undo that";
+
   private static final int MAX_ADOPTED = 32;
 
   /** Rejects a map or set that would be read in another order than it has. */
@@ -204,9 +208,7 @@ enum KeyOrder {
       throw path.error("the collection cannot have a stored key: it is null, or has a null", e);
     }
     if (!isNew && (this != ENCODED || path.isState())) {
-      throw path.error(
-          "two stored keys count as the same, so one would be lost; if a List has become a Set, or"
-              + " equals or compareTo was changed, undo that");
+      throw path.error(SAME_KEYS);
     }
   }
 }

@@ -75,21 +75,25 @@ final class RowsType implements StoredType {
   /** Encodes each row again, so that its bytes do not depend on the release that wrote them. */
   @Override
   public Object read(CborReader in) {
+    Rows.Builder rows = new Rows.Builder(empty);
     if (codec.kind() == Kind.CELL) {
-      return with(empty, Rows.CELL_KEY, present(codec.value(), in), in).asComponent();
-    }
-    Rows rows = empty;
-    for (int left = in.startMap(); left > 0; left--) {
-      Object key = present(codec.key(), in);
-      try {
-        rows = with(rows, key, present(codec.value(), in), in);
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(
-            e.getMessage() + " (in the row " + Difference.text(key) + ")", e);
+      rows.add(Rows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
+    } else {
+      for (int left = in.startMap(); left > 0; left--) {
+        Object key = present(codec.key(), in);
+        try {
+          rows.add(key, codec.encodeValue(present(codec.value(), in)));
+        } catch (IllegalArgumentException e) {
+          throw new IllegalArgumentException(e.getMessage() + inRow(key), e);
+        }
       }
+      in.end();
     }
-    in.end();
-    return rows.asComponent();
+    return rows.build(key -> in.path().error(KeyOrder.SAME_KEYS + inRow(key))).asComponent();
+  }
+
+  private static String inRow(Object key) {
+    return " (in the row " + Difference.text(key) + ")";
   }
 
   private static Object present(StoredType type, CborReader in) {
@@ -100,12 +104,6 @@ final class RowsType implements StoredType {
                   + " another backup");
     }
     return type.read(in);
-  }
-
-  private Rows with(Rows rows, Object key, Object value, CborReader in) {
-    Rows next = rows.with(codec.keys().checked(key), null, codec.encodeValue(value));
-    KeyOrder.NATURAL.add(() -> next.size() > rows.size(), in.path());
-    return next;
   }
 
   @Override

@@ -263,6 +263,11 @@ public final class ProtocolCore {
     return roles.states().agreed();
   }
 
+  /** Returns the last slot at which the state of this node has passed a comparison. */
+  public long confirmedSlot() {
+    return roles.states().confirmedSlot();
+  }
+
   /** Returns the parts of this node's state that are not compared with a majority (rule L10). */
   public Set<HashPart> uncompared() {
     return roles.states().uncompared();

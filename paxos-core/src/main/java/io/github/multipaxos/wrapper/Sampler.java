@@ -67,4 +67,10 @@ public interface Sampler {
 
   /** Receives what {@link #hazard} has returned for the snapshot that was restored. */
   void onRestored(String hazard);
+
+  /**
+   * Reports a slot at which the state has passed a comparison with the other replicas. Called by
+   * the protocol thread at each tick, also with a slot below an earlier one.
+   */
+  default void onConfirmed(long slot) {}
 }

@@ -1,62 +1,86 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.Table;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader task that passes the rows of a table to a consumer, and then has them removed (rule
  * TB12).
  *
- * @param <S> the type of the state
- * @param <C> the command type
  * @param <V> the type of the rows
  */
-final class Outbox<S, C, V> implements LeaderTask {
+final class Outbox<V> implements LeaderTask {
 
   private static final int BATCH_ROWS = 100;
   private static final long POLL_MILLIS = 100;
   private static final long RETRY_MILLIS = 1000;
   private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
+  private static final String HANGING =
+      "its consumer has not returned for a minute; give its calls a timeout";
+  private static final String UNCONFIRMED =
+      "no majority of the replicas has confirmed them for a minute; look for members that lag";
 
-  private final Replica<S, C, ?> replica;
-  private final Function<? super S, ? extends Table<Long, V>> table;
-  private final String name;
-  private final LongFunction<? extends C> sent;
+  /**
+   * What the state machine knows about the table.
+   *
+   * @param isDeclared whether its keys are known to rise
+   * @param confirmedSlot the last slot at which a majority of the replicas had the same state
+   */
+  record Source(String name, boolean isDeclared, LongSupplier confirmedSlot) {}
+
+  /** The rows of the table after a slot. */
+  record Version<V>(Table<Long, V> rows, long slot) {
+    Version<V> above(long key) {
+      return new Version<>(rows.tailMap(key, false), slot);
+    }
+  }
+
+  /** A local read is enough: it shows only chosen rows, and an old one only repeats some. */
+  interface Reader<V> {
+    Future<Version<V>> read();
+  }
+
+  /** A step that has not ended, and what to say if it takes too long. */
+  private record Wait(long sinceNanos, String problem) {}
+
+  private final Source source;
+  private final Reader<V> reader;
+  private final LongFunction<Future<?>> remove;
   private final Delivery<V> consumer;
   private final RareWarning log = new RareWarning(Replica.class);
-  private long removedKey = Long.MIN_VALUE;
-  private volatile boolean hasLateKey;
+
+  /** The rows that may be delivered. Those of a later state may differ on the other replicas. */
+  private @Nullable Version<V> confirmed;
+
+  /** The oldest version that is not confirmed. A newer one might never be, under steady load. */
+  private @Nullable Version<V> awaited;
+
+  private long awaitedNanos;
   private volatile int waitingRows;
   private volatile @Nullable String problem;
-  private volatile @Nullable Long calledNanos;
+  private volatile @Nullable Wait wait;
 
-  Outbox(
-      Replica<S, C, ?> replica,
-      Function<? super S, ? extends Table<Long, V>> table,
-      String name,
-      LongFunction<? extends C> sent,
-      Delivery<V> consumer) {
-    this.replica = replica;
-    this.table = table;
-    this.name = name;
-    this.sent = sent;
+  Outbox(Source source, Reader<V> reader, LongFunction<Future<?>> remove, Delivery<V> consumer) {
+    this.source = source;
+    this.reader = reader;
+    this.remove = remove;
     this.consumer = consumer;
   }
 
   String name() {
-    return name;
+    return source.name;
   }
 
   @Override
@@ -69,6 +93,9 @@ final class Outbox<S, C, V> implements LeaderTask {
       }
     } finally {
       problem = null; // the next leader has the rows now
+      wait = null;
+      confirmed = null;
+      awaited = null;
     }
   }
 
@@ -76,29 +103,32 @@ final class Outbox<S, C, V> implements LeaderTask {
   private long deliverOnce(Grant grant, Future<Void> lost) throws InterruptedException {
     String step = "reading it";
     try {
-      Table<Long, V> rows = read();
-      if (!rows.isEmpty()) {
-        Table<Long, V> batch = first(rows);
-        step = "its consumer";
-        hasLateKey |= batch.firstKey() <= removedKey;
-        call(batch, grant);
-        if (read().headMap(batch.lastKey(), true).size() > batch.size()) {
-          hasLateKey = true; // the command would remove a row that the consumer has not got
-          return 0;
-        }
-        step = "the command that removes its delivered rows";
-        replica.propose(sent.apply(batch.lastKey())).get();
-        step = "the check that the command has removed them";
-        if (!read().headMap(batch.lastKey(), true).isEmpty()) {
-          throw new IllegalStateException(
-              "the outbox still has a key up to "
-                  + batch.lastKey()
-                  + "; let the command call headMap(key, true).clear(), and draw keys from Tokens");
-        }
-        removedKey = batch.lastKey();
+      Table<Long, V> batch = nextBatch();
+      if (batch == null) {
+        problem = null;
+        return POLL_MILLIS;
       }
+      step = "its consumer";
+      call(batch, grant);
+      long lastKey = batch.lastKey();
+      if (!source.isDeclared && read().rows.headMap(lastKey, true).size() > batch.size()) {
+        confirmed = null; // the command would remove a row that the consumer has not got
+        awaited = null;
+        return POLL_MILLIS;
+      }
+      step = "the command that removes its delivered rows";
+      remove.apply(lastKey).get();
+      step = "the check that the command has removed them";
+      if (!read().rows.headMap(lastKey, true).isEmpty()) {
+        throw new IllegalStateException(
+            "the outbox still has a key up to "
+                + lastKey
+                + "; let the command call headMap(key, true).clear()");
+      }
+      confirmed = confirmed == null ? null : confirmed.above(lastKey);
+      awaited = awaited == null ? null : awaited.above(lastKey);
       problem = null;
-      return rows.isEmpty() ? POLL_MILLIS : 0;
+      return 0;
     } catch (Exception | Error e) {
       if (grant.isValid()) {
         Thread.interrupted(); // the term goes on, so only the consumer can have interrupted
@@ -111,17 +141,33 @@ final class Outbox<S, C, V> implements LeaderTask {
         // data.
         problem = step + " fails with a " + cause.getClass().getName() + "; the log has the cause";
         log.log(
-            "the outbox " + name + " is tried again each second, since " + step + " fails", cause);
+            "the outbox " + name() + " is tried again each second, since " + step + " fails",
+            cause);
       }
       return RETRY_MILLIS;
     }
   }
 
-  /** A local read is enough: it shows only chosen rows, and an old one only repeats some. */
-  private Table<Long, V> read() throws InterruptedException, ExecutionException {
-    Table<Long, V> rows = replica.<Table<Long, V>>read(Consistency.LOCAL, table).get();
-    waitingRows = rows.size();
-    return rows;
+  /** Returns the first confirmed rows, or null if there are none. */
+  private @Nullable Table<Long, V> nextBatch() throws InterruptedException, ExecutionException {
+    Version<V> now = read();
+    long confirmedSlot = source.confirmedSlot.getAsLong();
+    if (now.slot <= confirmedSlot || now.rows.isEmpty()) {
+      confirmed = now;
+      awaited = null;
+    } else if (awaited == null || awaited.slot <= confirmedSlot) {
+      confirmed = awaited == null ? confirmed : awaited;
+      awaited = now;
+      awaitedNanos = System.nanoTime();
+    }
+    wait = awaited == null ? null : new Wait(awaitedNanos, UNCONFIRMED);
+    return confirmed == null || confirmed.rows.isEmpty() ? null : first(confirmed.rows);
+  }
+
+  private Version<V> read() throws InterruptedException, ExecutionException {
+    Version<V> now = reader.read().get();
+    waitingRows = now.rows.size();
+    return now;
   }
 
   private static <V> Table<Long, V> first(Table<Long, V> rows) {
@@ -133,35 +179,36 @@ final class Outbox<S, C, V> implements LeaderTask {
   }
 
   private void call(Table<Long, V> batch, Grant grant) throws Exception {
-    calledNanos = System.nanoTime();
+    wait = new Wait(System.nanoTime(), HANGING);
     try {
       consumer.deliver(batch, grant);
     } finally {
-      calledNanos = null;
+      wait = null;
     }
   }
 
-  /** Returns why the rows wait, if they do. Called by any thread. */
-  Optional<NodeWarning> warning() {
-    if (hasLateKey && problem == null) {
-      return Optional.of(
+  /** Returns why rows wait or could be lost. Called by any thread. */
+  List<NodeWarning> warnings() {
+    List<NodeWarning> all = new ArrayList<>();
+    Wait current = wait;
+    boolean hangs =
+        current != null && System.nanoTime() - current.sinceNanos > HANGS_AFTER.toNanos();
+    String why = current != null && hangs ? current.problem : problem;
+    if (why != null) {
+      all.add(
           NodeWarning.of(
               NodeWarning.DELIVERY_FAILED,
-              "the outbox "
-                  + name
-                  + " has got a row below a key that was delivered, and such rows can be lost;"
-                  + " draw each key from Tokens in the command that puts its row"));
+              "the outbox " + name() + " keeps " + waitingRows + " rows, because " + why));
     }
-    Long called = calledNanos;
-    boolean hangs = called != null && System.nanoTime() - called > HANGS_AFTER.toNanos();
-    return Optional.ofNullable(
-            hangs
-                ? "its consumer has not returned for a minute; give its calls a timeout"
-                : problem)
-        .map(
-            why ->
-                NodeWarning.of(
-                    NodeWarning.DELIVERY_FAILED,
-                    "the outbox " + name + " keeps " + waitingRows + " rows, because " + why));
+    if (!source.isDeclared) {
+      all.add(
+          NodeWarning.of(
+              NodeWarning.UNSAFE_STATE,
+              "nothing keeps a command from putting a row below a delivered key of "
+                  + name()
+                  + ", where it would be lost; call declareOutbox() in the constructor of the"
+                  + " state machine"));
+    }
+    return all;
   }
 }

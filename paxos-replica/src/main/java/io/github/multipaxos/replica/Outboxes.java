@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** The outboxes of a replica that have a consumer, by the names of their tables. Thread-safe. */
 final class Outboxes {
 
-  private final Map<String, Outbox<?, ?, ?>> byName = new ConcurrentSkipListMap<>();
+  private final Map<String, Outbox<?>> byName = new ConcurrentSkipListMap<>();
 
-  Registration start(Outbox<?, ?, ?> outbox, PaxosNode<?, ?> node) {
+  Registration start(Outbox<?> outbox, PaxosNode<?, ?> node) {
     if (byName.putIfAbsent(outbox.name(), outbox) != null) {
       throw new IllegalStateException(
           outbox.name()
@@ -27,6 +27,6 @@ final class Outboxes {
   }
 
   List<NodeWarning> warnings() {
-    return byName.values().stream().flatMap(it -> it.warning().stream()).toList();
+    return byName.values().stream().flatMap(it -> it.warnings().stream()).toList();
   }
 }

@@ -279,15 +279,15 @@ public final class Replica<S, C, R> implements AutoCloseable {
 
   /**
    * Delivers the rows of an outbox to another system whenever this replica leads, in the order of
-   * their keys and at least once. Call it on every member.
+   * their keys and at least once. A row waits until a majority of the replicas has confirmed the
+   * state, which takes up to about a second. Call it on every member.
    *
    * <pre>{@code
    * replica.deliver(State::mails, Sent::new, (batch, grant) -> mailer.send(batch));
    * }</pre>
    *
-   * @param outbox returns a table of a {@link TableMachine}, whose keys {@code apply} draws from
-   *     {@link io.github.multipaxos.Tokens} when it puts their rows. Each consumer needs a table of
-   *     its own
+   * @param outbox returns a table that a {@link TableMachine} has {@linkplain
+   *     TableMachine#declareOutbox declared} as an outbox. Each consumer needs a table of its own
    * @param sent creates the command that removes all rows up to and including a key. It is proposed
    *     without a session after each batch
    * @return ends the delivery, which otherwise lasts until the replica is closed
@@ -302,8 +302,14 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Objects.requireNonNull(
         sent, "deliver(…) needs a function that creates a command, which is null");
     Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
-    String name = served.runner().placeOf(outbox);
-    return outboxes.start(new Outbox<>(this, outbox, name, sent, consumer), node);
+    Outbox.Source source = served.runner().outbox(outbox);
+    Outbox.Reader<V> reader =
+        () ->
+            node.read(
+                Consistency.LOCAL,
+                at -> new Outbox.Version<V>(served.<Table<Long, V>>read(outbox), at.slot()));
+    return outboxes.start(
+        new Outbox<>(source, reader, lastKey -> propose(sent.apply(lastKey)), consumer), node);
   }
 
   /**

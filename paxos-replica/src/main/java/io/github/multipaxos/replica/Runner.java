@@ -39,8 +39,8 @@ interface Runner<S, C> {
   /** Returns the present warnings. Called by any thread. */
   List<NodeWarning> warnings();
 
-  /** Returns the name of the component of the state that a function returns. */
-  default String placeOf(Function<? super S, ?> component) {
+  /** Describes the table of the state that a function returns. */
+  default Outbox.Source outbox(Function<? super S, ?> table) {
     throw new IllegalArgumentException("an outbox is a Table, so it needs a TableMachine");
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
@@ -34,10 +35,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The state is a record of {@link Table}s, {@link Cell}s, {@link Deadlines} and {@link
- * io.github.multipaxos.Tokens}, which the library creates, empty. It sees every change, so replicas
- * are compared all the time and a snapshot copies nothing. Other fields of the machine are neither
- * undone nor saved.
+ * <p>The state is a record of {@link Table}s, {@link Cell}s, {@link Deadlines} and {@link Tokens},
+ * which the library creates, empty. It sees every change, so replicas are compared all the time and
+ * a snapshot copies nothing. Other fields of the machine are neither undone nor saved.
  *
  * <p>{@code apply}, {@code onSessionEnd} and the {@linkplain #onDue handlers of timers} may change
  * the state, and all other calls may only read it. While a replica runs the machine, the state
@@ -70,6 +70,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   }
 
   private final transient List<Transactions.OnDue<S>> handlers = new ArrayList<>();
+  private final transient List<Transactions.Declared<S>> outboxes = new ArrayList<>();
   private transient @Nullable Transactions<S> transactions;
 
   /**
@@ -123,6 +124,21 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
     handlers.add(new Transactions.OnDue<>(deadlines, (BiConsumer<Object, Moment>) handler));
   }
 
+  /**
+   * Makes a table an outbox for {@link Replica#deliver}. Call it in the constructor, as in {@code
+   * declareOutbox(State::mails, State::tokens)}.
+   *
+   * <p>The key of each new row must then come from these tokens, and be drawn in the call that puts
+   * the row. Any other key could be below one that was delivered, so {@code put} throws an {@link
+   * IllegalArgumentException} for it.
+   */
+  protected void declareOutbox(
+      Function<? super S, ? extends Table<Long, ?>> table, Function<? super S, Tokens> keys) {
+    Objects.requireNonNull(table, "declareOutbox(…) needs a table, which is null");
+    Objects.requireNonNull(keys, "declareOutbox(…) needs tokens, which are null");
+    outboxes.add(new Transactions.Declared<>(table, keys));
+  }
+
   /** Returns the state, which is always the same object. Other threads use {@link Replica#read}. */
   @Override
   protected S state() {
@@ -168,6 +184,10 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
     if (transactions
         == null) { // not in the constructor, where converters() could not use its fields
       transactions = new Transactions<>(Objects.requireNonNull(types().tables()), feed(), handlers);
+    }
+    while (!outboxes.isEmpty()) {
+      transactions.declare(outboxes.get(0));
+      outboxes.remove(0);
     }
     return transactions;
   }

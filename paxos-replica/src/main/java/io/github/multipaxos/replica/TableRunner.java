@@ -8,6 +8,7 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
   private final TableMachine<S, C, ?> machine;
   private final Transactions<S> transactions;
   private final LongSupplier digest;
+  private final AtomicLong confirmedSlot = new AtomicLong();
 
   TableRunner(TableMachine<S, C, ?> machine, LongSupplier digest) {
     this.machine = machine;
@@ -81,8 +83,9 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
   }
 
   @Override
-  public String placeOf(Function<? super S, ?> component) {
-    return transactions.placeOf(component);
+  public Outbox.Source outbox(Function<? super S, ?> table) {
+    return new Outbox.Source(
+        transactions.placeOf(table), transactions.isDeclaredOutbox(table), confirmedSlot::get);
   }
 
   @Override
@@ -122,4 +125,9 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
 
   @Override
   public void onRestored(String hazard) {}
+
+  @Override
+  public void onConfirmed(long slot) {
+    confirmedSlot.accumulateAndGet(slot, Math::max);
+  }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.Tokens;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.store.Schema;
 import io.github.multipaxos.table.store.Store;
@@ -34,6 +35,9 @@ final class Transactions<S> {
   /** What the constructor of a machine has passed to {@code onDue}. */
   record OnDue<S>(
       Function<? super S, ? extends Deadlines<?>> deadlines, BiConsumer<Object, Moment> handler) {}
+
+  /** What the constructor of a machine has passed to {@code declareOutbox}. */
+  record Declared<S>(Function<? super S, ?> table, Function<? super S, Tokens> keys) {}
 
   private record Handler(String description, BiConsumer<Object, Moment> call) {}
 
@@ -115,6 +119,14 @@ final class Transactions<S> {
         handlers.put(deadlines, new Handler("a timer of " + part.place(), its.get(0).handler));
       }
     }
+  }
+
+  void declare(Declared<S> outbox) {
+    store.declareOutbox(outbox.table.apply(store.state()), outbox.keys.apply(store.state()));
+  }
+
+  boolean isDeclaredOutbox(Function<? super S, ?> table) {
+    return store.isOutbox(table.apply(store.state()));
   }
 
   /** Returns the name of the component that a function returns. Called by any thread. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Grant;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rule TB12: {@link Replica#deliver}. */
 class OutboxTest {
 
+  private static final int NEVER = -1;
+
   record State(Table<Long, Integer> mails, Table<Long, Integer> bills, Tokens keys) {}
 
   sealed interface Command {}
@@ -43,10 +46,23 @@ class OutboxTest {
   record Billed(long lastKey) implements Command {}
 
   static final class Office extends TableMachine<State, Command, Boolean> {
+    private final int fatalNumber;
+
+    Office(boolean isDeclared, int fatalNumber) {
+      this.fatalNumber = fatalNumber;
+      if (isDeclared) {
+        declareOutbox(State::mails, State::keys);
+        declareOutbox(State::bills, State::keys);
+      }
+    }
+
     @Override
     public Boolean apply(Command command, Moment at) {
       if (command instanceof Add add) {
         for (int number = add.from(); number < add.to(); number++) {
+          if (number == fatalNumber) {
+            throw new IllegalStateException("a bug of one release");
+          }
           state().mails().put(state().keys().next(at), number);
           state().bills().put(state().keys().next(at), number);
         }
@@ -85,7 +101,7 @@ class OutboxTest {
     }
   }
 
-  private final Replicas cluster = new Replicas(3, id -> new Office());
+  private final Replicas cluster = new Replicas(3, id -> new Office(true, NEVER));
   private final Receiver receiver = new Receiver();
 
   @AfterEach
@@ -168,7 +184,45 @@ class OutboxTest {
   }
 
   @Test
-  void aRowThatIsPutBelowTheBatchIsNotRemovedUndeliveredAndShowsInTheStatus() {
+  void aKeyThatWasNotDrawnInItsCommandFailsThatCommand() {
+    cluster.propose(new Add(0, 2));
+    long drawn = replica(1).read(it -> it.keys().last()).join();
+
+    for (long key : List.of(1L, drawn, drawn + 1)) {
+      assertThatThrownBy(() -> cluster.propose(new Late(key)))
+          .rootCause()
+          .hasMessageContainingAll("State.mails is an outbox", "State.keys");
+    }
+    cluster.propose(new Late(drawn - 1)); // a row that is there may change
+
+    deliver(1, receiver);
+    awaitEmpty(1);
+    receiver.assertHasStored(List.of(0, -1));
+  }
+
+  @Test
+  void aLeaderThatHasDivergedRemovesNoRowThatOnlyTheOthersHave() {
+    restart(1, new Office(true, 1));
+    List.of(1, 2, 3).forEach(id -> deliver(id, receiver));
+    add(1, 0, 1);
+    awaitEmpty(1);
+
+    var unused = replica(1).propose(new Add(1, 2));
+    var applied = replica(1).propose(new Add(2, 3));
+    // Nothing is compared while the clock stands, and the leader looks at its outbox many times.
+    await().pollDelay(Duration.ofMillis(500)).until(applied::isDone);
+    cluster.restUntil(() -> !cluster.failures().isEmpty());
+    cluster.kill(1);
+    awaitEmpty(cluster.leader());
+
+    receiver.assertHasStored(numbers(0, 3));
+  }
+
+  @Test
+  void aTableThatIsNotDeclaredWarnsAndKeepsARowBelowItsBatch() {
+    for (int id : List.of(3, 2, 1)) {
+      restart(id, new Office(false, NEVER));
+    }
     cluster.propose(new Add(0, 1));
 
     Registration delivery =
@@ -185,7 +239,7 @@ class OutboxTest {
 
     awaitEmpty(1);
     assertThat(receiver.batches.get(1).values()).containsExactly(-1, 0);
-    assertThat(cluster.warnings(1)).singleElement().asString().contains("below a key");
+    assertThat(cluster.warnings(1)).singleElement().asString().contains("declareOutbox");
     delivery.close();
   }
 
@@ -285,6 +339,13 @@ class OutboxTest {
     assertThat(receiver.batches.get(1).values()).containsExactly(0, 1, 2, 3, 4, 10, 11, 12, 13, 14);
     receiver.assertHasStored(numbers(0, 15));
     cluster.stop(4);
+  }
+
+  private void restart(int id, Office release) {
+    cluster.deploy(any -> release);
+    cluster.stop(id);
+    cluster.start(id);
+    cluster.elect(1);
   }
 
   private Replica<State, Object, Object> replica(int id) {

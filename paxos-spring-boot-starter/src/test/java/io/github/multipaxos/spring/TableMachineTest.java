@@ -75,6 +75,7 @@ class TableMachineTest {
   static class Bank extends TableMachine<State, Command, Long> {
     Bank() {
       onDue(State::ends, (account, at) -> state().balances().remove(account));
+      declareOutbox(State::mails, State::ids);
     }
 
     @Override

@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -54,6 +56,51 @@ public final class Rows {
     TreePSet<Due> byTime = format.kind() == RowFormat.Kind.DEADLINES ? TreePSet.empty(order) : null;
     return new Rows(
         format, RowHash.seed(format.name()), TreePMap.empty(format.keys()), byTime, 0, 0);
+  }
+
+  /** Collects the rows of a snapshot, and builds their trees at once. */
+  public static final class Builder {
+    private final Rows empty;
+    private final List<Map.Entry<Object, byte[]>> rows = new ArrayList<>();
+    private long hash;
+    private long heapBytes;
+
+    public Builder(Rows empty) {
+      this.empty = empty;
+    }
+
+    /** Adds a row. The rows of a RecordMachine come in any order. */
+    public void add(Object key, byte[] value) {
+      byte[] keyBytes = empty.format.encodeNewKey(empty.format.keys().checked(key));
+      hash += RowHash.add(RowHash.add(empty.seed, keyBytes), value);
+      heapBytes += empty.overhead(keyBytes) + value.length;
+      rows.add(Map.entry(key, value));
+    }
+
+    /**
+     * Returns the version that has the added rows.
+     *
+     * @param twice returns the exception for a key that two rows have
+     */
+    public Rows build(Function<Object, RuntimeException> twice) {
+      Keys keys = empty.format.keys();
+      rows.sort(Map.Entry.comparingByKey(keys));
+      for (int i = 1; i < rows.size(); i++) {
+        if (keys.compare(rows.get(i - 1).getKey(), rows.get(i).getKey()) == 0) {
+          throw twice.apply(rows.get(i).getKey());
+        }
+      }
+      TreePMap<Object, byte[]> tree = SortedEntries.toTree(rows, keys);
+      TreePSet<Due> byTime = empty.byTime;
+      if (byTime != null) {
+        List<Map.Entry<Due, Boolean>> timers = new ArrayList<>(rows.size());
+        rows.forEach(it -> timers.add(Map.entry(empty.due(it.getKey(), it.getValue()), true)));
+        rows.clear();
+        timers.sort(Map.Entry.comparingByKey(byTime.comparator()));
+        byTime = SortedEntries.toTree(timers, byTime.comparator()).keySet();
+      }
+      return new Rows(empty.format, empty.seed, tree, byTime, hash, heapBytes);
+    }
   }
 
   /** Returns the rows behind a table, a cell or some deadlines that the library has created. */
@@ -119,7 +166,7 @@ public final class Rows {
     }
     byte[] keyBytes = old == null ? format.encodeNewKey(key) : format.encodeKey(key);
     long ofKey = RowHash.add(seed, keyBytes);
-    int overhead = ROW_BYTES + (byTime == null ? 0 : TIMER_BYTES) + keyBytes.length;
+    int overhead = overhead(keyBytes);
     long nextHash = hash;
     long nextBytes = heapBytes;
     TreePSet<Due> times = byTime;
@@ -135,6 +182,10 @@ public final class Rows {
     }
     TreePMap<Object, byte[]> next = value == null ? tree.minus(key) : tree.plus(key, value);
     return new Rows(format, seed, next, times, nextHash, nextBytes);
+  }
+
+  private int overhead(byte[] keyBytes) {
+    return ROW_BYTES + (byTime == null ? 0 : TIMER_BYTES) + keyBytes.length;
   }
 
   private Due due(Object key, byte[] deadline) {

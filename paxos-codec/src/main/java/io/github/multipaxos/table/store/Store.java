@@ -54,6 +54,9 @@ public final class Store<S> {
 
     private byte @Nullable [] found;
 
+    /** For an outbox, the source of its keys. */
+    private volatile @Nullable TokenSource keys;
+
     Slot(Schema.Part part, Rows empty) {
       this.part = part;
       this.view = Component.at(this, empty.format().kind());
@@ -86,6 +89,19 @@ public final class Store<S> {
     }
 
     @Override
+    public void checkNewKey(Object key) {
+      TokenSource source = keys;
+      if (source != null && !source.isJustDrawn((Long) key)) {
+        throw new IllegalArgumentException(
+            part.place()
+                + " is an outbox, and a row below a delivered key would be lost; draw the key of a"
+                + " new row from "
+                + source.place()
+                + " in the call that puts the row");
+      }
+    }
+
+    @Override
     @SuppressWarnings("ReferenceEquality") // an equal key only costs another search
     public byte @Nullable [] bytesOf(Object key) {
       if (!isCaller()) {
@@ -107,7 +123,7 @@ public final class Store<S> {
       Schema.Part part = schema.parts().get(i);
       Rows empty = part.empty();
       if (empty == null) {
-        TokenSource source = new TokenSource(part.name());
+        TokenSource source = new TokenSource(part.name(), part.place());
         tokens.add(source);
         owners[i] = source;
         views[i] = source.live();
@@ -131,6 +147,30 @@ public final class Store<S> {
   /** Returns the live state, which is always the same object. */
   public S state() {
     return state;
+  }
+
+  /** Lets a table of the live state take only new keys that its call has drawn (rule TB12). */
+  @SuppressWarnings("ReferenceEquality") // unused tokens are equal
+  public void declareOutbox(Object table, Tokens keys) {
+    Slot slot = slotOf(table);
+    TokenSource source = tokens.stream().filter(it -> it.live() == keys).findAny().orElse(null);
+    if (slot == null || source == null || slot.keys != null) {
+      throw new IllegalArgumentException(
+          "declareOutbox() takes a whole table of the state, once, and Tokens of the state; pass"
+              + " their accessors, as in declareOutbox(State::mails, State::tokens)");
+    }
+    slot.keys = source;
+  }
+
+  /** Returns whether a table of the live state is declared as an outbox. Called by any thread. */
+  public boolean isOutbox(Object table) {
+    Slot slot = slotOf(table);
+    return slot != null && slot.keys != null;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // empty tables are equal
+  private @Nullable Slot slotOf(Object component) {
+    return slots.stream().filter(it -> it.view == component).findAny().orElse(null);
   }
 
   /** Says whether a replica runs the machine, so that only its calls may use the state. */

@@ -13,14 +13,25 @@ final class TokenSource {
 
   private final Tokens live = new Tokens();
   private final long seed;
+  private final String place;
   private long last;
 
-  TokenSource(String storedName) {
+  TokenSource(String storedName, String place) {
+    this.place = place;
     seed = RowHash.seed(storedName);
   }
 
   Tokens live() {
     return live;
+  }
+
+  String place() {
+    return place;
+  }
+
+  /** Returns whether a number is above all tokens of earlier calls, and below all of later ones. */
+  boolean isJustDrawn(long token) {
+    return token > last && token <= live.last();
   }
 
   /** Lets the tokens count that were drawn since the last call. */

@@ -233,7 +233,8 @@ public final class Group<C, R> {
             operations.admissions(),
             applier::appliedThrough);
     stepper.everyTick(this::checkAdmissions);
-    StateChecks checks = new StateChecks(applier, host.ticks().of(config.electionTimeout()));
+    StateChecks checks =
+        new StateChecks(applier, state::onConfirmed, host.ticks().of(config.electionTimeout()));
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
     stepper.everyTick(() -> retry.onTick(stepper.tick()));

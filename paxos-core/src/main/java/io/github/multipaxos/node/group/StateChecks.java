@@ -10,6 +10,7 @@ import io.github.multipaxos.protocol.epoch.HashPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ final class StateChecks {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final Applier<?, ?> applier;
+  private final LongConsumer onConfirmed;
   private final int patienceTicks;
   private long slot = -1;
   private long restingTick;
@@ -32,8 +34,9 @@ final class StateChecks {
   private volatile Set<HashPart> uncompared = Set.of();
   private volatile Set<NodeId> otherOrders = Set.of();
 
-  StateChecks(Applier<?, ?> applier, int patienceTicks) {
+  StateChecks(Applier<?, ?> applier, LongConsumer onConfirmed, int patienceTicks) {
     this.applier = applier;
+    this.onConfirmed = onConfirmed;
     this.patienceTicks = patienceTicks;
   }
 
@@ -51,6 +54,9 @@ final class StateChecks {
     if (tick >= rememberTick && applier.replayCheck().remember(core.agreed())) {
       rememberTick = tick + patienceTicks;
     }
+    // Below level 7 a state that rests is never compared, so nothing may wait for that.
+    onConfirmed.accept(
+        core.configuration().versions().hasStateChecks() ? core.confirmedSlot() : slot);
     Set<HashPart> parts = core.uncompared();
     if (parts.isEmpty()) {
       comparedTick = tick;

@@ -561,6 +561,13 @@ public final class ReplicatedState<C, R> {
     return isDue && !isWitness && !isBehindStore();
   }
 
+  /** Reports that the state has passed a comparison at a slot. Called by the protocol thread. */
+  public void onConfirmed(long confirmedSlot) {
+    if (sampler != null) {
+      sampler.onConfirmed(confirmedSlot);
+    }
+  }
+
   private Sampler.Digest digest() {
     if (sampler == null) {
       return new Sampler.Digest(Sampler.PRESENT, machine.digest(), StateMachine.NO_DIGEST);

@@ -46,6 +46,8 @@ public final class DivergenceDetector {
   /** Reports up to this slot can add no part to {@link #agreed}. */
   private long settledSlot;
 
+  private long confirmedSlot;
+
   private Set<HashPart> uncompared = EnumSet.noneOf(HashPart.class);
 
   /** The parts in which the hashes of {@link #undecided} conflict. */
@@ -197,6 +199,28 @@ public final class DivergenceDetector {
     }
   }
 
+  /**
+   * Lets the leader's state count as confirmed where no comparison could contradict it: the leader
+   * is a majority of the replicas alone, or it keeps its quorum without such a majority, as with a
+   * witness.
+   */
+  public void confirmIfUnopposed(long chosenThrough, Predicate<NodeId> isActive) {
+    if (confirmedSlot >= chosenThrough || !undecided.isEmpty()) {
+      return;
+    }
+    Set<NodeId> active = new TreeSet<>(membership.voters());
+    active.removeIf(voter -> !voter.equals(self) && !isActive.test(voter));
+    if (membership.isMajorityOfStates(Set.of(self))
+        || (membership.isAcceptQuorum(active) && !membership.isMajorityOfStates(active))) {
+      confirmedSlot = chosenThrough;
+    }
+  }
+
+  /** Returns the last slot at which the state of this node has passed a comparison (rule TB12). */
+  public long confirmedSlot() {
+    return confirmedSlot;
+  }
+
   private boolean canBeDecided(Predicate<NodeId> isActive) {
     return membership.leaders().stream()
         .filter(voter -> !undecided.containsKey(voter) || lacksSample(undecided.get(voter)))
@@ -283,6 +307,7 @@ public final class DivergenceDetector {
               + " others have lost. Or only some members have skipped a command: compare their status,"
               + " and see the runbook");
     }
+    confirmedSlot = Math.max(confirmedSlot, agreed.slot());
   }
 
   /** Nobody misses a digest that no release has. Results are absent only for a while. */

@@ -23,6 +23,7 @@ import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -268,7 +269,10 @@ public final class Leadership implements ProposerState {
           new Accept(ballot, resend.slot(), resend.decree(), watermark(chosenThrough)));
     }
     transfer.startForSlowDisk(ownDisk.onTick(tick), tick);
-    states.onTick(tick, voter -> peers.isActive(voter, tick, config.timing().electionTicks()));
+    Predicate<NodeId> isActive =
+        voter -> peers.isActive(voter, tick, config.timing().electionTicks());
+    states.onTick(tick, isActive);
+    states.confirmIfUnopposed(chosenThrough, isActive);
     if (tick - heartbeatTick >= config.timing().heartbeatTicks()) {
       heartbeat(chosenThrough, tick);
     }

@@ -283,4 +283,23 @@ class DivergenceDetectorTest {
     assertThatThrownBy(() -> states.onTick(2L * ELECTION_TICKS, node -> true))
         .hasMessageContaining("no majority can be reached");
   }
+
+  @Test
+  void confirmsOnlyASlotAtWhichItsOwnStateIsTheMajoritys() {
+    states.onAgreed(SAME);
+    states.confirmIfUnopposed(70, NODE_2::equals);
+    states.confirmIfUnopposed(70, any -> false);
+    assertThat(states.confirmedSlot()).isZero();
+
+    states.onHashed(SAME);
+    assertThat(states.confirmedSlot()).isEqualTo(SAME.slot());
+  }
+
+  @Test
+  void confirmsTheStateOfASoleReplicaAtOnce() {
+    DivergenceDetector sole = new DivergenceDetector(config(1, 1), outbox);
+    sole.confirmIfUnopposed(70, any -> false);
+
+    assertThat(sole.confirmedSlot()).isEqualTo(70);
+  }
 }

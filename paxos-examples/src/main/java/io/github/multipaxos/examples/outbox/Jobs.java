@@ -36,6 +36,7 @@ final class Jobs extends TableMachine<Jobs.State, Jobs.Command, Optional<Jobs.Jo
 
   Jobs() {
     onDue(State::leases, (id, at) -> state().waiting().put(id, endLease(id)));
+    declareOutbox(State::outbox, State::tokens);
   }
 
   @Override

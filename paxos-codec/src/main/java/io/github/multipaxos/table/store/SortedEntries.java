@@ -1,0 +1,75 @@
+package io.github.multipaxos.table.store;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * A sorted list of entries, as the map from which PCollections builds a tree in linear time. That
+ * uses only the comparator and the entries.
+ */
+final class SortedEntries<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
+
+  private final List<Entry<K, V>> entries;
+  private final Comparator<? super K> order;
+
+  private SortedEntries(List<Entry<K, V>> entries, Comparator<? super K> order) {
+    this.entries = entries;
+    this.order = order;
+  }
+
+  /** Returns the tree of entries that are sorted, and have different keys. */
+  static <K, V> TreePMap<K, V> toTree(List<Entry<K, V>> entries, Comparator<? super K> order) {
+    return TreePMap.fromSortedMap(new SortedEntries<>(entries, order));
+  }
+
+  @Override
+  public Comparator<? super K> comparator() {
+    return order;
+  }
+
+  @Override
+  public Set<Entry<K, V>> entrySet() {
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Entry<K, V>> iterator() {
+        return entries.iterator();
+      }
+
+      @Override
+      public int size() {
+        return entries.size();
+      }
+    };
+  }
+
+  @Override
+  public K firstKey() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public K lastKey() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SortedMap<K, V> subMap(K from, K to) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SortedMap<K, V> headMap(K to) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SortedMap<K, V> tailMap(K from) {
+    throw new UnsupportedOperationException();
+  }
+}
