@@ -71,16 +71,21 @@ final class ClusterParts {
     return "127.0.0.1:" + Loopback.freePort();
   }
 
-  private void begin(String cluster, int rows, int window, int failing)
+  private void begin(String cluster, int rows, int window, long extraAmount)
       throws IOException, InterruptedException {
     Line load = request("begin", cluster).with("rows", rows).with("window", window);
-    call(1, load.with("millis", turnMillis).with("failing", failing));
+    call(
+        1,
+        load.with("millis", turnMillis)
+            .with("extra", extraAmount == 0 ? 0 : FAILING_PER_SECOND)
+            .with("amount", extraAmount));
   }
 
-  private Line run(String cluster, int rows, int window, int failing)
+  /** Runs a load, beside which other commands add {@code extraAmount} unless that is 0. */
+  private Line run(String cluster, int rows, int window, long extraAmount)
       throws IOException, InterruptedException {
     callAll(request("yield", cluster));
-    begin(cluster, rows, window, failing);
+    begin(cluster, rows, window, extraAmount);
     return call(1, request("end", cluster));
   }
 
@@ -104,7 +109,9 @@ final class ClusterParts {
   private void turn(int rows, int window, Report into) throws IOException, InterruptedException {
     Line map = run("map", rows, window, 0);
     Line table = run("table", rows, window, 0);
-    Line failing = run("table", rows, window, FAILING_PER_SECOND);
+    Line succeeding = run("table", rows, window, 1);
+    Line failing = run("table", rows, window, -1);
+    Line overflowing = run("table", rows, window, Long.MAX_VALUE);
     Line large = run("large", 10 * rows, window, 0);
     String at = "W = " + window + ": ";
     double rate = table.number("rate");
@@ -112,9 +119,14 @@ final class ClusterParts {
     into.add(
         at + "commands/s, " + 10 * rows + " rows", figure(large, "rate"), rows + " rows", rate);
     into.add(at + "commands/s beside failing ones", figure(failing, "rate"), "alone", rate);
+    into.add(at + "commands/s beside overflows", figure(overflowing, "rate"), "alone", rate);
+    into.add(
+        at + "commands/s beside as many that succeed", figure(succeeding, "rate"), "alone", rate);
     into.add(at + "failing commands/s", figure(failing, "thrown"), "offered", FAILING_PER_SECOND);
     double errors =
-        List.of(map, table, failing, large).stream().mapToLong(it -> it.number("errors")).sum();
+        List.of(map, table, succeeding, failing, overflowing, large).stream()
+            .mapToLong(it -> it.number("errors"))
+            .sum();
     if (errors > 0) {
       into.add(at + "unexpected failures in a turn that had any", errors);
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps commands outstanding at a replica, and adds failing ones at a fixed rate. */
+/** Keeps commands outstanding at a replica, and adds others at a fixed rate. */
 final class Load {
 
   private static final String NOTE = "n".repeat(90);
@@ -59,21 +59,23 @@ final class Load {
     }
   }
 
-  /** Waits, and meanwhile proposes so many commands a second that overflow their account. */
-  void await(long millis, int failingPerSecond) throws InterruptedException {
+  /** Waits, and meanwhile proposes so many commands a second with another amount. */
+  void await(long millis, int extraPerSecond, long amount) throws InterruptedException {
     long sent = 0;
     for (long now = 0; now < millis; now = (System.nanoTime() - startNanos) / 1_000_000) {
-      for (; sent < now * failingPerSecond / 1000; sent++) {
+      for (; sent < now * extraPerSecond / 1000; sent++) {
         outstanding.incrementAndGet();
-        var unused = propose(Long.MAX_VALUE).whenComplete((result, failure) -> onThrown(failure));
+        var unused = propose(amount).whenComplete((result, failure) -> onExtra(failure));
       }
       Thread.sleep(1);
     }
   }
 
-  private void onThrown(@Nullable Throwable failure) {
+  private void onExtra(@Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    (cause instanceof OutcomeUnknownException ? thrown : errors).incrementAndGet();
+    if (cause != null) {
+      (cause instanceof OutcomeUnknownException ? thrown : errors).incrementAndGet();
+    }
     outstanding.decrementAndGet();
   }
 

@@ -24,6 +24,9 @@ final class Machines {
   }
 
   private static long add(Map<String, Long> balances, Add add) {
+    if (add.amount() < 0) {
+      throw new IllegalArgumentException("a negative amount");
+    }
     long last = 0;
     for (int i = 0; i < add.count(); i++) {
       last = balances.merge(key(add.first() + i), add.amount(), Math::addExact);

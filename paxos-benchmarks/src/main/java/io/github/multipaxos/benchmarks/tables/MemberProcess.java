@@ -66,7 +66,7 @@ final class MemberProcess implements Answers {
       case "begin" -> {
         load = new Load(replica, request.count("rows"));
         load.start(request.count("window"));
-        load.await(request.number("millis"), request.count("failing"));
+        load.await(request.number("millis"), request.count("extra"), request.number("amount"));
       }
       case "end" -> {
         return Objects.requireNonNull(load).stop();

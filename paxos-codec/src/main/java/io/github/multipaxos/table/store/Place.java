@@ -35,9 +35,12 @@ interface Place {
 
   /** Stores a value, and returns the bytes of the one that it replaces. */
   default byte @Nullable [] put(Object key, Object value) {
+    return replace(key, encode(value));
+  }
+
+  default byte[] encode(Object value) {
     Objects.requireNonNull(value, "the state has no nulls; remove the row, or clear the cell");
-    byte[] bytes = rows().format().encodeValue(value);
-    return replace(key, bytes);
+    return rows().format().encodeValue(value);
   }
 
   /** Stores the bytes of a value, or removes the row for null. Returns the bytes that it had. */

@@ -95,15 +95,15 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public @Nullable V put(K key, V value) {
-    return decode(store(key, value));
+    return decode(store(key, place.encode(value)));
   }
 
-  private byte @Nullable [] store(K key, V value) {
+  private byte @Nullable [] store(K key, byte[] bytes) {
     if (!covers(key)) {
       throw new IllegalArgumentException(
           "the key is outside the range of this view; put the row into the whole table");
     }
-    return place.put(key, value);
+    return place.replace(key, bytes);
   }
 
   @Override
@@ -132,8 +132,9 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
       remove(key);
       return null;
     }
-    store(key, value);
-    return get(key);
+    byte[] bytes = place.encode(value);
+    store(key, bytes);
+    return decode(bytes);
   }
 
   @Override
