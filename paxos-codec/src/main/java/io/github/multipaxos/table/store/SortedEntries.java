@@ -13,6 +13,7 @@ import org.pcollections.TreePMap;
  * A sorted list of entries, as the map from which PCollections builds a tree in linear time. That
  * uses only the comparator and the entries.
  */
+@SuppressWarnings("JdkObsolete") // PCollections asks for a SortedMap
 final class SortedEntries<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
 
   private final List<Entry<K, V>> entries;
