@@ -30,7 +30,8 @@ final class Outbox<V> implements LeaderTask {
   private static final String HANGING =
       "its consumer has not returned for a minute; give its calls a timeout";
   private static final String UNCONFIRMED =
-      "no majority of the replicas has confirmed them for a minute; look for members that lag";
+      "no majority of the replicas has confirmed them for a minute; look for members that lag."
+          + " If the leader warns NOT_COMPARED, finish the deployment or transfer the leadership";
 
   /**
    * What the state machine knows about the table.

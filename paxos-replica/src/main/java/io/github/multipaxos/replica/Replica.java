@@ -280,7 +280,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   /**
    * Delivers the rows of an outbox to another system whenever this replica leads, in the order of
    * their keys and at least once. A row waits until a majority of the replicas has confirmed the
-   * state, which takes up to about a second. Call it on every member.
+   * state, which takes up to about two seconds. Call it on every member.
    *
    * <pre>{@code
    * replica.deliver(State::mails, Sent::new, (batch, grant) -> mailer.send(batch));

@@ -129,8 +129,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * declareOutbox(State::mails, State::tokens)}.
    *
    * <p>The key of each new row must then come from these tokens, and be drawn in the call that puts
-   * the row. Any other key could be below one that was delivered, so {@code put} throws an {@link
-   * IllegalArgumentException} for it.
+   * the row. Any other key could have been delivered, or be below one that was, so {@code put}
+   * throws an {@link IllegalArgumentException} for it.
    */
   protected void declareOutbox(
       Function<? super S, ? extends Table<Long, ?>> table, Function<? super S, Tokens> keys) {

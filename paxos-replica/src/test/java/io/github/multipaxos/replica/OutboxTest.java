@@ -188,16 +188,15 @@ class OutboxTest {
     cluster.propose(new Add(0, 2));
     long drawn = replica(1).read(it -> it.keys().last()).join();
 
-    for (long key : List.of(1L, drawn, drawn + 1)) {
+    for (long key : List.of(1L, drawn - 1, drawn, drawn + 1)) {
       assertThatThrownBy(() -> cluster.propose(new Late(key)))
           .rootCause()
           .hasMessageContainingAll("State.mails is an outbox", "State.keys");
     }
-    cluster.propose(new Late(drawn - 1)); // a row that is there may change
 
     deliver(1, receiver);
     awaitEmpty(1);
-    receiver.assertHasStored(List.of(0, -1));
+    receiver.assertHasStored(numbers(0, 2));
   }
 
   @Test

@@ -46,13 +46,13 @@ interface Place {
   /** Stores the bytes of a value, or removes the row for null. Returns the bytes that it had. */
   default byte @Nullable [] replace(Object key, byte @Nullable [] bytes) {
     byte[] old = bytesOf(key);
-    if (old == null && bytes != null) {
-      checkNewKey(key);
+    if (bytes != null) {
+      checkPut(key);
     }
     set(rows().with(key, old, bytes));
     return old;
   }
 
-  /** Throws if a new row may not have this key. */
-  default void checkNewKey(Object key) {}
+  /** Throws if no row may be put with this key. */
+  default void checkPut(Object key) {}
 }

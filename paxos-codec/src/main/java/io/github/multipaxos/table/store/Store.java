@@ -89,13 +89,13 @@ public final class Store<S> {
     }
 
     @Override
-    public void checkNewKey(Object key) {
+    public void checkPut(Object key) {
       TokenSource source = keys;
       if (source != null && !source.isJustDrawn((Long) key)) {
         throw new IllegalArgumentException(
             part.place()
-                + " is an outbox, and a row below a delivered key would be lost; draw the key of a"
-                + " new row from "
+                + " is an outbox, whose earlier rows may be delivered already; put only new rows,"
+                + " and draw each key from "
                 + source.place()
                 + " in the call that puts the row");
       }
@@ -149,7 +149,7 @@ public final class Store<S> {
     return state;
   }
 
-  /** Lets a table of the live state take only new keys that its call has drawn (rule TB12). */
+  /** Lets a table of the live state take only keys that its call has drawn (rule TB12). */
   @SuppressWarnings("ReferenceEquality") // unused tokens are equal
   public void declareOutbox(Object table, Tokens keys) {
     Slot slot = slotOf(table);

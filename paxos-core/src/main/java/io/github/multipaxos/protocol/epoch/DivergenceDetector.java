@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  */
 public final class DivergenceDetector {
 
-  private static final int MAX_HASHES = 32;
+  /** The leader is compared with followers that lag by at most so many hashes. */
+  private static final int MAX_HASHES = 512;
 
   private final NodeId self;
   private final Membership membership;
@@ -216,7 +217,7 @@ public final class DivergenceDetector {
     }
   }
 
-  /** Returns the last slot at which the state of this node has passed a comparison (rule TB12). */
+  /** Returns the last slot at which the digest of this node was that of a majority (rule TB12). */
   public long confirmedSlot() {
     return confirmedSlot;
   }
@@ -270,6 +271,7 @@ public final class DivergenceDetector {
       undecided = SortedMaps.empty();
       disputed.clear();
       SortedMaps.removeThrough(reported, hash.slot() - 1);
+      SortedMaps.removeThrough(own, hash.slot() - 1);
       compare();
     }
   }
@@ -307,7 +309,9 @@ public final class DivergenceDetector {
               + " others have lost. Or only some members have skipped a command: compare their status,"
               + " and see the runbook");
     }
-    confirmedSlot = Math.max(confirmedSlot, agreed.slot());
+    if (HashPart.DIGEST.isComparable(mine, agreed)) {
+      confirmedSlot = Math.max(confirmedSlot, agreed.slot());
+    }
   }
 
   /** Nobody misses a digest that no release has. Results are absent only for a while. */

@@ -284,15 +284,34 @@ class DivergenceDetectorTest {
         .hasMessageContaining("no majority can be reached");
   }
 
+  private static StateHash withDigest(long slot, long version) {
+    StateHash commands = HashPart.COMMANDS.addTo(new StateHash(slot, 0, 0), 0, -1);
+    return HashPart.DIGEST.addTo(commands, version << 40, -1);
+  }
+
   @Test
-  void confirmsOnlyASlotAtWhichItsOwnStateIsTheMajoritys() {
-    states.onAgreed(SAME);
+  void confirmsOnlyASlotAtWhichItsOwnDigestIsTheMajoritys() {
+    states.onAgreed(withDigest(64, 1));
     states.confirmIfUnopposed(70, NODE_2::equals);
     states.confirmIfUnopposed(70, any -> false);
     assertThat(states.confirmedSlot()).isZero();
 
-    states.onHashed(SAME);
-    assertThat(states.confirmedSlot()).isEqualTo(SAME.slot());
+    states.onHashed(withDigest(64, 1));
+    assertThat(states.confirmedSlot()).isEqualTo(64);
+
+    states.onHashed(withDigest(128, 1));
+    states.onAgreed(withDigest(128, 2));
+    assertThat(states.confirmedSlot()).isEqualTo(64);
+  }
+
+  @Test
+  void isConfirmedByAFollowerThatLags() {
+    for (long slot = 64; slot <= 500 * 64; slot += 64) {
+      states.onHashed(withDigest(slot, 1));
+    }
+    states.onReported(NODE_2, withDigest(64, 1));
+
+    assertThat(states.confirmedSlot()).isEqualTo(64);
   }
 
   @Test
