@@ -211,7 +211,7 @@ public final class DivergenceDetector {
     }
     Set<NodeId> active = new TreeSet<>(membership.voters());
     active.removeIf(voter -> !voter.equals(self) && !isActive.test(voter));
-    if (membership.isMajorityOfStates(Set.of(self))
+    if (membership.isMajorityOfStates(new TreeSet<>(List.of(self)))
         || (membership.isAcceptQuorum(active) && !membership.isMajorityOfStates(active))) {
       confirmedSlot = chosenThrough;
     }
