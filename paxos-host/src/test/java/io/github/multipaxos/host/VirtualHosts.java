@@ -49,6 +49,11 @@ class VirtualHosts extends TestHosts implements HostClock {
             return super.isCut(hostOf(from), hostOf(to))
                 || unlinked.containsAll(List.of(hostOf(from), hostOf(to)));
           }
+
+          @Override
+          public long delayNanos(NodeId from, NodeId to) { // the driver's delays name hosts
+            return super.delayNanos(hostOf(from), hostOf(to));
+          }
         };
     this.driver = site.driver();
   }

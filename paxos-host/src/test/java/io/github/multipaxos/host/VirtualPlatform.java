@@ -53,7 +53,11 @@ final class VirtualPlatform implements Platform {
     RandomSource random = hosts.site.random();
     ProcessFiles files = new ProcessFiles(options.directoryOf(group));
     TimelineThreads writer =
-        new TimelineThreads(hosts.driver.timeline(), () -> random.tailed(SYNC_NANOS, SYNC_NANOS));
+        new TimelineThreads(
+            hosts.driver.timeline(),
+            () ->
+                random.tailed(SYNC_NANOS, SYNC_NANOS)
+                    + hosts.driver.delays().drawSyncNanos(options.id()));
     HostNetwork network = hosts.networkOf(group);
     node.log(SimulatedLog.in(files.proxy(), options.logOf(group), writer, random::nextLong))
         .transport(transportOf(network));

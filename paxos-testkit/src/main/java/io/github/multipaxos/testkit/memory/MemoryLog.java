@@ -42,10 +42,13 @@ public final class MemoryLog implements DurableLog {
     ENDED
   }
 
+  private static final int NO_SYNC = -1;
+
   private final MemoryDisk disk;
   private final boolean stepped;
   private final Object lock = new Object();
   private final Deque<PendingAppend> pending = new ArrayDeque<>();
+  private volatile int begunThroughRecord = NO_SYNC;
   private Lifecycle state = Lifecycle.NEW;
   private @Nullable IOException writeFailure;
   private @Nullable Throwable failure;
@@ -222,15 +225,41 @@ public final class MemoryLog implements DurableLog {
    * @return false if no append is pending, or if it waits for a disk whose syncs are stalled
    */
   public boolean syncNext() {
-    if (!stepped) {
-      throw new IllegalStateException(
-          "a threaded log syncs by itself; create the log with MemoryLog.stepped");
-    }
+    checkStepped();
     if (isIdle() || isStalledAtNext()) {
       return false;
     }
     advance();
     return true;
+  }
+
+  /**
+   * Reports that a sync of all records written so far begins, so that a test can let time pass
+   * before {@link #syncNext} ends it. Only for stepped logs.
+   *
+   * @return false if a sync has begun already, or if the oldest pending append needs none
+   */
+  public boolean beginSync() {
+    checkStepped();
+    try {
+      if (begunThroughRecord != NO_SYNC
+          || isIdle()
+          || disk.isDurable(this, nextAppend().throughRecord())) {
+        return false;
+      }
+    } catch (IOException e) {
+      return false; // syncNext reports it
+    }
+    begunThroughRecord = disk.writtenThrough();
+    syncs.syncBegins();
+    return true;
+  }
+
+  private void checkStepped() {
+    if (!stepped) {
+      throw new IllegalStateException(
+          "a threaded log syncs by itself; create the log with MemoryLog.stepped");
+    }
   }
 
   private boolean isStalledAtNext() {
@@ -323,8 +352,12 @@ public final class MemoryLog implements DurableLog {
     try {
       PendingAppend next = nextAppend();
       if (!disk.isDurable(this, next.throughRecord())) {
-        syncs.syncBegins();
-        disk.sync(this, stepped ? next.throughRecord() : disk.writtenThrough());
+        int begun = begunThroughRecord;
+        begunThroughRecord = NO_SYNC;
+        if (begun == NO_SYNC) {
+          syncs.syncBegins();
+        }
+        disk.sync(this, stepped ? Math.max(begun, next.throughRecord()) : disk.writtenThrough());
         syncs.syncEnds(0);
       }
       if (take(next)) {

@@ -97,8 +97,8 @@ public final class DrivenCluster<C, R> {
     return builder
         .self(id)
         .members(members(Math.max(id, founders)))
-        .log(driver.newLog(disk(id)))
-        .transport(around.apply(network().newTransport()));
+        .log(driver.newLog(id, disk(id)))
+        .transport(around.apply(driver.newTransport()));
   }
 
   private void launch(int id, PaxosNode.Builder<C, R> builder) {
@@ -150,6 +150,11 @@ public final class DrivenCluster<C, R> {
 
   public Driver driver() {
     return driver;
+  }
+
+  /** Returns the delays of links and syncs, which the caller may change at any time. */
+  public Delays delays() {
+    return driver.delays();
   }
 
   public MemoryNetwork network() {

@@ -45,6 +45,8 @@ public final class DrivenNode {
   private Predicate<Throwable> isThrown = any -> true;
   private boolean holdsStateMachine;
   private boolean isPaused;
+  private boolean isThrottled;
+  private int throttles; // counts the changes, so that the timers of an earlier throttle do nothing
   private boolean isWorking;
   private boolean appliesApart;
   private long spentNanos; // by the state machine in the current call
@@ -176,6 +178,31 @@ public final class DrivenNode {
     catchUp();
   }
 
+  /**
+   * Stops all work of the node for the first part of each period, from now on, as a CPU quota does.
+   * A part of zero ends that.
+   */
+  public void throttle(Duration stopped, Duration period) {
+    if (stopped.isNegative() || stopped.compareTo(period) >= 0) {
+      throw new IllegalArgumentException("cannot stop for " + stopped + " of each " + period);
+    }
+    throttles++;
+    if (stopped.isZero()) {
+      isThrottled = false;
+      catchUp();
+    } else {
+      alternate(throttles, true, stopped, period.minus(stopped));
+    }
+  }
+
+  private void alternate(int throttle, boolean stops, Duration time, Duration nextTime) {
+    if (throttle == throttles && isRunning()) {
+      isThrottled = stops;
+      catchUp();
+      driver.after(time, () -> alternate(throttle, !stops, nextTime, time));
+    }
+  }
+
   /** Stops or resumes the state machine, which neither applies nor restores meanwhile. */
   public void holdStateMachine(boolean isHeld) {
     holdsStateMachine = isHeld;
@@ -189,7 +216,7 @@ public final class DrivenNode {
   }
 
   private void take(Runnable task) {
-    if (node == null || isPaused || isWorking) {
+    if (node == null || isPaused || isThrottled || isWorking) {
       postponed.add(task);
       return;
     }

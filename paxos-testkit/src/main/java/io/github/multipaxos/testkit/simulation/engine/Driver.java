@@ -7,6 +7,7 @@ import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.Tenancy;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
@@ -28,7 +29,8 @@ import java.util.function.Consumer;
  * of this class, with {@code join} or {@code get} of a node's future, or by closing a node.
  *
  * <p>The nodes may use the driver's {@linkplain #newLog logs} and {@linkplain #network network},
- * which take no time, or any others that work on its {@link Timeline}.
+ * which take no time unless {@link #delays} are set, or any others that work on its {@link
+ * Timeline}.
  *
  * <p>A task may wait too; the node that it belongs to is blocked meanwhile. Other threads may only
  * use the nodes, {@link #execute} and {@link #after}.
@@ -46,7 +48,8 @@ public final class Driver implements Executor, TimeSource {
 
   private final Timeline timeline;
   private final MemoryNetwork network = MemoryNetwork.stepped();
-  private final List<MemoryLog> logs = new ArrayList<>();
+  private final Delays delays = new Delays();
+  private final List<BooleanSupplier> syncers = new ArrayList<>();
   private final List<DrivenNode> nodes = new ArrayList<>();
   private final TaskThreads taskThreads = new TaskThreads();
   private final Queue<Runnable> fromOtherThreads = new ConcurrentLinkedQueue<>();
@@ -75,8 +78,25 @@ public final class Driver implements Executor, TimeSource {
   /** Returns a log that this driver syncs, unless the disk's syncs are stalled. */
   public MemoryLog newLog(MemoryDisk disk) {
     MemoryLog log = MemoryLog.stepped(disk);
-    logs.add(log);
+    syncers.add(log::syncNext);
     return log;
+  }
+
+  /** Returns a log whose syncs take as long as the {@link #delays} of a node say. */
+  public MemoryLog newLog(int id, MemoryDisk disk) {
+    MemoryLog log = MemoryLog.stepped(disk);
+    syncers.add(new TimedLog(this, id, log)::syncNext);
+    return log;
+  }
+
+  /** Returns a transport on the {@link #network} that obeys the {@link #delays}. */
+  public Transport newTransport() {
+    return new DelayedTransport(this, network.newTransport());
+  }
+
+  /** Returns the delays of links and syncs, which the caller may change at any time. */
+  public Delays delays() {
+    return delays;
   }
 
   /** Makes a builder start its node on this driver, and returns the process of that node. */
@@ -104,6 +124,10 @@ public final class Driver implements Executor, TimeSource {
   void onStarted(DrivenNode process) {
     nodes.removeIf(it -> !it.isRunning());
     nodes.add(process);
+  }
+
+  boolean isRunning(NodeId id) {
+    return nodes.stream().anyMatch(it -> it.isRunning() && it.id().equals(id));
   }
 
   Executor taskThreads() {
@@ -230,8 +254,8 @@ public final class Driver implements Executor, TimeSource {
 
   private boolean syncLogs() {
     boolean hasSynced = false;
-    for (int i = 0; i < logs.size(); i++) {
-      while (logs.get(i).syncNext()) {
+    for (int i = 0; i < syncers.size(); i++) {
+      while (syncers.get(i).getAsBoolean()) {
         hasSynced = true;
       }
     }

@@ -125,7 +125,7 @@ public class Site implements Links {
 
   @Override
   public long delayNanos(NodeId from, NodeId to) {
-    return random.tailed(MILLIS / 20, meanDelayNanos);
+    return random.tailed(MILLIS / 20, meanDelayNanos) + driver.delays().drawLinkNanos(from, to);
   }
 
   @Override
