@@ -3,7 +3,8 @@
 (* What the nodes of this library do, as far as safety depends on it.      *)
 (* "Rule A2" is the rule of that number in docs/internals/protocol.md; words are     *)
 (* those of docs/internals/glossary.md. Time, elections, flow control and clients    *)
-(* are absent: whatever they may decide, some behaviour here does it.      *)
+(* are absent: whatever they may decide, some behaviour here does it. A    *)
+(* node may campaign at any time, so also on a false hint (E9, E12).       *)
 (*                                                                         *)
 (* How messages are modelled. A message may be lost, repeated, reordered   *)
 (* and late, so a message is a fact: once said it may be heard at any      *)
@@ -548,6 +549,7 @@ AskRead(n) ==
   /\ read' = [phase |-> "asked", floor |-> seen, ballot |-> role[n].ballot, index |-> PrefixAt(n)]
   /\ UNCHANGED <<onDisk, known, role, messages, crashes, seen, acks>>
 
+(* Rounds overlap, but a read counts only its own confirmations, so one read covers them all.   *)
 (* Rule R2. A node that has promised nothing higher confirms a round begun after the read came. *)
 Confirm(n, b) ==
   /\ Reads

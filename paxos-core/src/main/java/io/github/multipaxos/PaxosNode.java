@@ -387,6 +387,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private boolean isJoining;
     private boolean isExisting;
     private boolean mayFound = true;
+    private @Nullable Boolean suspectsSilence;
     private @Nullable Settings given;
     private @Nullable NodeId self;
     private @Nullable Members members;
@@ -504,9 +505,23 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
+     * Sets whether a follower starts an election when the leader has been silent for longer than is
+     * usual among these members, which is at least 300 ms. Otherwise only the election timeout
+     * replaces a frozen leader. The default is true, unless the election timeout is above its own
+     * default.
+     *
+     * @since 0.1.0
+     */
+    public Builder<C, R> suspectSilence(boolean isSuspected) {
+      this.suspectsSilence = isSuspected;
+      return this;
+    }
+
+    /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
-     * join-as}, {@code existing}, {@code bootstrap} and {@code skip-commands}, and {@linkplain
-     * PaxosConfig#with those of the configuration}. What they leave out stays as it is.
+     * join-as}, {@code existing}, {@code bootstrap}, {@code suspect-silence} and {@code
+     * skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What they leave
+     * out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -518,6 +533,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       isExisting = settings.get("existing", Values::bool).orElse(isExisting);
       mayFound = settings.get("bootstrap", Values::bool).orElse(mayFound);
       skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
+      settings.get("suspect-silence", Values::bool).ifPresent(this::suspectSilence);
       config = config.with(settings);
       Optional<Members> listed = settings.get("members", Members::parse);
       listed.ifPresent(this::members);
@@ -691,7 +707,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           time,
           Versions.NEWEST_LEVEL,
           isExisting || !(mayFound || isJoining),
-          new Attachments<>(wakeUps, feeds, diskState, skipped));
+          new Attachments<>(wakeUps, feeds, diskState, skipped),
+          suspectsSilence != null
+              ? suspectsSilence
+              : NodeSettings.suspectsSilenceByDefault(config));
     }
 
     /** Only warns: to make the calls would change what the commands in existing logs do. */

@@ -1,6 +1,7 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.protocol.election.Elections;
+import io.github.multipaxos.protocol.election.LeaderSilence;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.DivergenceDetector;
 import io.github.multipaxos.protocol.epoch.VersionReports;
@@ -38,13 +39,20 @@ record EpochRoles(
       Clock clock,
       CurrentEpoch epoch,
       VotingRight votingRight,
+      LeaderSilence silence,
       ForwardedCommands forwardedCommands) {
     VoterClocks clocks = new VoterClocks(config, outbox, clock);
     DivergenceDetector states = new DivergenceDetector(config, outbox);
     Proposer proposer = new Proposer(config, outbox, states, votingRight, clocks, epoch);
     Elections elections =
         new Elections(
-            config, outbox, clock, proposer, forwardedCommands, epoch.configuration().clusterId());
+            config,
+            outbox,
+            clock,
+            proposer,
+            forwardedCommands,
+            silence,
+            epoch.configuration().clusterId());
     VersionReports reports = new VersionReports(config, outbox, epoch.configuration().versions());
     return new EpochRoles(clocks, states, proposer, elections, reports);
   }

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.protocol.catchup.RetainedLog;
+import io.github.multipaxos.protocol.election.LeaderSilence;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.Founding;
 import io.github.multipaxos.protocol.epoch.HashPart;
@@ -54,6 +55,7 @@ public final class ProtocolCore {
   private final Founding founding;
   private final MessageRouter router;
   private final StepEnd stepEnd;
+  private final LeaderSilence silence;
   private EpochRoles roles;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
@@ -69,6 +71,7 @@ public final class ProtocolCore {
     this.learner = new Learner(config, outbox, recovered);
     acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost
     this.clients = new ClientRequests(config, outbox, epoch);
+    this.silence = new LeaderSilence(config.timing());
     this.roles = beginEpoch();
     this.retainedLog =
         new RetainedLog(
@@ -108,7 +111,8 @@ public final class ProtocolCore {
 
   private EpochRoles beginEpoch() {
     ProtocolConfig now = config.withMembership(epoch.membership());
-    return EpochRoles.begin(now, outbox, clock, epoch, votingRight, clients.forwardedCommands());
+    return EpochRoles.begin(
+        now, outbox, clock, epoch, votingRight, silence, clients.forwardedCommands());
   }
 
   /** Handles the events in order, and returns their combined effects. */

@@ -178,7 +178,7 @@ final class StepEnd {
   private void confirmReads() {
     Optional<Leadership> leadership = proposer().leadership();
     if (leadership.isPresent()) {
-      leadership.get().confirmReads(learner.chosenThrough(), clock.tick());
+      leadership.get().confirmReads(learner.chosenThrough(), clock.tick(), clock.monotonicMillis());
       deliverLocal.run();
     }
   }

@@ -312,8 +312,10 @@ class ProtocolElectionTest {
     }
     assertThat(node.said(PreVoteRequest.class)).isEmpty();
 
-    node.receive(3, new Prepare(ballot(5, 3), 1)); // a second copy, which changes nothing
-    node.ticks(ELECTION_TICKS);
+    node.receive(3, new Prepare(ballot(5, 3), 1)); // the candidate still waits for the promise
+    node.ticks(ELECTION_TICKS - 1);
+    assertThat(node.said(PreVoteRequest.class)).isEmpty();
+    node.ticks(ELECTION_TICKS + 1);
 
     assertThat(node.said(PreVoteRequest.class)).isNotEmpty();
   }

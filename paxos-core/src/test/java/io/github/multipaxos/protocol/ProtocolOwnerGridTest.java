@@ -185,6 +185,7 @@ class ProtocolOwnerGridTest {
 
     boolean isContent =
         situation == Situation.LEADING
+            || situation == Situation.PREPARING
             || situation == Situation.FOLLOWING && !ballot.node().equals(situation.leader().node());
     boolean granted = isHigher(situation, ballot) && !isContent;
     saysToOwner(node, ballot, new PreVoteResponse(ballot, 4, granted, situation.promised()));

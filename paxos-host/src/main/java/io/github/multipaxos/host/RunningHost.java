@@ -8,6 +8,7 @@ import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -96,6 +97,7 @@ final class RunningHost implements Tenant.Landlord {
     }
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
+    options.of(group).get("suspect-silence", Values::bool).ifPresent(node::suspectSilence);
     platform.place(
         group, node, new Tenant(group, node, onStarted, this, options, directory, platform, clock));
   }

@@ -19,6 +19,7 @@ import io.github.multipaxos.protocol.step.UpgradeTerms;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param level the newest feature level of the library that the node supports
  * @param isExisting whether the node refuses to start with an empty log
  * @param attachments the deadlines and feeds of the state machine
+ * @param suspectsSilence whether an unusual silence of the leader starts an election (rule E12)
  */
 public record NodeSettings<C, R>(
     ClusterId cluster,
@@ -61,7 +63,11 @@ public record NodeSettings<C, R>(
     TimeSource time,
     int level,
     boolean isExisting,
-    Attachments<C> attachments) {
+    Attachments<C> attachments,
+    boolean suspectsSilence) {
+
+  /** A JVM may pause for nearly this long at any time, however short the heartbeat is. */
+  private static final Duration SHORTEST_SUSPICION = Duration.ofMillis(300);
 
   /**
    * The maximum snapshot transfer rate, in bytes per tick. The cap only prevents {@code long}
@@ -106,7 +112,8 @@ public record NodeSettings<C, R>(
         time,
         Versions.NEWEST_LEVEL,
         false,
-        Attachments.none());
+        Attachments.none(),
+        suspectsSilenceByDefault(config));
   }
 
   /** Returns these settings on a test's clock. A wall clock that the application has set stays. */
@@ -138,7 +145,8 @@ public record NodeSettings<C, R>(
         both,
         level,
         isExisting,
-        attachments);
+        attachments,
+        suspectsSilence);
   }
 
   /** Returns the newest feature level and command version that this node supports. */
@@ -258,6 +266,11 @@ public record NodeSettings<C, R>(
             ticks.within(transport.redialTime())));
   }
 
+  /** Whoever has raised the election timeout has asked for patience. */
+  public static boolean suspectsSilenceByDefault(PaxosConfig config) {
+    return config.electionTimeout().compareTo(PaxosConfig.defaults().electionTimeout()) <= 0;
+  }
+
   private ProtocolTiming timing(Ticks ticks) {
     int heartbeatTicks = ticks.of(config.heartbeat());
     return new ProtocolTiming(
@@ -265,7 +278,8 @@ public record NodeSettings<C, R>(
         Math.max(ticks.of(config.electionTimeout()), heartbeatTicks + 1),
         ticks.of(config.retransmit()),
         LeaseTerms.of(
-            config.leaseDuration().toMillis(), config.clockDrift(), config.tick().toNanos()));
+            config.leaseDuration().toMillis(), config.clockDrift(), config.tick().toNanos()),
+        suspectsSilence ? Math.max(3 * heartbeatTicks, ticks.of(SHORTEST_SUSPICION)) : 0);
   }
 
   private long upgradeTicks(Ticks ticks) {

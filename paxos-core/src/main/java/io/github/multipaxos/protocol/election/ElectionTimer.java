@@ -21,7 +21,6 @@ final class ElectionTimer {
   private Ballot gone = Ballot.NONE; // the former leader, while a hint says that it has ended
   private Ballot promised = Ballot.NONE;
   private long promisedTick;
-  private long promisedFrom;
   private long barrierSlot;
   private long lastContactTick;
   private long campaignTick;
@@ -83,19 +82,15 @@ final class ElectionTimer {
   }
 
   /**
-   * Records that this node has promised another node's ballot. If the ballot is new or the
-   * candidate is making progress, resets the election timeout so that the candidate has time to
-   * win.
+   * Records that this node has promised another node's ballot. If the ballot is new or its
+   * candidate is still asking, resets the election timeout so that the candidate has time to win.
    *
-   * @param firstSlot the first slot for which the candidate requested votes. A higher slot than in
-   *     the previous prepare shows progress: the candidate is requesting the next part of a large
-   *     promise
+   * @param isAsked whether the prepare was for that ballot. A candidate repeats it while the disk
+   *     of this node is slow, and for each page of a large promise
    */
-  void onPromised(Ballot ballot, long firstSlot, long tick) {
-    boolean isNextPage = promised.equals(ballot) && firstSlot > promisedFrom;
-    if (promised.isBelow(ballot) || isNextPage) {
+  void onPromised(Ballot ballot, boolean isAsked, long tick) {
+    if (promised.isBelow(ballot) || isAsked) {
       promised = ballot;
-      promisedFrom = firstSlot;
       promisedTick = tick;
       reset(tick);
     }
@@ -157,9 +152,11 @@ final class ElectionTimer {
    * Returns whether this node must refuse the pre-vote of a candidate (rule E2). This node refuses
    * the pre-vote if, within the last election timeout, it has received a message from a leader or
    * has promised a ballot. Messages from {@code candidate} itself and promises to it do not count.
+   *
+   * @param isSuspected whether the leader is unusually silent (rule E12)
    */
-  boolean rejectsPreVote(long tick, NodeId candidate) {
-    return isRecent(leader, lastContactTick, candidate, tick)
+  boolean rejectsPreVote(long tick, NodeId candidate, boolean isSuspected) {
+    return (!isSuspected && isRecent(leader, lastContactTick, candidate, tick))
         || (!isGone(promised.node()) && isRecent(promised, promisedTick, candidate, tick));
   }
 

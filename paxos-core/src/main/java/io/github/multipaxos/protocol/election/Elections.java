@@ -41,6 +41,7 @@ public final class Elections {
   private final ForwardedCommands forwardedCommands;
   private final ElectionTimer timer;
   private final EarlyElection early;
+  private final LeaderSilence silence;
   private final LeaseGuard guard;
   private final LeaderPlacement placement;
   private final PreferredLeader preference;
@@ -51,7 +52,9 @@ public final class Elections {
       Clock clock,
       Proposer proposer,
       ForwardedCommands forwardedCommands,
+      LeaderSilence silence,
       long clusterId) {
+    this.silence = silence;
     this.config = config;
     this.outbox = outbox;
     this.clock = clock;
@@ -91,6 +94,7 @@ public final class Elections {
       stepDown("follows " + ballot);
     }
     early.cancel();
+    silence.onLeader(isSelf ? NodeId.NOBODY : ballot.node(), clock.tick());
     if (timer.onLeader(ballot, clock.tick()) && !isSelf) {
       outbox.notice(new Notice.Follows(ballot));
     }
@@ -106,6 +110,7 @@ public final class Elections {
    * leader (rule E9). The guard stays, because the hint may be false.
    */
   public void onPeerGone(NodeId peer) {
+    silence.onGone(peer);
     Ballot followed = timer.leader();
     if (!followed.equals(Ballot.NONE)
         && followed.node().equals(peer)
@@ -116,8 +121,11 @@ public final class Elections {
     }
   }
 
-  /** Revokes the hint that the sender of a message has ended (rule E9). */
+  /** Revokes the hint that the sender of a message has ended or frozen (rules E9 and E12). */
   public void onMessage(NodeId from, Ballot promised) {
+    if (silence.onMessage(from, clock.tick())) {
+      cancelEarly();
+    }
     if (timer.isGone(from)) {
       cancelEarly();
       if (timer.revokeHint(promised, clock.tick())) {
@@ -222,8 +230,8 @@ public final class Elections {
 
   /**
    * Called after this node has answered a prepare. Abandons lower ballots, and resets the election
-   * timeout so that the candidate has time to win (rules P10 and E2). If the promise spans several
-   * messages, the request for each one resets the timeout again.
+   * timeout so that the candidate has time to win (rules P10 and E2). The candidate asks until it
+   * has the whole promise or gives up, and each request resets the timeout again.
    */
   public void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
@@ -232,8 +240,7 @@ public final class Elections {
       cancelEarly();
     }
     if (!promised.node().equals(config.self())) {
-      long firstSlot = prepare.ballot().equals(promised) ? prepare.firstSlot() : 0;
-      timer.onPromised(promised, firstSlot, clock.tick());
+      timer.onPromised(promised, prepare.ballot().equals(promised), clock.tick());
     }
   }
 
@@ -285,8 +292,8 @@ public final class Elections {
   public void onPreVoteRequest(NodeId from, Message.PreVoteRequest request, Ballot promised) {
     boolean granted =
         request.ballot().isAbove(promised)
-            && !timer.rejectsPreVote(clock.tick(), from)
-            && !proposer.isReceivingPromises(clock.tick())
+            && !timer.rejectsPreVote(clock.tick(), from, silence.suspects(leader().node()))
+            && !proposer.isAwaitingPromises(clock.tick())
             && !guard.refuses(from, Ballot.NONE, clock.tick());
     if (granted && (!proposer.isAskingEarly() || early.precedesSelf(from))) {
       cancelEarly();
@@ -358,6 +365,7 @@ public final class Elections {
     long heldUp = passed - Math.max(1, config.timing().electionTicks() / STEPS_PER_TIMEOUT);
     if (heldUp > 0) {
       timer.onHeldUp(heldUp);
+      silence.onHeldUp(heldUp);
       proposer.onHeldUp(heldUp);
     }
   }
@@ -405,6 +413,9 @@ public final class Elections {
       outbox.notice(new Notice.LosesLeader(timer.leader()));
       timer.clearLeader();
     }
+    if (!leader().equals(Ballot.NONE) && silence.beginsToSuspect(leader().node(), tick)) {
+      early.plan(PreVoteCause.LEADER_SILENT, leader().node(), tick);
+    }
     boolean isIdle = proposer.state() instanceof Follower;
     // Candidates whose guards end together still take turns: each would refuse the other (rule R5).
     boolean isFree = !guard.refusesSelf(tick - early.delayTicks());
@@ -447,6 +458,7 @@ public final class Elections {
     Leadership leadership = proposer.leadership().orElseThrow();
     forwardedCommands.begin(leadership.ballot());
     timer.onLeader(leadership.ballot(), clock.tick());
+    silence.onLeader(NodeId.NOBODY, clock.tick());
     timer.onBarrier(leadership.barrierSlot());
     leadership.transfer().onLinks(placement.onElected(clock.tick()));
     preference.onElected();

@@ -286,12 +286,12 @@ public final class Leadership implements ProposerState {
    * Responds to the read index requests for which a quorum has confirmed leadership, and starts a
    * heartbeat round for the remaining ones.
    */
-  public void confirmReads(long chosenThrough, long tick) {
+  public void confirmReads(long chosenThrough, long tick, long nowMillis) {
     if (chosenThrough >= barrierSlot) {
       rounds.onBarrierChosen(chosenThrough);
     }
     rounds.answerConfirmed(peers);
-    if (rounds.needsRound()) {
+    if (rounds.needsRound(nowMillis)) {
       heartbeat(chosenThrough, tick);
       rounds.answerConfirmed(peers); // a leader that is a quorum by itself does not wait
     }

@@ -63,9 +63,12 @@ final class PreVote implements ProposerState {
   }
 
   boolean isSupported() {
-    return cause == PreVoteCause.RESTART
-        ? supporters.containsAll(membership.voters())
-        : membership.isPrepareQuorum(supporters);
+    if (cause == PreVoteCause.RESTART) {
+      return supporters.containsAll(membership.voters());
+    }
+    // A hint may concern only one link, so a voter that is a quorum alone needs a second opinion.
+    boolean isConfirmed = cause == PreVoteCause.TIMEOUT || supporters.size() > 1;
+    return isConfirmed && membership.isPrepareQuorum(supporters);
   }
 
   /** Returns whether it is time to send the request again, and if so, restarts that time. */

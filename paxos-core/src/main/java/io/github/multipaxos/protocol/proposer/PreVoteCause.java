@@ -8,6 +8,9 @@ public enum PreVoteCause {
   /** The leader's process seems to have ended (rule E9). */
   LEADER_GONE,
 
+  /** The leader is unusually silent (rule E12). This node still follows it. */
+  LEADER_SILENT,
+
   /** This node has restarted, and needs the grant of every voter (rule E10). */
   RESTART
 }

@@ -25,7 +25,9 @@ public final class Preparation implements ProposerState {
 
   private final Membership membership;
   private final Prepare prepare;
+  private final NodeId self;
   private final int electionTicks;
+  private final long patienceTicks;
   private final SortedMap<NodeId, PromisePages> pages = new TreeMap<>();
   private final PromiseQuorum promisers;
   private final TreeMap<Long, Vote> highestVotes = new TreeMap<>();
@@ -37,12 +39,14 @@ public final class Preparation implements ProposerState {
   private long chosenThrough;
   private NodeId mostUpToDate;
 
-  Preparation(ProtocolConfig config, Prepare prepare, long tick) {
+  Preparation(ProtocolConfig config, Prepare prepare, int doublings, long tick) {
     this.membership = config.membership();
     this.promisers = new PromiseQuorum(membership);
     this.prepare = prepare;
     this.electionTicks = config.timing().electionTicks();
-    this.endTick = tick + 2L * electionTicks;
+    this.self = config.self();
+    this.patienceTicks = (2L * electionTicks) << doublings;
+    this.endTick = tick + patienceTicks;
     this.sentTick = tick;
     this.mostUpToDate = config.self();
   }
@@ -86,6 +90,9 @@ public final class Preparation implements ProposerState {
       chosenThrough = promise.chosenThrough();
       mostUpToDate = from;
     }
+    if (isNew && from.equals(self)) { // only now is the prepare sent to the others
+      endTick = tick + patienceTicks;
+    }
     if (promised.isComplete(chosenThrough)) {
       promisers.add(from, promised);
       promised.votes().forEach(this::keepHigher);
@@ -94,7 +101,7 @@ public final class Preparation implements ProposerState {
     }
     if (isNew) {
       pageTick = tick;
-      endTick = tick + 2L * electionTicks;
+      endTick = tick + patienceTicks;
     }
     return isNew;
   }
@@ -120,7 +127,11 @@ public final class Preparation implements ProposerState {
    * @param prefix the candidate's own commit index, which may have advanced since phase 1 began
    */
   boolean isPromised(long prefix) {
-    return membership.isPrepareQuorum(promisers.all()) && firstUnknown(prefix) == 0;
+    return hasQuorum() && firstUnknown(prefix) == 0;
+  }
+
+  boolean hasQuorum() {
+    return membership.isPrepareQuorum(promisers.all());
   }
 
   private long firstUnknown(long prefix) {
@@ -133,7 +144,7 @@ public final class Preparation implements ProposerState {
    * notice is returned at most once per election.
    */
   Optional<Notice> faultToReport(long prefix) {
-    if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
+    if (isFaultReported || !hasQuorum()) {
       return Optional.empty();
     }
     long slot = firstUnknown(prefix);

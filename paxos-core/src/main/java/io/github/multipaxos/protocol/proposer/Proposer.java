@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Proposer {
 
+  /** The time for phase 1 doubles at most so often (rule P2). */
+  private static final int MAX_DOUBLINGS = 4;
+
   private final ProtocolConfig config;
   private final Outbox outbox;
   private final DivergenceDetector states;
@@ -39,6 +42,11 @@ public final class Proposer {
   private ProposerState state = Follower.INSTANCE;
   private Ballot highestSeen = Ballot.NONE;
   private long attempts;
+
+  /** The ballot of the last phase 1 that has timed out, until a late promise for it arrives. */
+  private Ballot unanswered = Ballot.NONE;
+
+  private int doublings;
 
   public Proposer(
       ProtocolConfig config,
@@ -63,9 +71,12 @@ public final class Proposer {
     if (state instanceof Leadership) {
       return Role.LEADER;
     }
-    // Most restarts are those of one follower, which is about to hear its leader.
-    boolean isStarting = state instanceof PreVote it && it.cause() == PreVoteCause.RESTART;
-    return state instanceof Follower || isStarting ? Role.FOLLOWER : Role.CANDIDATE;
+    // Most restarts are those of one follower, which is about to hear its leader, and most
+    // silences concern only one link.
+    boolean isAsking =
+        state instanceof PreVote it
+            && (it.cause() == PreVoteCause.RESTART || it.cause() == PreVoteCause.LEADER_SILENT);
+    return state instanceof Follower || isAsking ? Role.FOLLOWER : Role.CANDIDATE;
   }
 
   /** Returns whether this node runs a pre-vote before its election timeout (rules E9 and E10). */
@@ -131,7 +142,7 @@ public final class Proposer {
     }
     Ballot ballot = nextBallot(promised);
     Prepare prepare = new Prepare(ballot, chosenThrough + 1, released);
-    Preparation preparation = new Preparation(config, prepare, tick);
+    Preparation preparation = new Preparation(config, prepare, doublings, tick);
     state = preparation;
     outbox.notice(new Notice.Campaigns(ballot));
     outbox.deliverToSelf(preparation.prepare());
@@ -173,6 +184,9 @@ public final class Proposer {
       if (preparation.onPromise(from, promise, tick)) {
         sendPrepare(preparation, from);
       }
+    } else if (promise.ballot().equals(unanswered)) { // the attempt was too short for these disks
+      unanswered = Ballot.NONE;
+      doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
     }
   }
 
@@ -185,11 +199,12 @@ public final class Proposer {
   }
 
   /**
-   * Returns whether this node is a candidate that is still receiving a promise split over several
-   * messages (rule E2).
+   * Returns whether this node is a candidate that still waits for a quorum of promises, or for the
+   * pages of one (rule E2).
    */
-  public boolean isReceivingPromises(long tick) {
-    return state instanceof Preparation preparation && preparation.isReceivingPages(tick);
+  public boolean isAwaitingPromises(long tick) {
+    return state instanceof Preparation preparation
+        && (!preparation.hasQuorum() || preparation.isReceivingPages(tick));
   }
 
   /**
@@ -222,6 +237,7 @@ public final class Proposer {
         new Leadership(
             config, outbox, states, preparation.ballot(), chosenThrough + 1, epoch, tick);
     state = leadership;
+    doublings = 0;
     clocks.lead();
     leadership.recover(preparation.votesToRecover(), tick);
     return true;
@@ -268,6 +284,9 @@ public final class Proposer {
    * P10).
    */
   public void stepDown(Cause cause, String reason) {
+    if (cause == Cause.UNANSWERED) {
+      unanswered = ballot().orElse(unanswered);
+    }
     int openSlots = leadership().map(Leadership::openSlots).orElse(0);
     ballot().ifPresent(mine -> outbox.notice(new Notice.StepsDown(mine, openSlots, cause, reason)));
     state = Follower.INSTANCE;

@@ -4,23 +4,29 @@ import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Outbox;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 
 /**
  * Implements the leader's side of the read index protocol. The read index is the leader's commit
  * index when the request arrives. The leader then sends a heartbeat, and responds once a quorum has
  * acknowledged it. The acknowledgements prove that no newer leader had committed further entries
- * when the request arrived (rule R2). All waiting requests share one heartbeat round.
+ * when the request arrived (rule R2). All waiting requests share one heartbeat round, and several
+ * rounds can be in flight.
  */
 final class ReadRounds {
 
   private final Outbox outbox;
   private final List<DeferredRequest> deferred = new ArrayList<>();
   private List<PendingResponse> waiting = new ArrayList<>();
-  private List<PendingResponse> inFlight = new ArrayList<>();
-  private long inFlightRound;
+  private final Queue<Round> inFlight = new ArrayDeque<>();
   private long round;
+  private long askedMillis;
+
+  /** The responses that the confirmation of a round releases. */
+  private record Round(long number, List<PendingResponse> responses) {}
 
   private record DeferredRequest(NodeId from, ReadIndexRequest request) {
     PendingResponse at(long slot) {
@@ -68,40 +74,35 @@ final class ReadRounds {
   }
 
   /**
-   * Returns whether to send a heartbeat at once: reads are waiting, and no earlier reads still
-   * await the acknowledgements of their heartbeat.
+   * Returns whether to send a heartbeat at once, because reads are waiting. While earlier reads
+   * await their acknowledgements, that happens at most once in a millisecond. The reads of a short
+   * line thus share their rounds, and those of a long line do not wait for each other.
    */
-  boolean needsRound() {
-    return inFlight.isEmpty() && !waiting.isEmpty();
+  boolean needsRound(long nowMillis) {
+    boolean isNeeded = !waiting.isEmpty() && (inFlight.isEmpty() || nowMillis != askedMillis);
+    askedMillis = isNeeded ? nowMillis : askedMillis;
+    return isNeeded;
   }
 
   /**
    * Begins a heartbeat round and returns its number. The new round confirms leadership for the
-   * waiting read index requests. If an earlier batch of requests is still in flight, the waiting
-   * requests stay queued for a later round instead.
+   * waiting read index requests.
    */
   long beginRound() {
     round++;
-    if (inFlight.isEmpty()) {
-      inFlight = waiting;
+    if (!waiting.isEmpty()) {
+      inFlight.add(new Round(round, waiting));
       waiting = new ArrayList<>();
-      inFlightRound = round;
     }
     return round;
   }
 
-  /**
-   * Sends the pending read index responses if a quorum has acknowledged their heartbeat round.
-   * Returns whether any were sent.
-   */
-  boolean answerConfirmed(PeerProgress peers) {
-    if (inFlight.isEmpty() || !peers.isConfirmed(inFlightRound)) {
-      return false;
+  /** Sends the read index responses whose heartbeat round a quorum has acknowledged. */
+  void answerConfirmed(PeerProgress peers) {
+    while (!inFlight.isEmpty() && peers.isConfirmed(inFlight.element().number)) {
+      for (PendingResponse pending : inFlight.remove().responses) {
+        outbox.send(pending.from, pending.response);
+      }
     }
-    for (PendingResponse pending : inFlight) {
-      outbox.send(pending.from, pending.response);
-    }
-    inFlight = new ArrayList<>();
-    return true;
   }
 }

@@ -8,9 +8,21 @@ package io.github.multipaxos.protocol.step;
  *     leader before it campaigns; also how long a leader continues without hearing from a quorum
  * @param retransmitTicks the timeout after which an unanswered message is retransmitted
  * @param lease the duration of leases, or {@link LeaseTerms#OFF}
+ * @param suspicionTicks the shortest silence of a leader that can be a hint that it has frozen; 0
+ *     if silence is no hint (rule E12)
  */
 public record ProtocolTiming(
-    int heartbeatTicks, int electionTicks, int retransmitTicks, LeaseTerms lease) {
+    int heartbeatTicks,
+    int electionTicks,
+    int retransmitTicks,
+    LeaseTerms lease,
+    int suspicionTicks) {
+
+  /** Creates a timing in which only the election timeout ends the wait for a silent leader. */
+  public ProtocolTiming(
+      int heartbeatTicks, int electionTicks, int retransmitTicks, LeaseTerms lease) {
+    this(heartbeatTicks, electionTicks, retransmitTicks, lease, 0);
+  }
 
   /**
    * Checks that every interval is at least one tick, and that the election timeout exceeds the

@@ -77,7 +77,8 @@ class BadCommandsTest
             plain.time(),
             plain.level(),
             false,
-            new Attachments<>(List.of(), List.of(), null, CommandName.parseAll(setting)));
+            new Attachments<>(List.of(), List.of(), null, CommandName.parseAll(setting)),
+            false);
     applied.clear();
     return new ReplicatedState<>(
         settings,

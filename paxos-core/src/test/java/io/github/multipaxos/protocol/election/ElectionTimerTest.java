@@ -139,26 +139,26 @@ class ElectionTimerTest {
   /** Rule E2. */
   @Test
   void refusesOtherCandidatesForAnElectionTimeoutAfterALeader() {
-    assertThat(watch.rejectsPreVote(0, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(0, NODE_3, false)).isFalse();
     watch.onLeader(LEADER, 5);
 
-    assertThat(watch.rejectsPreVote(5, NODE_3)).isTrue();
-    assertThat(watch.rejectsPreVote(4 + ELECTION_TICKS, NODE_3)).isTrue();
-    assertThat(watch.rejectsPreVote(5 + ELECTION_TICKS, NODE_3)).isFalse();
-    assertThat(watch.rejectsPreVote(5, NODE_2)).isFalse();
+    assertThat(watch.rejectsPreVote(5, NODE_3, false)).isTrue();
+    assertThat(watch.rejectsPreVote(4 + ELECTION_TICKS, NODE_3, false)).isTrue();
+    assertThat(watch.rejectsPreVote(5 + ELECTION_TICKS, NODE_3, false)).isFalse();
+    assertThat(watch.rejectsPreVote(5, NODE_2, false)).isFalse();
     watch.loseLeader(6);
-    assertThat(watch.rejectsPreVote(6, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(6, NODE_3, false)).isFalse();
   }
 
-  /** Rule E2. A candidate that collects a long promise is not disturbed while it makes progress. */
+  /** Rule E2. A candidate that waits for pages or a slow disk is not disturbed while it asks. */
   @Test
-  void refusesOtherCandidatesWhilePagesAreRequested() {
-    watch.onPromised(LEADER, 1, 0);
-    watch.onPromised(LEADER, 50, ELECTION_TICKS - 1);
-    watch.onPromised(LEADER, 50, ELECTION_TICKS + 5); // a repeated request, without progress
+  void refusesOtherCandidatesWhileThePromiseIsRequested() {
+    watch.onPromised(LEADER, true, 0);
+    watch.onPromised(LEADER, true, ELECTION_TICKS - 1);
+    watch.onPromised(LEADER, false, ELECTION_TICKS + 5); // the prepare of a lower ballot
 
-    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 2, NODE_3)).isTrue();
-    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 1, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 2, NODE_3, false)).isTrue();
+    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 1, NODE_3, false)).isFalse();
   }
 
   @Test

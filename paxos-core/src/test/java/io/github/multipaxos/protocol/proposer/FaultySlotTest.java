@@ -101,7 +101,7 @@ class FaultySlotTest {
 
   @Test
   void aPromiseWithoutTheLostVoteDoesNotCountForItsSlot() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, 0, Map.of()), 0);
 
     preparation.onPromise(NODE_2, promise(0, 3, Map.of(1L, vote(ballot(1, 3), RED))), 0);
@@ -117,7 +117,7 @@ class FaultySlotTest {
 
   @Test
   void aPromiseCountsForTheSlotsWhoseVotesItContains() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     Vote vote = vote(ballot(1, 3), RED);
     preparation.onPromise(NODE_1, promise(0, 2, Map.of(1L, vote, 2L, vote)), 0);
 
@@ -129,7 +129,7 @@ class FaultySlotTest {
   /** Different nodes have lost different slots, and a quorum still has the votes of each slot. */
   @Test
   void eachSlotNeedsAQuorumOfItsOwn() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     Vote vote = vote(ballot(1, 3), RED);
     preparation.onPromise(NODE_1, promise(0, 2, Map.of(1L, vote)), 0);
     preparation.onPromise(NODE_2, promise(0, 2, Map.of(2L, vote)), 0);
@@ -143,7 +143,7 @@ class FaultySlotTest {
   /** Chosen slots are fetched (rule P5), whichever nodes have lost votes there. */
   @Test
   void slotsBelowThePrefixOfAnAcceptorNeedNoVotes() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, 5, Map.of()), 0);
     assertThat(preparation.isPromised(0)).isFalse();
 
@@ -156,7 +156,7 @@ class FaultySlotTest {
   /** The candidate also needs no votes for slots that it has learnt meanwhile. */
   @Test
   void slotsBelowThePrefixOfTheCandidateNeedNoVotes() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, 5, Map.of()), 0);
     preparation.onPromise(NODE_2, promise(0, 0, Map.of()), 0);
 
@@ -180,7 +180,7 @@ class FaultySlotTest {
   @Test
   void theQuorumOfASlotIsAPrepareQuorum() {
     Preparation preparation =
-        new Preparation(config(1, members(5, 4, 2)), new Prepare(BALLOT, 1), 0);
+        new Preparation(config(1, members(5, 4, 2)), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, 1, Map.of()), 0);
     for (int node = 2; node <= 4; node++) {
       preparation.onPromise(NodeId.of(node), promise(0, 0, Map.of()), 0);
@@ -195,7 +195,7 @@ class FaultySlotTest {
   /** All slots after the last reported vote are checked at once, however many there are. */
   @Test
   void manyFaultySlotsAreCheckedQuickly() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, Long.MAX_VALUE - 1, Map.of()), 0);
     preparation.onPromise(NODE_2, promise(0, 0, Map.of()), 0);
     assertThat(preparation.isPromised(0)).isFalse();
@@ -208,7 +208,7 @@ class FaultySlotTest {
   /** A page from before the loss and one from after it do not make a complete promise. */
   @Test
   void pagesFromBeforeAndAfterALossDoNotHideIt() {
-    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
     preparation.onPromise(NODE_1, promise(0, 0, Map.of()), 0);
     preparation.onPromise(NODE_2, new Promise(BALLOT, 1, 1, 0, 1, 0, new TreeMap<>(), 0), 0);
 
@@ -239,7 +239,7 @@ class FaultySlotTest {
   }
 
   private static void check(State state, int acceptors, int losers, int promisers) {
-    Preparation preparation = new Preparation(config(1, acceptors), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, acceptors), new Prepare(BALLOT, 1), 0, 0);
     for (int acceptor = 0; acceptor < acceptors; acceptor++) {
       if ((promisers >> acceptor & 1) == 1) {
         List<LogRecord> log = log(state, acceptor, (losers >> acceptor & 1) == 1);

@@ -33,7 +33,8 @@ class PreparationTest {
 
   private static final Ballot BALLOT = ballot(4, 1);
 
-  private final Preparation preparation = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+  private final Preparation preparation =
+      new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
 
   private static Promise promise(Ballot ballot) {
     return Solo.promise(ballot, 0, new TreeMap<>());
@@ -50,7 +51,7 @@ class PreparationTest {
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,2", "4,3", "5,3", "6,4", "7,4", "8,5", "9,5"})
   void isPromisedByAMajorityAndNotByLess(int size, int quorum) {
-    Preparation preparation = new Preparation(config(1, size), new Prepare(BALLOT, 1), 0);
+    Preparation preparation = new Preparation(config(1, size), new Prepare(BALLOT, 1), 0, 0);
     for (int i = 1; i < quorum; i++) {
       preparation.onPromise(NodeId.of(i), promise(BALLOT), 0);
       preparation.onPromise(NodeId.of(i), promise(BALLOT), 0);
@@ -65,7 +66,7 @@ class PreparationTest {
   @Test
   void needsAPrepareQuorumIfTheQuorumsDiffer() {
     Preparation preparation =
-        new Preparation(config(1, members(5, 4, 2)), new Prepare(BALLOT, 1), 0);
+        new Preparation(config(1, members(5, 4, 2)), new Prepare(BALLOT, 1), 0, 0);
     for (NodeId node : List.of(NODE_1, NODE_2, NODE_3)) {
       preparation.onPromise(node, promise(BALLOT), 0);
     }
@@ -98,7 +99,7 @@ class PreparationTest {
     Map<Long, Vote> low = Map.of(1L, vote(ballot(1, 3), RED), 2L, vote(ballot(3, 2), RED));
     Map<Long, Vote> high =
         Map.of(1L, vote(ballot(2, 1), BLUE), 2L, vote(ballot(2, 3), BLUE), 3L, vote(BALLOT, BLUE));
-    Preparation other = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0);
+    Preparation other = new Preparation(config(1, 3), new Prepare(BALLOT, 1), 0, 0);
 
     preparation.onPromise(NODE_2, promise(0, low), 0);
     preparation.onPromise(NODE_3, promise(0, high), 0);

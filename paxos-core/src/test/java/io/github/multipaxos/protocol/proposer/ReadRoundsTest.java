@@ -40,7 +40,7 @@ class ReadRoundsTest {
   @Test
   void returnsThePrefixAtTheRequestWhenALaterRoundIsConfirmed() {
     ask(NODE_2, 1, 5);
-    assertThat(rounds.needsRound()).isTrue();
+    assertThat(rounds.needsRound(0)).isTrue();
     long round = rounds.beginRound();
     assertThat(answers()).isEmpty();
 
@@ -48,7 +48,7 @@ class ReadRoundsTest {
 
     assertThat(answers()).containsExactly(answer(NODE_2, 1, 5));
     assertThat(answers()).isEmpty();
-    assertThat(rounds.needsRound()).isFalse();
+    assertThat(rounds.needsRound(0)).isFalse();
   }
 
   @Test
@@ -69,23 +69,19 @@ class ReadRoundsTest {
     ask(NODE_2, 1, 5);
     long first = rounds.beginRound();
     ask(NODE_3, 2, 6);
-    assertThat(rounds.needsRound()).isFalse();
+    assertThat(rounds.needsRound(0)).isFalse();
 
     peers.onConfirmed(NODE_2, first, 5, 5);
     assertThat(answers()).containsExactly(answer(NODE_2, 1, 5));
     assertThat(answers()).isEmpty();
 
-    assertThat(rounds.needsRound()).isTrue();
+    assertThat(rounds.needsRound(0)).isTrue();
     long second = rounds.beginRound();
     assertThat(answers()).isEmpty();
     peers.onConfirmed(NODE_2, second, 5, 5);
     assertThat(answers()).containsExactly(answer(NODE_3, 2, 6));
   }
 
-  /**
-   * A heartbeat may be sent meanwhile; its round covers the waiting reads only if none is in
-   * progress.
-   */
   @Test
   void doesNotConfirmAReadByARoundThatBeganBefore() {
     ask(NODE_2, 1, 5);
@@ -99,10 +95,7 @@ class ReadRoundsTest {
     assertThat(answers()).isEmpty();
   }
 
-  /**
-   * A heartbeat is due while a round is in progress: waiting reads do not join the heartbeat's
-   * round.
-   */
+  /** A heartbeat is due while a round is in progress: waiting reads join the later of the two. */
   @Test
   void addsNoReadToARoundThatBeganBefore() {
     ask(NODE_2, 1, 5);
@@ -114,9 +107,19 @@ class ReadRoundsTest {
     assertThat(answers()).containsExactly(answer(NODE_2, 1, 5));
     assertThat(answers()).isEmpty();
 
-    assertThat(rounds.beginRound()).isGreaterThan(heartbeat);
     peers.onConfirmed(NODE_2, heartbeat, 5, 5);
-    assertThat(answers()).isEmpty(); // the read waits for the next round only
+    assertThat(answers()).containsExactly(answer(NODE_3, 2, 6));
+  }
+
+  @Test
+  void beginsAnotherRoundInTheNextMillisecond() {
+    ask(NODE_2, 1, 5);
+    assertThat(rounds.needsRound(7)).isTrue();
+    rounds.beginRound();
+    ask(NODE_3, 2, 6);
+
+    assertThat(rounds.needsRound(7)).isFalse();
+    assertThat(rounds.needsRound(8)).isTrue();
   }
 
   @Test
@@ -136,13 +139,13 @@ class ReadRoundsTest {
   void holdsReadsBackUntilTheBarrierIsChosen() {
     ask(NODE_2, 1, BARRIER - 1);
     long round = rounds.beginRound();
-    assertThat(rounds.needsRound()).isFalse();
+    assertThat(rounds.needsRound(0)).isFalse();
     peers.onConfirmed(NODE_3, round, 0, 0);
     assertThat(answers()).isEmpty();
 
     rounds.onBarrierChosen(BARRIER + 1);
 
-    assertThat(rounds.needsRound()).isTrue();
+    assertThat(rounds.needsRound(0)).isTrue();
     assertThat(answers()).isEmpty();
     peers.onConfirmed(NODE_3, rounds.beginRound(), 0, 0);
     assertThat(answers()).containsExactly(answer(NODE_2, 1, BARRIER + 1));
@@ -152,7 +155,7 @@ class ReadRoundsTest {
   void doesNotHoldReadsBackAfterTheBarrierIsChosen() {
     ask(NODE_2, 1, BARRIER);
 
-    assertThat(rounds.needsRound()).isTrue();
+    assertThat(rounds.needsRound(0)).isTrue();
   }
 
   @Test

@@ -34,13 +34,16 @@ final class DelayCheck {
   private final NodeId node;
   private final RepeatCheck repeats;
   private final long electionTicks;
+  private final long heartbeatTicks;
   private final long mostSlotsBehind;
   private final Map<NodeId, Lag> lags = new TreeMap<>();
   private final Map<NodeId, Long> pagesThrough = new TreeMap<>();
   private final Set<Long> applied = new TreeSet<>();
   private Ballot followed = Ballot.NONE;
+  private Ballot leader = Ballot.NONE; // unlike the above, only while it is followed
   private Ballot own = Ballot.NONE;
   private long tick;
+  private long trustsLeaderUntil;
   private long keepsCampaigningUntil;
   private long chosenThrough;
 
@@ -48,6 +51,7 @@ final class DelayCheck {
     this.node = node;
     this.repeats = new RepeatCheck(node, config);
     this.electionTicks = config.electionTimeout().dividedBy(config.tick());
+    this.heartbeatTicks = config.heartbeat().dividedBy(config.tick());
     this.mostSlotsBehind = (long) WINDOWS_BEHIND * config.windowSlots();
   }
 
@@ -81,8 +85,17 @@ final class DelayCheck {
   private void check(Notice notice, boolean isLeaving) {
     if (notice instanceof Notice.Follows follows) {
       followed = follows.ballot();
+      leader = followed;
+    } else if (notice instanceof Notice.LosesLeader || notice instanceof Notice.EntersEpoch) {
+      leader = Ballot.NONE;
+      trustsLeaderUntil = 0;
     } else if (notice instanceof Notice.AsksForPreVotes asks) {
       requireAboveLeader(asks.ballot());
+      require(
+          tick >= trustsLeaderUntil,
+          "I26",
+          "node %s suspects a leader that it has just heard (rule E12)",
+          node);
     } else if (notice instanceof Notice.Campaigns campaigns) {
       requireAboveLeader(campaigns.ballot());
       own = campaigns.ballot();
@@ -140,8 +153,15 @@ final class DelayCheck {
         lags.merge(it.from(), lag, (last, next) -> next.round() < last.round() ? last : next);
       } else if (it.message() instanceof Message.Promise page && page.ballot().equals(own)) {
         onPage(it.from(), page, effects);
+      } else if (it.message() instanceof Message.Heartbeat beat && isFollowing(beat, effects)) {
+        trustsLeaderUntil = tick + Math.min(3 * heartbeatTicks, electionTicks);
       }
     }
+  }
+
+  private boolean isFollowing(Message.Heartbeat beat, Effects effects) {
+    return beat.ballot().equals(leader)
+        && effects.notices().stream().noneMatch(Notice.LosesLeader.class::isInstance);
   }
 
   /** Expects the campaign to continue if the page is new, and the node asks for the next one. */

@@ -117,7 +117,8 @@ final class SimulatedProcess<C, R> {
         machine.clock(),
         world.releases().of(machine.id()).level(),
         false,
-        attachments());
+        attachments(),
+        NodeSettings.suspectsSilenceByDefault(world.config()));
   }
 
   SteppedNode<NumberedCommand<C>, PlacedResult<R>> node() {
