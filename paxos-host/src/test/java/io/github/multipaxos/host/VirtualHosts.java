@@ -51,8 +51,8 @@ class VirtualHosts extends TestHosts implements HostClock {
           }
 
           @Override
-          public long delayNanos(NodeId from, NodeId to) { // the driver's delays name hosts
-            return super.delayNanos(hostOf(from), hostOf(to));
+          public long lineNanos(NodeId from, NodeId to) { // the driver's delays name hosts
+            return super.lineNanos(hostOf(from), hostOf(to));
           }
         };
     this.driver = site.driver();

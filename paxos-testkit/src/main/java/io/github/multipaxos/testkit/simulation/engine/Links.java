@@ -15,6 +15,14 @@ public interface Links {
   long delayNanos(NodeId from, NodeId to);
 
   /**
+   * Draws the further delay of a long line, in nanoseconds. A stream waits for {@link #delayNanos}
+   * before it sends more, but not for this.
+   */
+  default long lineNanos(NodeId from, NodeId to) {
+    return 0;
+  }
+
+  /**
    * Sends data, and returns how long it takes until the link has carried it and everything before
    * it, in nanoseconds; 0 if the link has no limit. The result does not include the link's delay.
    */

@@ -125,7 +125,12 @@ public class Site implements Links {
 
   @Override
   public long delayNanos(NodeId from, NodeId to) {
-    return random.tailed(MILLIS / 20, meanDelayNanos) + driver.delays().drawLinkNanos(from, to);
+    return random.tailed(MILLIS / 20, meanDelayNanos);
+  }
+
+  @Override
+  public long lineNanos(NodeId from, NodeId to) {
+    return driver.delays().drawLinkNanos(from, to);
   }
 
   @Override

@@ -21,6 +21,7 @@ final class Pipe {
   private final Consumer<byte[]> receiver;
   private final Runnable reset;
   private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+  private long lineEmptyNanos = -1;
   private boolean isMoving;
   private boolean isHeld;
   private boolean isClosed;
@@ -98,8 +99,28 @@ final class Pipe {
                 return;
               }
               isMoving = false;
-              deliver(piece);
+              crossLine(piece);
               move();
+            });
+  }
+
+  /** Delivers a piece after the delay of the line, and after the pieces before it. */
+  private void crossLine(byte[] piece) {
+    long now = network.timeline().nanos();
+    long delay = network.links().lineNanos(from, to);
+    if (delay == 0 && lineEmptyNanos < now) {
+      deliver(piece);
+      return;
+    }
+    lineEmptyNanos = Math.max(lineEmptyNanos, now + delay);
+    network
+        .timeline()
+        .after(
+            lineEmptyNanos - now,
+            () -> {
+              if (!isClosed) {
+                deliver(piece);
+              }
             });
   }
 

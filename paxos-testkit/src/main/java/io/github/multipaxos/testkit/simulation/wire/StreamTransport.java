@@ -134,7 +134,11 @@ final class StreamTransport implements Transport {
   }
 
   long delayTo(StreamTransport other) {
-    return network.links().delayNanos(node, other.node);
+    return delayNanos(node, other.node);
+  }
+
+  private long delayNanos(NodeId from, NodeId to) {
+    return network.links().delayNanos(from, to) + network.links().lineNanos(from, to);
   }
 
   private void dialAfter(long nanos, NodeId peer) {
@@ -150,7 +154,7 @@ final class StreamTransport implements Transport {
   }
 
   private void dial(NodeId peer) {
-    long there = network.links().delayNanos(node, peer);
+    long there = delayNanos(node, peer);
     network
         .timeline()
         .after(

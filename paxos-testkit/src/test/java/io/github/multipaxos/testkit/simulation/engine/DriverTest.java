@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -74,6 +75,56 @@ class DriverTest {
     assertThat(cluster.node(1).status().appliedSlot())
         .isEqualTo(cluster.node(3).status().appliedSlot());
     assertThat(driver.nanos()).isEqualTo(before);
+  }
+
+  private Tally writesAt(int id, Duration time) {
+    OpenLoad load =
+        OpenLoad.start(driver, 100, Duration.ofSeconds(1), it -> cluster.node(id).propose(7L, it));
+    driver.advance(time);
+    return load.finish();
+  }
+
+  @Test
+  void takesARoundTripAndASyncForAWrite() {
+    cluster.delays().roundTrips(3, Duration.ofMillis(30)).syncs(3, Duration.ofMillis(4));
+    long before = driver.nanos();
+
+    cluster.node(2).propose(7L).join();
+
+    assertThat(driver.nanos() - before).isEqualTo(34_000_000);
+  }
+
+  @Test
+  void tellsTheFollowersOfAKilledLeaderOverDelayedLinks() {
+    cluster.delays().roundTrips(3, Duration.ofMillis(2));
+
+    cluster.kill(2);
+    driver.advance(Duration.ofMillis(200));
+
+    assertThat(cluster.leader()).isIn(1, 3);
+  }
+
+  @Test
+  void throttlesANodeUntilThatIsEnded() {
+    cluster.process(2).throttle(Duration.ofMillis(80), Duration.ofMillis(100));
+    Tally throttled = writesAt(2, Duration.ofSeconds(1));
+    cluster.process(2).throttle(Duration.ZERO, Duration.ofMillis(100));
+    Tally free = writesAt(2, Duration.ofSeconds(1));
+
+    assertThat(throttled.percentile(0)).isZero();
+    assertThat(throttled.percentile(100)).isEqualTo(Duration.ofMillis(80));
+    assertThat(free.percentile(100)).isZero();
+  }
+
+  @Test
+  void letsALoadCountFailuresByTheirReason() {
+    List.of(1, 3).forEach(id -> cluster.disk(id).stallSyncs());
+    Tally stalled = writesAt(2, Duration.ofMillis(5));
+    cluster.node(1).close();
+    Tally closed = writesAt(1, Duration.ofMillis(15));
+
+    assertThat(stalled.failures()).isEqualTo(Map.of("UNKNOWN", 1));
+    assertThat(closed.failures()).isEqualTo(Map.of("STOPPED", 2));
   }
 
   @Test
