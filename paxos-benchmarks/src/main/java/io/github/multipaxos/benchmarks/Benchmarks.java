@@ -15,6 +15,7 @@ import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
 import io.github.multipaxos.benchmarks.state.StateCommand;
 import io.github.multipaxos.benchmarks.tables.TablesCommand;
 import io.github.multipaxos.benchmarks.transfer.TransferCommand;
+import io.github.multipaxos.benchmarks.zones.ZonesCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
       FailoverCommand.class,
       StateCommand.class,
       TablesCommand.class,
+      ZonesCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
@@ -44,7 +46,7 @@ import picocli.CommandLine.Spec;
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
             + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
             + " many groups in one process, overload, failover, the comparison of large"
-            + " states, and tables.")
+            + " states, tables, and members that are far apart.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -69,6 +71,6 @@ public final class Benchmarks implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups,"
-            + " overload, failover, state, tables or --help");
+            + " overload, failover, state, tables, zones or --help");
   }
 }
