@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description =
         "Starts three processes of each system in turn, with its default timeouts, and measures the"
-            + " time from kill -9 of the leader until a later write succeeds. This library is then"
-            + " restarted as a whole, and has its leader frozen, which needs Linux or macOS. Takes"
-            + " about five minutes with the other libraries.",
+            + " time from kill -9 of the leader until a later write succeeds, and the same from a"
+            + " freeze, which needs Linux or macOS. This library is also restarted as a whole. Takes"
+            + " about ten minutes with the other libraries.",
     footerHeading = "%nExit codes: 0 success, 1 a measurement failed, 2 invalid options.%n")
 public final class FailoverCommand implements Callable<Integer> {
 
@@ -143,7 +143,14 @@ public final class FailoverCommand implements Callable<Integer> {
       if (!Systems.isPeer(system.name())) {
         samples.restarts().add((double) trio.restart());
         samples.freezes().add((double) trio.loseLeader(false, warmupMillis));
+        return;
       }
+    }
+    // The other libraries are not restarted, so a freeze needs a new cluster.
+    try (Site site = Site.in(processes.directory())) {
+      Trio trio = new Trio(site, system, processes.jvm());
+      trio.start();
+      samples.freezes().add((double) trio.loseLeader(false, warmupMillis));
     }
   }
 }

@@ -47,6 +47,9 @@ final class Call<T> {
   /** Whether its reply is never behind what was seen before it was sent. */
   final boolean isLinearizable;
 
+  /** Whether a follower has to ask the leader before it can answer. */
+  final boolean needsLeader;
+
   /** The slot below which a reply proves another cluster. */
   long floor;
 
@@ -67,6 +70,7 @@ final class Call<T> {
     this.isUrgent = request.hasKeepAlive() || request.hasClose();
     this.isLinearizable =
         !isQuery || request.getQuery().getLevel() == Wire.Query.Level.LINEARIZABLE;
+    this.needsLeader = isLinearizable || request.getQuery().getLevel() == Wire.Query.Level.LEASE;
     this.isOpen = request.hasOpen();
     this.isExec = request.hasExec();
     this.isWide = request.getExec().getIsWide();
@@ -123,6 +127,20 @@ final class Call<T> {
         payload.size(),
         timeout,
         reply -> new Answer<>(result(service, reply), reply.getSlot()));
+  }
+
+  /**
+   * Returns a call that takes the same way through a member as this command or query, and changes
+   * no state of the service: the same query, or a keep-alive of the command's session.
+   */
+  Call<Wire.Reply> probe(Duration timeout) {
+    Wire.Request.Builder out = Wire.Request.newBuilder();
+    if (isQuery) {
+      out.setQuery(request.getQuery());
+    } else {
+      out.setKey(request.getKey()).setKeepAlive(request.getExec().getSession());
+    }
+    return new Call<>(out, isQuery ? size : 0, timeout, reply -> reply);
   }
 
   private static <C> ByteString encode(Service<C, ?, ?> service, C request) {

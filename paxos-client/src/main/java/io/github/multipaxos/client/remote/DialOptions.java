@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param hello its first frame
  * @param tls null for plain text
  * @param isTrusted whether plain text may leave this machine
- * @param prefersLeader whether it begins with any seed, and moves to the leader while it is busy
+ * @param prefersLeader whether it begins with any seed, and looks for a better member
  * @param patienceNanos how long it stays with a server that sends no ping
  * @param lookup resolves names
  * @param loader the context class loader for the codecs and the TLS of the application

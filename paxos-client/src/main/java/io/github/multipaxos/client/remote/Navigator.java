@@ -11,51 +11,40 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Keeps a client connected: to any member that serves, and while it is busy to the leader. Quiet
- * clients stay spread over the members, so that a failed leader sends only its share of them
- * dialling. Used only by the client's event loop.
+ * Keeps a client connected: to any member that serves, and then to a better one that its {@link
+ * Scout} finds. Used only by the client's event loop.
  */
-final class Navigator implements ServerConnection.Listener {
+final class Navigator implements ServerConnection.Listener, Scout.Guide {
 
   private static final Logger LOG = AsyncLogger.of(RemoteClient.class);
   private static final long MILLIS = 1_000_000;
 
   private static final long REFUSAL_NANOS = 1000 * MILLIS;
   private static final long WARN_NANOS = 500 * MILLIS;
-  private static final long SETTLE_NANOS = 1000 * MILLIS;
-  private static final long SEARCH_AGAIN_NANOS = 30_000 * MILLIS;
   private static final long OTHER_CLUSTER_NANOS = 1000 * MILLIS;
   private static final long OTHER_CLUSTER_IF_BUSY_NANOS = 10_000 * MILLIS;
-
-  /** A client is busy for a while after it has made this many requests within two seconds. */
-  private static final int BUSY_REQUESTS = 20;
-
-  private static final long COUNTING_NANOS = 2000 * MILLIS;
-  private static final long BUSY_NANOS = 30_000 * MILLIS;
 
   private final DialOptions options;
   private final SharedThreads threads;
   private final EventLoop loop;
   private final Routes routes;
   private final ClusterMemory memory = new ClusterMemory(SystemClock.INSTANCE);
-  private final Queue<Route> search = new ArrayDeque<>(1);
+  private final Scout scout;
   private @Nullable Passenger passenger;
   private @Nullable ServerConnection current;
 
-  /** The connection before a move to the leader, until its calls and watches have left it. */
+  /** The connection before a move, until its calls and watches have left it. */
   private @Nullable ServerConnection former;
 
   private Wire.@Nullable Cluster cluster;
@@ -67,9 +56,6 @@ final class Navigator implements ServerConnection.Listener {
   /** When the client lost its connection, or was refused. */
   private long sinceNanos = System.nanoTime();
 
-  private int requests;
-  private long countedSinceNanos = sinceNanos;
-  private long busyUntilNanos = sinceNanos;
   private boolean hasWarned;
   private boolean isClosed;
 
@@ -99,6 +85,7 @@ final class Navigator implements ServerConnection.Listener {
       Collections.shuffle(seeds);
     }
     this.routes = new Routes(seeds);
+    this.scout = new Scout(routes, this, System::nanoTime, new Random());
   }
 
   void start(Passenger passenger) {
@@ -115,7 +102,8 @@ final class Navigator implements ServerConnection.Listener {
   }
 
   /** Returns the id that the cluster had at the first contact, which the keys of sessions need. */
-  long sessionsClusterId() {
+  @Override
+  public long sessionsClusterId() {
     return sessionsClusterId;
   }
 
@@ -136,24 +124,16 @@ final class Navigator implements ServerConnection.Listener {
     return refusal;
   }
 
-  /** Counts a command or a query. */
-  void onRequest() {
-    long now = System.nanoTime();
-    if (now - countedSinceNanos > COUNTING_NANOS) {
-      countedSinceNanos = now;
-      requests = 0;
-    }
-    if (++requests == BUSY_REQUESTS) {
-      boolean wanted = wantsLeader();
-      busyUntilNanos = now + BUSY_NANOS;
-      if (!wanted && current != null) {
-        planSearch(0);
-      }
+  /** Reports a request that is about to be sent. */
+  void onRequest(Call<?> call) {
+    if (options.prefersLeader() && !call.isUrgent && !call.isOpen) {
+      scout.onRequest(call);
     }
   }
 
-  private boolean wantsLeader() {
-    return options.prefersLeader() && busyUntilNanos - System.nanoTime() > 0;
+  @Override
+  public void tickLater() {
+    var unused = loop.schedule(scout::tick, Scout.TICK_NANOS, TimeUnit.NANOSECONDS);
   }
 
   private void connect() {
@@ -168,7 +148,7 @@ final class Navigator implements ServerConnection.Listener {
       passenger().onRefused(refused);
       return;
     }
-    Route next = routes.next(wantsLeader() && cluster != null ? cluster.getLeader() : 0, now);
+    Route next = routes.next(scout.wantsLeader() && cluster != null ? cluster.getLeader() : 0, now);
     if (next != null) {
       dial(next);
     }
@@ -199,7 +179,8 @@ final class Navigator implements ServerConnection.Listener {
     }
   }
 
-  private void dial(Route route) {
+  @Override
+  public void dial(Route route) {
     if (!route.dials.isEmpty()) {
       route.turn++;
     }
@@ -214,7 +195,7 @@ final class Navigator implements ServerConnection.Listener {
     if (current == null) {
       connectAgain();
     } else {
-      searchOn();
+      scout.onDialFailed();
     }
   }
 
@@ -248,11 +229,14 @@ final class Navigator implements ServerConnection.Listener {
       if (verdict == Verdict.OTHER) {
         changeCluster(found, route);
       }
-      if (current == null || welcome.getNode() == found.getLeader()) {
-        use(connection);
+      if (current == null) {
+        scout.onConnected(connection, System.nanoTime() - connection.dial.startedNanos);
+        if (cluster != null) {
+          scout.onClusterChanged();
+        }
+        moveTo(connection);
       } else {
-        connection.close(new IOException("it does not lead"));
-        searchOn();
+        scout.onRival(connection);
       }
     }
   }
@@ -280,7 +264,9 @@ final class Navigator implements ServerConnection.Listener {
 
   @Override
   public boolean accepts(ServerConnection connection, long floor, long slot) {
-    if (ClusterMemory.wentBack(floor, slot)) {
+    if (scout.isRival(connection)) {
+      return true; // the client learns nothing from a member that it does not use
+    } else if (ClusterMemory.wentBack(floor, slot)) {
       leaveOther(connection, connection.welcome().getCluster());
       return false;
     }
@@ -300,14 +286,22 @@ final class Navigator implements ServerConnection.Listener {
             >= (routes.isAnyBusy() ? OTHER_CLUSTER_IF_BUSY_NANOS : OTHER_CLUSTER_NANOS);
   }
 
-  private void use(ServerConnection connection) {
-    Wire.Cluster found = connection.welcome().getCluster();
+  @Override
+  public void fleeTo(ServerConnection rival) {
+    moveTo(rival);
+    closeFormer();
+    passenger().onReconnect();
+  }
+
+  @Override
+  public void moveTo(ServerConnection connection) {
+    Wire.Cluster found = connection.cluster();
+    stopTimer();
     routes.all().forEach(Navigator::cancelDial);
     refusal = null;
     hasWarned = false;
     boolean isReconnect = current == null && cluster != null;
-    boolean isFirst = cluster == null;
-    if (isFirst) {
+    if (cluster == null) {
       sessionsClusterId = found.getId();
     }
     if (current != null) {
@@ -320,7 +314,6 @@ final class Navigator implements ServerConnection.Listener {
         connection.welcome().getNode(),
         connection.route.address);
     learn(found);
-    planSearch(isFirst ? 0 : settleNanos());
     passenger().sendWaiting();
     if (isReconnect) {
       passenger().onReconnect();
@@ -334,7 +327,9 @@ final class Navigator implements ServerConnection.Listener {
       leaveOther(connection, found);
     } else if (connection.equals(current)) {
       learn(found);
-      planSearch(settleNanos());
+      scout.onClusterChanged();
+    } else if (scout.isRival(connection) && memory.contradicts(found.getName(), found.getId())) {
+      scout.dropRival();
     }
   }
 
@@ -350,44 +345,14 @@ final class Navigator implements ServerConnection.Listener {
     routes.announce(found).forEach(Navigator::cancelDial);
   }
 
-  /** A leader must last before clients move to it, and they must not all come at once. */
-  private static long settleNanos() {
-    return ThreadLocalRandom.current().nextLong(SETTLE_NANOS, 3 * SETTLE_NANOS);
-  }
-
-  private void planSearch(long nanos) {
-    stopTimer();
-    search.clear();
-    int leader = cluster == null ? 0 : cluster.getLeader();
-    if (wantsLeader() && current != null && leader != 0 && leader != current.welcome().getNode()) {
-      after(
-          nanos,
-          () -> {
-            planSearch(SEARCH_AGAIN_NANOS);
-            if (wantsLeader()) {
-              search.addAll(routes.toward(leader));
-              searchOn();
-            }
-          });
-    }
-  }
-
-  /** Tries the next address that may be the leader's, while the present connection serves. */
-  private void searchOn() {
-    for (Route next = search.poll(); next != null && current != null; next = search.poll()) {
-      if (next.dials.isEmpty() && !next.equals(current.route)) {
-        dial(next);
-        return;
-      }
-    }
-  }
-
   @Override
   public void onProgress(ServerConnection connection) {
     if (connection.equals(current)) {
       passenger().sendWaiting();
     } else if (connection.equals(former)) {
       drainFormer();
+    } else if (scout.isRival(connection)) {
+      scout.step();
     }
   }
 
@@ -419,10 +384,10 @@ final class Navigator implements ServerConnection.Listener {
       former = null;
     } else if (connection.equals(current)) {
       current = null;
+      scout.onDisconnected();
       if (!isClosed) {
         LOG.debug("leaves a member address={} reason=\"{}\"", route.address, why.getMessage());
         sinceNanos = System.nanoTime();
-        search.clear();
         routes.all().forEach(it -> it.failure = null);
         route.onFailure(why);
         connect();
@@ -436,7 +401,6 @@ final class Navigator implements ServerConnection.Listener {
   void close() {
     isClosed = true;
     stopTimer();
-    search.clear();
     routes.all().forEach(Navigator::cancelDial);
     closeFormer();
     if (current != null) {

@@ -205,8 +205,9 @@ public final class RemoteClient {
 
     /**
      * Stays with the first seed that serves, until that fails. By default the client begins with
-     * any seed, and moves to the leader, which answers one hop sooner, while it makes ten requests
-     * a second or more.
+     * any seed. While it makes ten requests a second or more, it moves to a member that answers
+     * clearly sooner, and else to the leader if the requests need that. It also leaves a silent
+     * leader as soon as another has been elected.
      */
     public Builder<C, R, E> stayWithFirstSeed() {
       this.prefersLeader = false;

@@ -156,7 +156,6 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
         && connection != null
         && connection.hasRoomFor(call)
         && !connection.isEnded()) {
-      navigator.onRequest();
       connection.watchDeadline(call.deadlineNanos);
       send(call, connection);
     } else {
@@ -166,7 +165,6 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
       (call.isUrgent ? urgent : waiting).add(call);
       if (!call.isUrgent) {
         waitingBytes += call.size;
-        navigator.onRequest();
       }
       sendWaiting();
     }
@@ -229,6 +227,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   }
 
   private void send(Call<?> call, ServerConnection connection) {
+    navigator.onRequest(call);
     connection.start(call, navigator.sessionsClusterId(), navigator.seenSlot());
   }
 

@@ -3,12 +3,15 @@ package io.github.multipaxos.client.remote;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +111,18 @@ final class Routes {
             Comparator.comparing((Route it) -> it.node != member)
                 .thenComparing(it -> !it.mayLeadTo(member)))
         .toList();
+  }
+
+  /**
+   * Returns the addresses that may lead to other members than this one. Those that have failed come
+   * last, and the order is otherwise random, so that clients spread.
+   */
+  List<Route> awayFrom(int member, Random random) {
+    List<Route> others = new ArrayList<>(all());
+    others.removeIf(it -> it.mayLeadTo(member));
+    Collections.shuffle(others, random);
+    others.sort(Comparator.comparing(it -> it.failure != null));
+    return others;
   }
 
   boolean isAnyBusy() {

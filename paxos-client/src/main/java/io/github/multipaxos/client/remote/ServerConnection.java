@@ -53,6 +53,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private final Listener listener;
   private final LongSupplier nanos;
   private Wire.Welcome welcome = Wire.Welcome.getDefaultInstance();
+  private Wire.Cluster cluster = Wire.Cluster.getDefaultInstance();
   private boolean isWelcome;
   private @Nullable Future<?> timer;
   private @Nullable Future<?> expiry;
@@ -65,6 +66,8 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private int requests;
   private long bytes;
   private int window;
+  private int resultBytes;
+  private long frames;
 
   /** Hears what happens to connections. */
   interface Listener {
@@ -106,6 +109,35 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     return welcome;
   }
 
+  /** Returns what the server has last said about its cluster. */
+  Wire.Cluster cluster() {
+    return cluster;
+  }
+
+  /** Returns the leader that the server has last named; 0 for none. */
+  int leader() {
+    return cluster.getLeader();
+  }
+
+  boolean leads() {
+    return leader() != 0 && leader() == welcome.getNode();
+  }
+
+  /** Returns how many frames have arrived. */
+  long frames() {
+    return frames;
+  }
+
+  /** Returns whether the server owes an answer, other than to a keep-alive or a close. */
+  boolean isAwaited() {
+    return requests > 0 || bytes > 0;
+  }
+
+  /** Estimates the bytes of the unanswered requests and of their results. */
+  long bytesUnderWay() {
+    return bytes + (long) calls.size() * resultBytes;
+  }
+
   /** Returns the window that the server has last offered. */
   int window() {
     return window;
@@ -129,6 +161,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   @Override
   protected void onFrame(Wire.ToClient frame) {
+    frames++;
     Daemons.runWith(options.loader(), () -> dispatch(frame));
   }
 
@@ -143,7 +176,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
         case WELCOME -> onWelcome(frame.getWelcome());
         case REPLY -> onReply(frame.getReply());
         case UPDATE -> onUpdate(frame.getUpdate());
-        case CLUSTER -> listener.onCluster(this, frame.getCluster());
+        case CLUSTER -> {
+          cluster = frame.getCluster();
+          listener.onCluster(this, cluster);
+        }
         case PING -> {
           pingNanos = nanos.getAsLong();
           route.onPing();
@@ -167,6 +203,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       return;
     }
     welcome = received;
+    cluster = received.getCluster();
     isWelcome = true;
     pingNanos = nanos.getAsLong();
     pongNanos = pingNanos;
@@ -295,6 +332,9 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       leaveIfGone(failure);
       call.fail(failure);
     } else {
+      if (reply.hasResult()) {
+        resultBytes = reply.getResult().size();
+      }
       if (call.isExec) {
         window = reply.getWindow();
       }

@@ -17,8 +17,11 @@ import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.watch.Update;
@@ -141,6 +144,45 @@ class FailoverTest {
 
     assertThat(get(client.exec("add"))).isEqualTo("2");
     until(() -> second.connections() == 1);
+  }
+
+  @Test
+  void repeatsACommandOfASilentLeaderOnceAnotherLeadsAndHasItAppliedOnce() throws Exception {
+    var members = site.cluster(3);
+    site.elect(1);
+    int port = Loopback.freePort();
+    TcpProxy relay = site.own(TcpProxy.to(port));
+    String addresses = "1=127.0.0.1:" + relay.port();
+    for (int id = 2; id <= 3; id++) {
+      addresses += "," + id + "=127.0.0.1:" + site.serve(members.get(id - 1)).port();
+    }
+    site.own(Site.server(members.get(0)).port(port).clientAddresses(addresses).start());
+    var local = site.own(members.get(1).client());
+    // With this patience, only the news of the election can make the client leave.
+    var hello = Wire.Hello.newBuilder().setVersion(1).setService(Tally.SERVICE.name());
+    var dial =
+        new DialOptions(
+            List.of(new Address("127.0.0.1", relay.port())),
+            Wire.ToServer.newBuilder().setHello(hello).build(),
+            null,
+            false,
+            true,
+            Duration.ofHours(1).toNanos(),
+            SharedThreads.SYSTEM,
+            null);
+    var options = ClientOptions.defaults().withTimeout(Site.LONG).withTtl(Duration.ofMinutes(1));
+    var client = site.own(LinkedClient.start(new RemoteLink<>(Tally.SERVICE, dial), options));
+    get(client.exec("add"));
+    var session = client.session().id();
+
+    relay.drop(false, true);
+    CompletableFuture<String> sum = client.exec("add");
+    until(() -> get(local.query("get")).value().equals("2"));
+    site.elect(2);
+
+    assertThat(get(sum)).isEqualTo("2");
+    assertThat(get(client.exec("add"))).isEqualTo("3");
+    assertThat(client.session().id()).isEqualTo(session);
   }
 
   @Test
