@@ -470,6 +470,22 @@ tests:
               runbook: docs/operate/runbook.md#paxosoverloaded
       - {alertname: PaxosOverloaded, eval_time: 20m, exp_alerts: []}
 
+  - name: a slow leader stays, and another one hands over at once
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="SLOW_LEADER"}', values: '0x5 1x9 0x9'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="SLOW_LEADER"}', values: '0x9 1 0x14'}
+    alert_rule_test:
+      - {alertname: PaxosSlowLeader, eval_time: 7m, exp_alerts: []}
+      - alertname: PaxosSlowLeader
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a leads, although another member would be much quicker"
+              runbook: docs/operate/runbook.md#paxosslowleader
+      - {alertname: PaxosSlowLeader, eval_time: 22m, exp_alerts: []}
+
   - name: two groups of a host have the warning SNAPSHOT_FAILED, and another node has a different one
     interval: 1m
     input_series:

@@ -195,6 +195,18 @@ groups:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} is offered more than it can finish, and rejects the excess"
           runbook: docs/operate/runbook.md#paxosoverloaded
 
+      # A slow leader usually hands over within seconds, so this one cannot, or has to wait.
+      - alert: PaxosSlowLeader
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(avg_over_time(paxos_warning{code="SLOW_LEADER"}[5m]), "cluster", "$1", "host_cluster", "(.+)")) > 0.5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} leads, although another member would be much quicker"
+          runbook: docs/operate/runbook.md#paxosslowleader
+
       # Normal during a deployment, and for a while after it if the cluster is quiet.
       - alert: PaxosNotCompared
         expr: >-

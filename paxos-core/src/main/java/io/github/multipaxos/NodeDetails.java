@@ -2,9 +2,16 @@ package io.github.multipaxos;
 
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -18,13 +25,21 @@ public final class NodeDetails {
   private final Duration stall;
   private final List<NodeWarning> warnings;
   private final List<SkippedCommand> skipped;
+  private final Delays delays;
+
+  private record Delays(
+      SortedMap<NodeId, Duration> roundTrips,
+      SortedMap<NodeId, Duration> toQuorum,
+      SortedSet<NodeId> slow) {}
 
   private NodeDetails(
       NodeStatus status,
       Duration lag,
       Duration stall,
       List<NodeWarning> warnings,
-      List<SkippedCommand> skipped) {
+      List<SkippedCommand> skipped,
+      Delays delays) {
+    this.delays = delays;
     this.status = status;
     this.lag = lag;
     this.stall = stall;
@@ -44,27 +59,46 @@ public final class NodeDetails {
         isBehind ? status.stalled() : Duration.ZERO,
         isBehind ? Duration.ZERO : status.stalled(),
         status.shortage().map(NodeWarning::shortage).stream().toList(),
-        List.of());
+        List.of(),
+        new Delays(
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap(),
+            Collections.emptySortedSet()));
   }
 
   /** Returns a copy with another {@link #lag}. */
   public NodeDetails withLag(Duration lag) {
-    return new NodeDetails(status, lag, stall, warnings, skipped);
+    return new NodeDetails(status, lag, stall, warnings, skipped, delays);
   }
 
   /** Returns a copy with another {@link #stall}. */
   public NodeDetails withStall(Duration stall) {
-    return new NodeDetails(status, lag, stall, warnings, skipped);
+    return new NodeDetails(status, lag, stall, warnings, skipped, delays);
   }
 
   /** Returns a copy with other {@link #warnings}. */
   public NodeDetails withWarnings(List<NodeWarning> warnings) {
-    return new NodeDetails(status, lag, stall, warnings, skipped);
+    return new NodeDetails(status, lag, stall, warnings, skipped, delays);
   }
 
   /** Returns a copy with other {@link #skippedCommands}. */
   public NodeDetails withSkippedCommands(List<SkippedCommand> skipped) {
-    return new NodeDetails(status, lag, stall, warnings, skipped);
+    return new NodeDetails(status, lag, stall, warnings, skipped, delays);
+  }
+
+  /**
+   * Returns a copy with other {@link #roundTrips}, {@link #quorumDelays} and {@link #slowMembers}.
+   *
+   * @since 0.1.0
+   */
+  public NodeDetails withDelays(
+      Map<NodeId, Duration> roundTrips, Map<NodeId, Duration> quorumDelays, Set<NodeId> slow) {
+    Delays copied =
+        new Delays(
+            Collections.unmodifiableSortedMap(new TreeMap<>(roundTrips)),
+            Collections.unmodifiableSortedMap(new TreeMap<>(quorumDelays)),
+            Collections.unmodifiableSortedSet(new TreeSet<>(slow)));
+    return new NodeDetails(status, lag, stall, warnings, skipped, copied);
   }
 
   /** Returns the status of the same moment. */
@@ -96,6 +130,41 @@ public final class NodeDetails {
    */
   public Duration stall() {
     return stall;
+  }
+
+  /**
+   * Returns the round trip to each peer, as the mean of the last five seconds, or longer if the
+   * election timeout is above two seconds. A peer has no entry if it has had no direct link in that
+   * time, or runs a release that does not measure.
+   *
+   * @since 0.1.0
+   */
+  public SortedMap<NodeId, Duration> roundTrips() {
+    return delays.roundTrips();
+  }
+
+  /**
+   * Returns for each member, this node included, how long it would take as the leader to have a
+   * command stored by its nearest quorum. This mean covers the same time as {@link #roundTrips},
+   * and includes distance, lost packets, syncs and pauses. A member has no entry unless it has
+   * round trips to a quorum.
+   *
+   * @since 0.1.0
+   */
+  public SortedMap<NodeId, Duration> quorumDelays() {
+    return delays.toQuorum();
+  }
+
+  /**
+   * Returns the members to which the cluster does not move leadership by itself, because another
+   * member has a much shorter {@linkplain #quorumDelays quorum delay}, or because they have
+   * recently given up leadership for that reason. {@link PaxosNode#transferLeadership} accepts
+   * them, but a leader that stays slow hands over again.
+   *
+   * @since 0.1.0
+   */
+  public SortedSet<NodeId> slowMembers() {
+    return delays.slow();
   }
 
   /** Returns what needs an operator's attention; empty if nothing. */

@@ -111,6 +111,14 @@ public final class NodeWarning {
    */
   public static final String DELIVERY_FAILED = "DELIVERY_FAILED";
 
+  /**
+   * This node leads, and another member would reach a quorum much sooner: see {@link
+   * NodeDetails#quorumDelays}. The node stays ready, and hands over if this lasts.
+   *
+   * @since 0.1.0
+   */
+  public static final String SLOW_LEADER = "SLOW_LEADER";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

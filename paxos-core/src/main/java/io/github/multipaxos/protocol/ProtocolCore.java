@@ -142,6 +142,8 @@ public final class ProtocolCore {
       roles.elections().onTransferLeadership(transferLeadership);
     } else if (event instanceof Event.LinksChanged links) {
       roles.elections().onLinksChanged(links);
+    } else if (event instanceof Event.SlowMembers slow) {
+      roles.elections().onSlowMembers(slow);
     } else if (event instanceof Event.PeersUnreachable unreachable) {
       retainedLog.onUnreachable(unreachable.peers());
     } else if (event instanceof Event.PeerGone gone) {

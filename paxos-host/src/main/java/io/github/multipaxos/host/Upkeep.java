@@ -1,5 +1,6 @@
 package io.github.multipaxos.host;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
@@ -91,12 +92,13 @@ final class Upkeep {
   void run(List<HostWarning> others) {
     try {
       SortedMap<String, PaxosNode<?, ?>> nodes = replicas.all();
-      SortedMap<String, NodeStatus> groups = statusOf(nodes);
+      SortedMap<String, NodeDetails> details = detailsOf(nodes);
+      SortedMap<String, NodeStatus> groups = statusOf(details);
       requests.values().removeIf(CompletableFuture::isDone);
       spreads.keySet().retainAll(nodes.keySet());
       Optional<Hosts> model =
           modelOf(groups).map(it -> founding.hostsOf(it.getKey(), it.getValue().members()));
-      Map<String, Integer> moves = spread.due(leadersOf(groups), clock.nanos());
+      Map<String, Integer> moves = spread.due(leadersOf(details), clock.nanos());
       if (!moves.isEmpty()) {
         LOG.info(
             "hands over groups to spread their leaders count={} hosts={}",
@@ -110,10 +112,19 @@ final class Upkeep {
     }
   }
 
-  private static SortedMap<String, NodeStatus> statusOf(SortedMap<String, PaxosNode<?, ?>> nodes) {
+  private static SortedMap<String, NodeDetails> detailsOf(
+      SortedMap<String, PaxosNode<?, ?>> nodes) {
+    SortedMap<String, NodeDetails> groups = new TreeMap<>(Replicas.MAIN_FIRST);
+    nodes.forEach((group, node) -> groups.put(group, node.details()));
+    groups
+        .values()
+        .removeIf(it -> it.status().role() == Role.STOPPED || it.status().failure().isPresent());
+    return groups;
+  }
+
+  private static SortedMap<String, NodeStatus> statusOf(SortedMap<String, NodeDetails> details) {
     SortedMap<String, NodeStatus> groups = new TreeMap<>(Replicas.MAIN_FIRST);
-    nodes.forEach((group, node) -> groups.put(group, node.status()));
-    groups.values().removeIf(it -> it.role() == Role.STOPPED || it.failure().isPresent());
+    details.forEach((group, its) -> groups.put(group, its.status()));
     return groups;
   }
 
@@ -150,28 +161,30 @@ final class Upkeep {
     }
   }
 
-  private List<Led> leadersOf(SortedMap<String, NodeStatus> groups) {
+  private List<Led> leadersOf(SortedMap<String, NodeDetails> groups) {
     List<Led> leaders = new ArrayList<>();
     groups.forEach(
-        (group, status) ->
-            status
+        (group, details) ->
+            details
+                .status()
                 .leader()
                 .ifPresent(
                     leader -> {
                       boolean mayMove =
                           spreads.computeIfAbsent(group, options::spreads)
-                              && !status.members().isChanging();
+                              && !details.status().members().isChanging();
                       leaders.add(
                           new Led(
                               group,
                               ReplicaIds.hostOf(leader),
-                              mayMove ? candidatesOf(status) : Set.of()));
+                              mayMove ? candidatesOf(details) : Set.of()));
                     }));
     return leaders;
   }
 
-  /** Names only voters of the highest priority, from which rule E8 takes no leadership. */
-  static Set<Integer> candidatesOf(NodeStatus status) {
+  /** Names only voters from which rules E8 and E13 would not take the leadership again. */
+  static Set<Integer> candidatesOf(NodeDetails details) {
+    NodeStatus status = details.status();
     Membership members = status.members().membership();
     int highest =
         members.voters().stream().mapToInt(it -> members.settings(it).priority()).max().orElse(0);
@@ -184,7 +197,9 @@ final class Upkeep {
               : peer.isConnected()
                   && (status.role() != Role.LEADER
                       || peer.behind().orElse(Long.MAX_VALUE) <= MAX_BEHIND);
-      if (isReady && members.settings(voter).priority() == highest) {
+      if (isReady
+          && members.settings(voter).priority() == highest
+          && !details.slowMembers().contains(voter)) {
         hosts.add(ReplicaIds.hostOf(voter));
       }
     }
@@ -205,7 +220,7 @@ final class Upkeep {
 
   /** Called by any thread. */
   List<HostWarning> warnings() {
-    return warnings(statusOf(replicas.all()));
+    return warnings(statusOf(detailsOf(replicas.all())));
   }
 
   private List<HostWarning> warnings(SortedMap<String, NodeStatus> groups) {

@@ -105,7 +105,26 @@ class LeaderSpreadTest {
       hosts.change(1, to -> to.priority(2, 1));
       hosts.until(() -> led(hosts, 2) == 3);
 
-      assertThat(Upkeep.candidatesOf(hosts.node(2, "a").status())).containsExactly(2);
+      assertThat(Upkeep.candidatesOf(hosts.node(2, "a").details())).containsExactly(2);
+    }
+  }
+
+  /** Rule E13. Each group leaves the far host once, and none is spread back to it. */
+  @Test
+  void aFarHostLeadsNoGroup(@TempDir Path root) throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.found("main a b", "spread-leaders=true");
+      hosts.driver.advance(Duration.ofSeconds(10));
+      assertThat(led(hosts, 3)).isEqualTo(1);
+
+      Duration far = Duration.ofMillis(150);
+      hosts.driver.delays().roundTrip(1, 3, far).roundTrip(2, 3, far);
+      hosts.driver.advance(Duration.ofSeconds(20));
+      for (int second = 0; second < 60; second++) {
+        assertThat(led(hosts, 3)).isZero();
+        hosts.driver.advance(Duration.ofSeconds(1));
+      }
+      assertThat(IntStream.of(1, 2).mapToLong(id -> led(hosts, id))).containsOnly(1L, 2L);
     }
   }
 

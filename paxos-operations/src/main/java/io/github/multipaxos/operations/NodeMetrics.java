@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
@@ -15,6 +16,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +57,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.SILENT_PEER,
           NodeWarning.SKIP_NOT_STORED,
           NodeWarning.SKIP_REFUSED,
+          NodeWarning.SLOW_LEADER,
           NodeWarning.SNAPSHOT_FAILED,
           NodeWarning.TIMERS_PARKED);
 
@@ -166,6 +169,12 @@ public final class NodeMetrics implements AutoCloseable {
         "paxos.voters.spare",
         "how many more voters may fail, as this node sees it; -1 without a quorum",
         NodeStatus::spareVoters);
+    meters.add(
+        Gauge.builder("paxos.quorum.delay", node, it -> quorumDelay(it.details()))
+            .description("how long the node would take as the leader to reach a quorum; a mean")
+            .baseUnit("seconds")
+            .tags(tags)
+            .register(registry));
     count("paxos.elections", "how often the node asked for votes", history::elections);
     count(
         "paxos.leader.changes",
@@ -253,6 +262,11 @@ public final class NodeMetrics implements AutoCloseable {
             .description("chosen slots that the peer lacks; only the leader knows this")
             .tags(ofPeer)
             .register(registry),
+        Gauge.builder("paxos.peer.round.trip", node, it -> seconds(it.details().roundTrips(), peer))
+            .description("the round trip to the peer; a mean")
+            .baseUnit("seconds")
+            .tags(ofPeer)
+            .register(registry),
         traffic(
             "paxos.peer.sent", "the size of the messages to the peer", peer, Traffic::sentBytes),
         traffic(
@@ -280,6 +294,15 @@ public final class NodeMetrics implements AutoCloseable {
   private static boolean isConnected(NodeId peer, NodeStatus status) {
     PeerStatus found = status.peers().get(peer);
     return found != null && found.isConnected();
+  }
+
+  private static double quorumDelay(NodeDetails details) {
+    return seconds(details.quorumDelays(), details.status().identity().node());
+  }
+
+  private static double seconds(Map<NodeId, Duration> times, NodeId member) {
+    Duration time = times.get(member);
+    return time == null ? Double.NaN : time.toNanos() / 1e9;
   }
 
   private static double behind(NodeId peer, NodeStatus status) {

@@ -11,11 +11,13 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.spi.ConnectionProblem;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the status of a node as JSON, for the status page and for scripts. */
 final class StatusReport {
@@ -151,6 +153,9 @@ final class StatusReport {
       peer.problem().ifPresent(it -> member.put("problem", problem(it)));
       peer.behind().ifPresent(it -> member.put("behind", it));
     }
+    putMicros(member, "roundTripMicros", details.roundTrips().get(node));
+    putMicros(member, "quorumDelayMicros", details.quorumDelays().get(node));
+    member.put("slow", details.slowMembers().contains(node));
     if (details.isSilent(node)) {
       member.put("silent", true);
     }
@@ -160,6 +165,12 @@ final class StatusReport {
       member.put("supports", versions(supported));
     }
     return member;
+  }
+
+  private static void putMicros(Map<String, Object> json, String key, @Nullable Duration time) {
+    if (time != null) {
+      json.put(key, time.toNanos() / 1000);
+    }
   }
 
   private static Map<String, Object> warning(NodeWarning warning) {

@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the status of a node as text, for terminals. */
 final class StatusText {
 
   private static final int EVENTS = 10;
-  private static final String ROW = "%-5s %-9s%-13s%8s  %s\n";
+  private static final String ROW = "%-5s %-9s%-13s%8s%12s%11s  %s\n";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -38,7 +39,16 @@ final class StatusText {
     health.reasons().forEach(reason -> add(text, "%s\n", reason));
     List<String> codes = details.warnings().stream().map(NodeWarning::code).distinct().toList();
     text.append(codes.isEmpty() ? "" : "warnings: " + String.join(", ", codes) + "\n");
-    add(text, "\n" + ROW, "NODE", "ROLE", "CONNECTION", "BEHIND", "ADDRESS");
+    add(
+        text,
+        "\n" + ROW,
+        "NODE",
+        "ROLE",
+        "CONNECTION",
+        "BEHIND",
+        "ROUND TRIP",
+        "TO QUORUM",
+        "ADDRESS");
     status.members().members().forEach((node, member) -> addMember(text, node, member, details));
     List<String> problems = new ArrayList<>(MembersText.problems(details));
     problems.removeAll(health.reasons());
@@ -88,14 +98,20 @@ final class StatusText {
     boolean isLeader = status.leader().equals(Optional.of(node));
     String role = isLeader ? "leader" : MembersText.kind(member);
     PeerStatus peer = status.peers().get(node);
+    String roundTrip = millis(details.roundTrips().get(node));
+    String toQuorum = millis(details.quorumDelays().get(node));
     if (peer == null) {
       String behind = String.valueOf(status.knownSlot() - status.appliedSlot());
-      add(text, ROW, node, role, "this node", behind, "-");
+      add(text, ROW, node, role, "this node", behind, roundTrip, toQuorum, "-");
     } else {
       String connection = MembersText.connection(node, peer, details);
       String behind = peer.behind().isPresent() ? "" + peer.behind().getAsLong() : "-";
-      add(text, ROW, node, role, connection, behind, peer.address());
+      add(text, ROW, node, role, connection, behind, roundTrip, toQuorum, peer.address());
     }
+  }
+
+  private static String millis(@Nullable Duration time) {
+    return time == null ? "-" : String.format(Locale.ROOT, "%.1f ms", time.toNanos() / 1e6);
   }
 
   private static void add(StringBuilder text, String format, Object... values) {

@@ -22,6 +22,10 @@ function text(id, value) {
   }
 }
 
+function millis(micros) {
+  return micros === undefined ? '–' : `${(micros / 1000).toFixed(micros < 10000 ? 1 : 0)}\u00a0ms`;
+}
+
 function element(name, content, className) {
   const made = document.createElement(name);
   made.append(...[content].flat());
@@ -140,7 +144,12 @@ function members(status, isHosted) {
       : member.self ? element('td', 'stopped', 'down') : element('td', '–');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),
       'number');
-    return element('tr', [node, role, connection, behind]);
+    const roundTrip = element('td', millis(member.roundTripMicros), 'number');
+    const toQuorum = element('td', millis(member.quorumDelayMicros), 'number');
+    if (member.slow) {
+      toQuorum.append(element('span', 'slow', 'address'));
+    }
+    return element('tr', [node, role, connection, behind, roundTrip, toQuorum]);
   }));
 }
 

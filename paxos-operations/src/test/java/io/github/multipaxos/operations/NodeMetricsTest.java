@@ -16,6 +16,7 @@ import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -158,6 +159,21 @@ class NodeMetricsTest {
                       && !(sent.message() instanceof Message.Heartbeat));
       leader.propose(3L).join();
       await().atMost(MAX_WAIT).until(() -> value("paxos.peer.behind", "peer", "" + peer) > 0);
+    }
+  }
+
+  @Test
+  void showsTheRoundTripsAndTheDelayToAQuorum() throws Exception {
+    try (Total.Cluster cluster = Total.cluster(3)) {
+      NodeMetrics.bind(cluster.node(1), registry);
+
+      Gauge roundTrip = registry.get("paxos.peer.round.trip").tag("peer", "2").gauge();
+      Gauge toQuorum = registry.get("paxos.quorum.delay").gauge();
+      await().atMost(MAX_WAIT).until(() -> roundTrip.value() >= 0 && toQuorum.value() >= 0);
+
+      cluster.node(1).close();
+      assertThat(roundTrip.value()).isNaN();
+      assertThat(toQuorum.value()).isNaN();
     }
   }
 

@@ -168,9 +168,10 @@ class OperationsServerTest {
       assertThat(get(server, "status.txt").body())
           .startsWith("node 1 of cluster memory is ")
           .containsPattern("\nnode 3 is unreachable; the cluster stops if one more voter fails\n")
-          .containsPattern("\nNODE  ROLE     CONNECTION     BEHIND  ADDRESS\n1     ")
+          .containsPattern(
+              "\nNODE  ROLE     CONNECTION     BEHIND  ROUND TRIP  TO QUORUM  ADDRESS\n1     ")
           .containsPattern("\n2     leader   connected  .*  memory:2\n")
-          .containsPattern("\n3     voter    unreachable +-  memory:3\n")
+          .containsPattern("\n3     voter    unreachable +-( +(-|[0-9.]+ ms)){2}  memory:3\n")
           .containsPattern("\n[0-9:]{8}  node 3 disconnected: ");
     }
   }

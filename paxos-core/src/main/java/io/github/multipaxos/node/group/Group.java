@@ -240,6 +240,8 @@ public final class Group<C, R> {
     stepper.everyTick(() -> retry.onTick(stepper.tick()));
     skips = new SkipChecks(state.bad(), applier, config, host.ticks(), this::handOverLeadership);
     stepper.everyTick(() -> skips.onTick(statusView, stepper.tick()));
+    SlowLeaderRule slowLeader = new SlowLeaderRule(host, statusView, limiter, inbox::put);
+    stepper.everyTick(() -> slowLeader.onTick(core));
     status =
         new GroupStatus(
             host,
@@ -252,7 +254,8 @@ public final class Group<C, R> {
             state,
             applier,
             stepper,
-            checks);
+            checks,
+            slowLeader);
   }
 
   private boolean isFounding() {

@@ -120,6 +120,9 @@ final class GroupEffects implements EffectHandler {
    */
   @Override
   public void append(LogWrite write) {
+    if (!write.records().isEmpty()) {
+      relays.delays().onAppend(write);
+    }
     boolean isAlone = maySync && core.membership().voters().size() == 1;
     if (isAlone && (inbox.isEmpty() || !inlineApply.isLarge(bytesOf(write)))) {
       log.appendNow(write.records(), stopwatch.timed(write));
@@ -138,6 +141,7 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void onDurable(LogWrite write) {
+    relays.delays().onDurable(write);
     readable.onDurable(write.chosenThrough());
     position.onDurable(write.records());
   }

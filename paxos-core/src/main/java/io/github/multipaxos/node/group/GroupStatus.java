@@ -5,17 +5,21 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.client.Admissions;
 import io.github.multipaxos.node.client.OperationLimiter;
 import io.github.multipaxos.node.observe.StatusView;
+import io.github.multipaxos.node.peers.DelayMeter;
 import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.spi.ConnectionProblem;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -38,7 +42,8 @@ record GroupStatus(
     ReplicatedState<?, ?> state,
     Applier<?, ?> applier,
     Stepper stepper,
-    StateChecks checks) {
+    StateChecks checks,
+    SlowLeaderRule slowLeader) {
 
   private static final String SILENT =
       "its connection is open, but it does not answer the leader; check its own status for a"
@@ -83,6 +88,9 @@ record GroupStatus(
     if (admissions.isShedding()) {
       warnings.add(NodeWarning.of(NodeWarning.OVERLOADED, OVERLOADED));
     }
+    if (view.role() == Role.LEADER) {
+      slowLeader.warning().ifPresent(warnings::add);
+    }
     warnings.addAll(state.warnings());
     warnings.addAll(checks.warnings(state.isDigestSampled(), snapshots.newest().slot()));
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
@@ -118,11 +126,20 @@ record GroupStatus(
             host.found().damage().found(),
             relays.certificateValidity(),
             host.failStop().reason());
-    return NodeDetails.of(status)
+    NodeDetails details = NodeDetails.of(status);
+    return (view.role() == Role.STOPPED ? details : withDelays(details, relays.delays().reading()))
         .withLag(lag)
         .withStall(stall)
         .withWarnings(warnings)
         .withSkippedCommands(state.skips().commands());
+  }
+
+  private NodeDetails withDelays(NodeDetails details, DelayMeter.Reading reading) {
+    Map<NodeId, Duration> roundTrips = new HashMap<>();
+    reading.roundTrips().forEach((peer, nanos) -> roundTrips.put(peer, Duration.ofNanos(nanos)));
+    Map<NodeId, Duration> toQuorum = new HashMap<>();
+    reading.members().forEach((member, its) -> toQuorum.put(member, Duration.ofNanos(its.total())));
+    return details.withDelays(roundTrips, toQuorum, slowLeader.avoided());
   }
 
   private static PeerStatus asUnreachable(PeerStatus silent) {

@@ -62,6 +62,7 @@ public record PeerLinks(
             identity,
             settings.members(),
             directories,
+            new DelayMeter(identity, settings.config(), settings.time()),
             timing.heartbeatTicks(),
             timing.electionTicks());
     return new PeerLinks(relays, directories, cluster, admission, founding);

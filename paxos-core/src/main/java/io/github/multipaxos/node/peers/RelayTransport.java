@@ -34,6 +34,7 @@ public final class RelayTransport extends ForwardingTransport {
   private final KnownPeers known;
   private final BrokenLinks brokenLinks;
   private final GonePeers gonePeers;
+  private final DelayMeter delays;
   private final int heartbeatTicks;
   private final int electionTicks;
 
@@ -47,6 +48,7 @@ public final class RelayTransport extends ForwardingTransport {
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
   private long reportedTick;
+  private long echoedTick;
   private long introducedTick;
   private long tick = -1;
   private long listenedTicks = -1; // without the delays of the protocol thread (rule E11)
@@ -64,11 +66,13 @@ public final class RelayTransport extends ForwardingTransport {
       Identity self,
       Members members,
       PeerMemory peers,
+      DelayMeter delays,
       int heartbeatTicks,
       int electionTicks) {
     super(transport);
     this.self = self;
     this.peers = peers;
+    this.delays = delays;
     this.known = new KnownPeers(self.node(), peers);
     this.heartbeatTicks = heartbeatTicks;
     this.electionTicks = electionTicks;
@@ -97,6 +101,7 @@ public final class RelayTransport extends ForwardingTransport {
     }
     listenedTicks += Math.min(now - tick, Math.max(1, electionTicks / 10));
     tick = now;
+    delays.onTick();
     for (NodeId peer : gonePeers.takeCredible(now, routes.membership())) {
       super.gone(peer);
     }
@@ -126,6 +131,10 @@ public final class RelayTransport extends ForwardingTransport {
     for (NodeId member : routes.members()) { // a member without a known address may be connected
       super.send(member, reported);
     }
+    if (tick - echoedTick >= 2L * heartbeatTicks) { // shares a write with the advertisement
+      echoedTick = tick;
+      delays.measure(routes, this).forEach(super::send);
+    }
     flush();
   }
 
@@ -141,6 +150,11 @@ public final class RelayTransport extends ForwardingTransport {
       }
     }
     flush();
+  }
+
+  /** Returns what measures the delays of the links (rule K4). */
+  public DelayMeter delays() {
+    return delays;
   }
 
   /** Returns the members to which no route leads. */
@@ -172,6 +186,10 @@ public final class RelayTransport extends ForwardingTransport {
   /** Receives messages for this node, and relays those for other members. */
   @Override
   public boolean receive(NodeId from, Message message) {
+    if (Echo.isIn(message)) {
+      onEcho(from, (Relayed) message);
+      return true;
+    }
     routes.onContact(from);
     if (!(message instanceof Message.Routing)) {
       return super.receive(from, message);
@@ -185,6 +203,16 @@ public final class RelayTransport extends ForwardingTransport {
       return receive(relayed);
     }
     return true;
+  }
+
+  /**
+   * An echo proves no link, and counts only beside other messages: a wrapper that cuts a link by
+   * the final receiver of each message lets echoes pass.
+   */
+  private void onEcho(NodeId from, Relayed message) {
+    if (message.from().equals(from) && routes.hears(from)) {
+      Echo.of(message).ifPresent(echo -> delays.onEcho(message, echo));
+    }
   }
 
   private boolean receive(Relayed relayed) {

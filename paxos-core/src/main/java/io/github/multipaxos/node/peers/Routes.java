@@ -89,6 +89,12 @@ final class Routes {
     }
   }
 
+  /** Returns whether a message of a member has recently come over the direct link. */
+  boolean hears(NodeId from) {
+    Neighbour neighbour = neighbours.get(from);
+    return neighbour != null && tick - neighbour.lastContactTick < linkTimeoutTicks;
+  }
+
   /** Stores a member's route advertisement. */
   void onAdvertisement(NodeId from, Reachability advertised) {
     Neighbour neighbour = neighbours.get(from);

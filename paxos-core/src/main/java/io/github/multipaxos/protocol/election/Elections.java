@@ -339,6 +339,11 @@ public final class Elections {
     proposer.leadership().ifPresent(it -> it.transfer().onLinks(links.isolated()));
   }
 
+  public void onSlowMembers(Event.SlowMembers slow) {
+    placement.onSlowMembers(slow);
+    proposer.leadership().ifPresent(it -> it.transfer().onSlowMembers(slow));
+  }
+
   public void onTick(
       long passed, boolean mayBePause, Ballot promised, long chosenThrough, boolean isFarBehind) {
     if (mayBePause && passed >= config.timing().electionTicks()) {
@@ -408,7 +413,7 @@ public final class Elections {
 
   private void tickElection(Ballot promised, long chosenThrough, boolean isFarBehind) {
     long tick = clock.tick();
-    boolean isLast = isFarBehind || placement.isIsolated(); // rule E3
+    boolean isLast = isFarBehind || placement.campaignsLast(); // rule E3
     if (timer.isLeaderTimedOut(tick)) {
       outbox.notice(new Notice.LosesLeader(timer.leader()));
       timer.clearLeader();
@@ -436,7 +441,7 @@ public final class Elections {
 
   /** Returns the tick at which a follower that hears nothing more times out (rule E3). */
   public long campaignTick(boolean isFarBehind) {
-    boolean isLast = isFarBehind || placement.isIsolated();
+    boolean isLast = isFarBehind || placement.campaignsLast();
     return timer.campaignTick() + (isLast ? 2L * config.timing().electionTicks() : 0);
   }
 
@@ -461,6 +466,7 @@ public final class Elections {
     silence.onLeader(NodeId.NOBODY, clock.tick());
     timer.onBarrier(leadership.barrierSlot());
     leadership.transfer().onLinks(placement.onElected(clock.tick()));
+    leadership.transfer().onSlowMembers(placement.slow());
     preference.onElected();
     return true;
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol.election;
 
 import io.github.multipaxos.collection.SortedSets;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.SortedSet;
 
@@ -28,6 +29,7 @@ final class LeaderPlacement {
   private final NodeId self;
   private final int electionTicks;
   private SortedSet<NodeId> isolated = SortedSets.empty();
+  private Event.SlowMembers slow = Event.SlowMembers.NONE;
   private long sinceTick;
   private boolean hasTransferred;
 
@@ -66,6 +68,20 @@ final class LeaderPlacement {
   /** Returns whether this node should not lead, because it lacks direct links to a quorum. */
   boolean isIsolated() {
     return isolated.contains(self);
+  }
+
+  void onSlowMembers(Event.SlowMembers slow) {
+    this.slow = slow;
+  }
+
+  /** Returns the members that would be slow leaders (rule E13). */
+  Event.SlowMembers slow() {
+    return slow;
+  }
+
+  /** Returns whether this node lets the better placed members campaign first (rule E3). */
+  boolean campaignsLast() {
+    return isIsolated() || slow.last().contains(self);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.github.multipaxos.collection.SortedSets;
 import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
@@ -24,6 +25,7 @@ public final class LeadershipTransfer {
   private final Ballot ballot;
   private final PeerProgress peers;
   private SortedSet<NodeId> isolated = SortedSets.empty();
+  private Event.SlowMembers slow = Event.SlowMembers.NONE;
   private NodeId target = NodeId.NOBODY;
   private long endTick;
   private long requestTick;
@@ -40,6 +42,11 @@ public final class LeadershipTransfer {
    */
   public void onLinks(SortedSet<NodeId> isolated) {
     this.isolated = isolated;
+  }
+
+  /** Records the members that would be slow leaders, which target selection avoids (rule E13). */
+  public void onSlowMembers(Event.SlowMembers slow) {
+    this.slow = slow;
   }
 
   boolean isInProgress() {
@@ -113,7 +120,10 @@ public final class LeadershipTransfer {
   }
 
   private NodeId successor(Set<NodeId> absent, long tick) {
-    NodeId bestReadyPeer = bestReadyPeer(absent, tick);
+    Set<NodeId> absentOrSlow = new TreeSet<>(absent);
+    absentOrSlow.addAll(slow.last());
+    NodeId quick = bestReadyPeer(absentOrSlow, tick);
+    NodeId bestReadyPeer = quick.equals(NodeId.NOBODY) ? bestReadyPeer(absent, tick) : quick;
     return bestReadyPeer.equals(NodeId.NOBODY)
         ? peers.mostUpToDate(absent, tick, config.timing().electionTicks())
         : bestReadyPeer;
@@ -128,11 +138,12 @@ public final class LeadershipTransfer {
 
   /**
    * Returns whether the given member could take over as leader now, by the criteria of {@link
-   * #hasSuccessor}.
+   * #hasSuccessor}, and would not have to hand over again because it is slow (rule E13).
    */
   public boolean isReady(NodeId node, long tick) {
     return config.membership().mayLead(node)
         && !isolated.contains(node)
+        && !slow.avoided().contains(node)
         && peers.isActive(node, tick, config.timing().electionTicks())
         && isPossible(tick)
         && !isFarBehind(node);

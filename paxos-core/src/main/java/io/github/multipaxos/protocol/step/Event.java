@@ -13,7 +13,9 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** An input to the protocol core. */
 public sealed interface Event {
@@ -112,6 +114,26 @@ public sealed interface Event {
     /** Takes an unmodifiable copy of the set. */
     public LinksChanged {
       isolated = SortedSets.copyOf(isolated);
+    }
+  }
+
+  /**
+   * Reports which members would be slow leaders (rule E13). It holds until the next report or the
+   * end of the epoch.
+   *
+   * @param avoided the members to which a leader does not hand over for their priority
+   * @param last the members that are slow even if the leader is left out of the comparison, so that
+   *     another member should succeed it
+   */
+  record SlowMembers(Set<NodeId> avoided, Set<NodeId> last) implements Event {
+
+    /** The report that no member is slow. */
+    public static final SlowMembers NONE = new SlowMembers(SortedSets.empty(), SortedSets.empty());
+
+    /** Takes unmodifiable copies of the sets. */
+    public SlowMembers {
+      avoided = SortedSets.copyOf(new TreeSet<>(avoided));
+      last = SortedSets.copyOf(new TreeSet<>(last));
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Introduction;
 import io.github.multipaxos.message.Message;
@@ -12,6 +13,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +40,22 @@ class RelayTransportTest {
   private final Map<Integer, Node> nodes = new HashMap<>();
   private final Set<String> links = new HashSet<>(Set.of("12", "21", "23", "32", "34", "43"));
   private final Deque<Runnable> underway = new ArrayDeque<>();
+  private Predicate<Message> isLost = message -> false;
   private int passed;
   private long tick;
+
+  private final TimeSource clock =
+      new TimeSource() {
+        @Override
+        public long nanos() {
+          return tick * 20_000_000;
+        }
+
+        @Override
+        public long wallMillis() {
+          return 0;
+        }
+      };
 
   /** One node's disk, its network connection, and the messages that it receives. */
   private final class Node implements Transport, PeerMemory, Transport.Receiver {
@@ -57,7 +74,8 @@ class RelayTransportTest {
     void start(long boot, long bootId) throws IOException {
       Identity identity =
           new Identity(new ClusterId("c"), NodeId.of(id), 10L + id, Boots.latest(boot, bootId));
-      relays = new RelayTransport(this, identity, FOUR, this, 2, 10);
+      DelayMeter delays = new DelayMeter(identity, PaxosConfig.defaults(), clock);
+      relays = new RelayTransport(this, identity, FOUR, this, delays, 2, 10);
       relays.start(identity, FOUR, this, this);
     }
 
@@ -71,7 +89,7 @@ class RelayTransportTest {
 
     @Override
     public void send(NodeId to, Message message) {
-      if (links.contains(id + "" + to)) {
+      if (links.contains(id + "" + to) && !isLost.test(message)) {
         passed += message instanceof Relayed ? 1 : 0;
         underway.add(() -> nodes.get(to.value()).receiver.receive(NodeId.of(id), message));
       }
@@ -259,5 +277,25 @@ class RelayTransportTest {
 
     assertThat(heardWhenSaid(4, 1)).isEmpty();
     assertThat(heardWhenSaid(3, 1)).containsExactly("3 " + HELLO);
+  }
+
+  /** Rule K4. Node 2 has no link with node 4, and echoes are not relayed. */
+  @Test
+  void measuresRoundTripsOnDirectLinksAndHidesEchoesFromTheProtocol() {
+    nodes.values().forEach(node -> node.heard.clear());
+    pass(20);
+
+    assertThat(nodes.get(2).relays.delays().reading().roundTrips())
+        .containsOnlyKeys(NodeId.of(1), NodeId.of(3));
+    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.heard).isEmpty());
+  }
+
+  /** Rule K4. A wrapper that drops messages by their final receiver lets echoes pass. */
+  @Test
+  void anEchoKeepsNoLinkAlive() {
+    isLost = message -> !Echo.isIn(message);
+    pass(10);
+
+    assertThat(nodes.get(1).relays.unreachable()).contains(NodeId.of(2));
   }
 }

@@ -22,10 +22,11 @@ import io.github.multipaxos.protocol.Solo;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.Notice;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Rule E7, and its effect on rules E3 and E6. */
+/** Rules E7 and E13, and their effects on rules E3, E5 and E6. */
 class LeaderPlacementTest {
 
   private static void isolate(Solo node, NodeId... isolated) {
@@ -133,5 +134,46 @@ class LeaderPlacementTest {
     assertThat(leader.noticed(Notice.TransfersLeadership.class))
         .extracting(Notice.TransfersLeadership::target)
         .containsExactly(NODE_3);
+  }
+
+  /** Rules E3 and E13. */
+  @Test
+  void campaignsAfterTheOthersIfOneOfThemIsMuchQuicker() {
+    Solo node = new Solo(1, 3);
+    node.step(new Event.SlowMembers(Set.of(NODE_1), Set.of(NODE_1)));
+
+    node.ticks(2 * ELECTION_TICKS);
+
+    assertThat(node.said(PreVoteRequest.class)).isEmpty();
+    node.ticks(3 * ELECTION_TICKS);
+    assertThat(node.said(PreVoteRequest.class)).isNotEmpty();
+  }
+
+  /** Rules E3 and E13. */
+  @Test
+  void campaignsInTimeIfOnlyTheLostLeaderWasMuchQuicker() {
+    Solo node = new Solo(1, 3);
+    node.step(new Event.SlowMembers(Set.of(NODE_1), Set.of()));
+
+    node.ticks(2 * ELECTION_TICKS);
+
+    assertThat(node.said(PreVoteRequest.class)).isNotEmpty();
+  }
+
+  /** Rules E5 and E13. */
+  @Test
+  void picksASlowSuccessorOnlyIfThereIsNoOther() {
+    assertThat(successor(Set.of(NODE_2))).containsExactly(3);
+    assertThat(successor(Set.of(NODE_3))).containsExactly(2);
+    assertThat(successor(Set.of(NODE_2, NODE_3))).containsExactly(2);
+  }
+
+  private static List<Integer> successor(Set<NodeId> slow) {
+    QuietCluster cluster = new QuietCluster(3);
+    cluster.node(1).step(new Event.SlowMembers(slow, slow));
+    cluster.elect(1);
+    cluster.node(1).step(new Event.TransferLeadership(NodeId.NOBODY));
+    cluster.ticks(1);
+    return List.copyOf(cluster.leaders());
   }
 }

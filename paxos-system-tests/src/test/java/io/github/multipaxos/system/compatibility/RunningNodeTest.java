@@ -79,6 +79,7 @@ class RunningNodeTest {
 
     PaxosNode<Long, Long> two = start(node(2).self(2).members(members));
     lead(one, two);
+    until(() -> one.details().roundTrips().size() == 1 && one.details().quorumDelays().size() == 2);
     askTheLeader(page);
     changeMembers(one, page);
     askWithoutPermission(one);

@@ -8,6 +8,7 @@ import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -169,13 +170,18 @@ final class LivenessPhase<C, R> {
   /**
    * Checks that a healthy leader of a healthy core keeps leadership. If links are broken, another
    * member may have better links a moment later, and leads then (rule E7). A member with a higher
-   * priority may lead later too (rule E8).
+   * priority may lead later too (rule E8), and so may a much quicker one (rule E13).
    */
   private void requireStableLeader(Runner runner, long nanos) {
     Optional<SimulatedNode<C, R>> leader = leader();
-    runner.run(nanos);
+    boolean wasSlow = false;
+    for (int i = 0; i < 2 * QUIET_TIMEOUTS; i++) {
+      wasSlow |= leader.filter(LivenessPhase::isOutdone).isPresent();
+      runner.run(nanos / (2 * QUIET_TIMEOUTS));
+    }
     require(
         hasBrokenLinks
+            || wasSlow
             || leader.filter(core::contains).isEmpty()
             || leader.equals(leader())
             || priority(leader()) > priority(leader),
@@ -183,6 +189,18 @@ final class LivenessPhase<C, R> {
         "node %s led a healthy core and has lost leadership; %s",
         leader.map(SimulatedNode::id),
         describe());
+  }
+
+  /** Repeats the comparison of rule E13 on the node's measurements, and does not ask the rule. */
+  private static boolean isOutdone(SimulatedNode<?, ?> node) {
+    Map<NodeId, Duration> delays =
+        node.process()
+            .<Map<NodeId, Duration>>map(it -> it.node().details().quorumDelays())
+            .orElse(Map.of());
+    Duration own = delays.getOrDefault(node.id(), Duration.ZERO);
+    return delays.values().stream()
+        .anyMatch(
+            it -> it.multipliedBy(3).compareTo(own) < 0 && it.plusMillis(20).compareTo(own) <= 0);
   }
 
   private int priority(Optional<SimulatedNode<C, R>> node) {

@@ -41,9 +41,8 @@ final class WatchedTransport extends ForwardingTransport {
   public void send(NodeId to, Message message) {
     if (!(message instanceof Relayed relayed)) {
       onSend(to, message);
-    } else if (relayed
-        .from()
-        .equals(node)) { // messages of other nodes were checked when those sent them
+    } else if (relayed.from().equals(node) && !relayed.to().equals(node)) {
+      // Messages of other nodes were checked when those sent them, and an echo claims nothing.
       onSend(relayed.to(), relayed.message());
     }
     world.trace().add(node, to, message);

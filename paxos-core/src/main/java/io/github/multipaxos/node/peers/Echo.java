@@ -1,0 +1,99 @@
+package io.github.multipaxos.node.peers;
+
+import io.github.multipaxos.message.Forward;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.Relayed;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.NodeId;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a member tells a peer so that both can measure their delays (rule K4).
+ *
+ * <p>{@link Message} cannot gain a type. An echo therefore travels as the only command of a {@link
+ * Forward}, in a {@link Relayed} that is addressed to its own sender and may pass no further link.
+ * Every transport carries that, and earlier releases drop it (rule K2).
+ *
+ * <p>The command is the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
+ * order of the components. A later release may append to it.
+ *
+ * @param sentNanos the sender's monotonic clock
+ * @param peerBootId the boot of the receiver that {@code transit} is about
+ * @param transit the recent mean, over the receiver's echoes, of the sender's clock at their
+ *     arrival minus their {@code sentNanos}. It includes the difference of the two clocks, which
+ *     cancels out in the sum of both directions
+ * @param delay the sender's delay
+ */
+record Echo(long sentNanos, long peerBootId, OptionalLong transit, MemberDelay delay) {
+
+  private static final byte FORMAT = 1;
+  private static final int BYTES = 2 + 6 * Long.BYTES;
+  private static final int HAS_TRANSIT = 1;
+  private static final int HAS_VOTES = 2;
+  private static final int IS_FIT = 4;
+
+  /** A longer delay is taken for an error. Sums of shorter ones cannot overflow. */
+  static final long MAX_NANOS = TimeUnit.DAYS.toNanos(365);
+
+  /** Returns whether a message carries an echo. */
+  static boolean isIn(Message message) {
+    return message instanceof Relayed relayed && relayed.from().equals(relayed.to());
+  }
+
+  Relayed toMessage(NodeId self, long bootId) {
+    int flags =
+        (transit.isPresent() ? HAS_TRANSIT : 0)
+            | (delay.votes().isPresent() ? HAS_VOTES : 0)
+            | (delay.isFit() ? IS_FIT : 0);
+    byte[] bytes = new byte[BYTES];
+    ByteBuffer.wrap(bytes)
+        .put(FORMAT)
+        .put((byte) flags)
+        .putLong(sentNanos)
+        .putLong(peerBootId)
+        .putLong(transit.orElse(0))
+        .putLong(delay.lateness())
+        .putLong(delay.sync())
+        .putLong(delay.votes().orElse(0));
+    CommandList command = CommandList.numbered(new CommandId(self, 1, 1), List.of(bytes));
+    return new Relayed(self, bootId, self, 0, new Forward(Ballot.NONE, command));
+  }
+
+  /** Returns the echo in a message; empty if it has another format or impossible values. */
+  static Optional<Echo> of(Relayed relayed) {
+    if (!(relayed.message() instanceof Forward forward) || forward.commands().size() != 1) {
+      return Optional.empty();
+    }
+    ByteBuffer in = forward.commands().get(0).payload().buffer();
+    if (in.remaining() < BYTES || in.get() != FORMAT) {
+      return Optional.empty();
+    }
+    int flags = in.get();
+    long sentNanos = in.getLong();
+    long peerBootId = in.getLong();
+    long transit = in.getLong();
+    long lateness = in.getLong();
+    long sync = in.getLong();
+    long votes = in.getLong();
+    if (!isPossible(lateness) || !isPossible(sync) || !isPossible(votes)) {
+      return Optional.empty();
+    }
+    MemberDelay delay =
+        new MemberDelay(lateness, sync, ifSet(flags & HAS_VOTES, votes), (flags & IS_FIT) != 0);
+    return Optional.of(new Echo(sentNanos, peerBootId, ifSet(flags & HAS_TRANSIT, transit), delay));
+  }
+
+  private static boolean isPossible(long nanos) {
+    return nanos >= 0 && nanos <= MAX_NANOS;
+  }
+
+  private static OptionalLong ifSet(int flag, long value) {
+    return flag == 0 ? OptionalLong.empty() : OptionalLong.of(value);
+  }
+}

@@ -1,0 +1,94 @@
+package io.github.multipaxos.node.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.model.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the waits of rule E13. Times are in seconds. */
+class HandoverTimerTest {
+
+  private static final NodeId ONE = NodeId.of(1);
+  private static final NodeId TWO = NodeId.of(2);
+  private static final int HOUR = 3600;
+
+  private final HandoverTimer timer = new HandoverTimer(1);
+  private final List<Long> moves = new ArrayList<>();
+  private NodeId leader = ONE;
+
+  private void advance(long now, Set<NodeId> slow) {
+    timer.advance(now, leader, slow.contains(leader), slow);
+  }
+
+  private void move(long now) {
+    leader = leader.equals(ONE) ? TWO : ONE;
+    moves.add(now);
+  }
+
+  /** Node 1 has the higher priority, and gets leadership back as soon as it may. */
+  private void runWithFaultOnNodeOne(long seconds, LongPredicate isFaulty) {
+    for (long now = 0; now < seconds; now++) {
+      advance(now, isFaulty.test(now) ? Set.of(ONE) : Set.of());
+      if (leader.equals(ONE)
+          ? timer.isDue()
+          : !isFaulty.test(now) && !timer.replaced().contains(ONE)) {
+        move(now);
+      }
+    }
+  }
+
+  private void assertAtMostSixMovesInAnyHour() {
+    assertThat(moves).isNotEmpty();
+    for (int i = 6; i < moves.size(); i++) {
+      assertThat(moves.get(i) - moves.get(i - 6)).as("%s", moves).isGreaterThanOrEqualTo(HOUR);
+    }
+  }
+
+  @Test
+  void eachHandoverThatItSeesMakesTheWaitFourTimesAsLong() {
+    for (long now = 0; now < 6 * HOUR; now++) {
+      advance(now, Set.of(leader));
+      if (timer.isDue()) {
+        move(now);
+      }
+    }
+
+    assertThat(moves).startsWith(10L, 51L, 212L, 853L, 3414L);
+    assertAtMostSixMovesInAnyHour();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 30, 45, 60, 120, 170, 200, 300, 450, 600, 650, 900})
+  void aFaultThatComesAndGoesMovesLeadershipAtMostSixTimesInAnHour(int phase) {
+    runWithFaultOnNodeOne(6 * HOUR, now -> now / phase % 2 == 0);
+
+    assertAtMostSixMovesInAnyHour();
+  }
+
+  @Test
+  void singlePausesDoNotAddUp() {
+    runWithFaultOnNodeOne(HOUR, now -> now % 15 < 6);
+
+    assertThat(moves).isEmpty();
+  }
+
+  @Test
+  void aShortGapDoesNotRestartTheWait() {
+    runWithFaultOnNodeOne(30, now -> now != 8);
+
+    assertThat(moves).containsExactly(12L);
+  }
+
+  @Test
+  void forgetsAHandoverAfterAnHour() {
+    runWithFaultOnNodeOne(HOUR + 200, now -> now < 20 || now > HOUR + 100);
+
+    assertThat(moves).containsExactly(10L, 59L, HOUR + 110L);
+  }
+}

@@ -1,0 +1,85 @@
+package io.github.multipaxos.node.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.message.Fetch;
+import io.github.multipaxos.message.Forward;
+import io.github.multipaxos.message.Relayed;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.NodeId;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Tests the format of an echo, and the round trip that two echoes give (rule K4). */
+class EchoTest {
+
+  private static final NodeId SENDER = NodeId.of(2);
+  private static final long WINDOW = 5_000;
+  private static final MemberDelay DELAY = new MemberDelay(4, 5, OptionalLong.of(6), true);
+  private static final Echo ECHO = new Echo(1, 2, OptionalLong.of(-3), DELAY);
+
+  /** A sample of format 1, which never changes. */
+  private static final String SAMPLE =
+      "0107"
+          + "0000000000000001"
+          + "0000000000000002"
+          + "fffffffffffffffd"
+          + "0000000000000004"
+          + "0000000000000005"
+          + "0000000000000006";
+
+  private static Relayed carrying(String hex) {
+    CommandList command =
+        CommandList.numbered(new CommandId(SENDER, 1, 1), List.of(HexFormat.of().parseHex(hex)));
+    return new Relayed(SENDER, 7, SENDER, 0, new Forward(Ballot.NONE, command));
+  }
+
+  @Test
+  void writesAndReadsItsSample() {
+    assertThat(ECHO.toMessage(SENDER, 7)).isEqualTo(carrying(SAMPLE));
+    assertThat(Echo.of(carrying(SAMPLE))).contains(ECHO);
+    assertThat(Echo.of(carrying(SAMPLE + "ff"))).contains(ECHO);
+  }
+
+  @Test
+  void keepsWhatIsUnknownUnknown() {
+    Echo first =
+        new Echo(1, 0, OptionalLong.empty(), new MemberDelay(0, 0, OptionalLong.empty(), false));
+
+    assertThat(Echo.of(first.toMessage(SENDER, 7))).contains(first);
+  }
+
+  @Test
+  void ignoresWhatItCannotRead() {
+    assertThat(Echo.of(carrying("02" + SAMPLE.substring(2)))).isEmpty();
+    assertThat(Echo.of(carrying(SAMPLE.substring(0, 98)))).isEmpty();
+    assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000005", "ffffffffffffffff")))).isEmpty();
+    assertThat(Echo.of(carrying(SAMPLE.replace("0000000000000006", "7fffffffffffffff")))).isEmpty();
+    assertThat(Echo.of(new Relayed(SENDER, 7, SENDER, 0, new Fetch(1, 1)))).isEmpty();
+  }
+
+  @Test
+  void theDifferenceOfTheClocksCancelsOut() {
+    long ahead = Long.MAX_VALUE / 3;
+    Echo first = new Echo(ahead, 2, OptionalLong.of(ahead + 30), DELAY);
+    LinkDelay link = new LinkDelay(7, first, WINDOW, 10);
+    link.onEcho(first, 2, 10);
+    link.onEcho(new Echo(ahead + 1000, 2, OptionalLong.of(ahead + 30), DELAY), 2, 1050);
+
+    assertThat(link.roundTrip(1050)).hasValue(30 + (10 + 50) / 2);
+    assertThat(link.roundTrip(WINDOW + 10)).hasValue(30 + 50);
+    assertThat(link.roundTrip(WINDOW + 1050)).isEmpty();
+  }
+
+  @Test
+  void anEchoOfAnEarlierBootGivesNoRoundTrip() {
+    LinkDelay link = new LinkDelay(7, ECHO, WINDOW, 10);
+    link.onEcho(ECHO, ECHO.peerBootId() + 1, 10);
+
+    assertThat(link.roundTrip(10)).isEmpty();
+  }
+}
