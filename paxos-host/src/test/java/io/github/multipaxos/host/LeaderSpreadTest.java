@@ -24,6 +24,8 @@ class LeaderSpreadTest {
 
   private static final long WAIT = 3;
 
+  @TempDir Path directory;
+
   private final Map<String, Integer> leaders = new TreeMap<>();
   private final Map<Integer, LeaderSpread> spreads = new TreeMap<>();
 
@@ -111,8 +113,8 @@ class LeaderSpreadTest {
 
   /** Rule E13. Each group leaves the far host once, and none is spread back to it. */
   @Test
-  void aFarHostLeadsNoGroup(@TempDir Path root) throws IOException {
-    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+  void aFarHostLeadsNoGroup() throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(directory, 3)) {
       hosts.found("main a b", "spread-leaders=true");
       hosts.driver.advance(Duration.ofSeconds(10));
       assertThat(led(hosts, 3)).isEqualTo(1);

@@ -17,6 +17,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -37,12 +39,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rules K4 and E13 in virtual time. Node 1 leads at first, and round trips take 2 ms. */
+@Timeout(600)
 class SlowLeaderTest {
 
   private static final boolean IS_FULL = Boolean.getBoolean("tests.full");
@@ -278,18 +282,23 @@ class SlowLeaderTest {
     assertThat(warnings(1)).contains(NodeWarning.SLOW_LEADER);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void theNearMemberSucceedsALeaderThatIsKilled(int far) {
+  @Test
+  void theProtocolIsToldWhoIsSlowAgainInTheNextEpoch() {
     start();
-    delays.roundTrip(1, far, ofMillis(150)).roundTrip(2, 3, ofMillis(150));
+    List<Event> told = new ArrayList<>();
+    cluster
+        .process(3)
+        .observe(
+            (core, events, effects) ->
+                events.stream().filter(Event.SlowMembers.class::isInstance).forEach(told::add));
+    moveAway(3, 150);
     cluster.advance(ofSeconds(6));
-    long killed = cluster.driver().nanos();
-    cluster.kill(1);
-    cluster.driver().await(() -> !leaders.isEmpty());
+    Event slow = new Event.SlowMembers(Set.of(NodeId.of(3)), Set.of(NodeId.of(3)));
+    assertThat(told).containsExactly(slow);
 
-    assertThat(leaders).containsExactly(5 - far);
-    assertThat(Duration.ofNanos(cluster.driver().nanos() - killed)).isLessThan(ofMillis(2500));
+    prefer(1);
+    cluster.advance(ofSeconds(1));
+    assertThat(told).hasSizeGreaterThan(1).endsWith(slow);
   }
 
   /** An earlier release neither sends echoes nor reads them. */
