@@ -28,7 +28,6 @@ public final class LeaderSilence {
   private long firstSuspicionTick = NEVER;
   private double longestTicks;
   private long longestAtTick;
-  private long electionCostTicks;
 
   private NodeId leader = NodeId.NOBODY;
   private long heardTick;
@@ -113,18 +112,13 @@ public final class LeaderSilence {
     heldUpTicks += ticks;
   }
 
-  /** Reports how long it would take until another member leads and serves. */
-  void onElectionCost(long ticks) {
-    electionCostTicks = ticks;
-  }
-
   /** Returns whether the suspicion of the followed leader begins with this tick. */
   boolean beginsToSuspect(NodeId followed, long tick) {
     long silent = tick - heardTick - heldUpTicks;
     if (isSuspected
         || !followed.equals(leader)
         || tick < firstSuspicionTick
-        || silent <= Math.max(timing.suspicionTicks(), 2 * electionCostTicks)) {
+        || silent <= timing.suspicionTicks()) {
       return false;
     }
     isSuspected = silent > MARGIN * longest(tick) && silent < timing.electionTicks();

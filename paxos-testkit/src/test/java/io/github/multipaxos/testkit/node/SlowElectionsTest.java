@@ -141,9 +141,10 @@ class SlowElectionsTest {
     assertThat(leaderEvents).isZero();
   }
 
-  @Test
-  void aLossOfOnePercentElectsNobody() {
-    start(3, 2, Map.of());
+  @ParameterizedTest
+  @ValueSource(ints = {2, 150})
+  void aLossOfOnePercentElectsNobody(int tripMillis) {
+    start(3, tripMillis, Map.of());
     for (int from = 1; from <= 3; from++) {
       cluster.delays().loss(from, from % 3 + 1, 0.01).loss(from % 3 + 1, from, 0.01);
     }
@@ -164,7 +165,7 @@ class SlowElectionsTest {
 
   @Test
   void aPauseIsForgottenAfterAQuarterOfAnHour() {
-    start(3, 2, Map.of("heartbeat", "100ms"));
+    start(3, 2, Map.of());
     pause(900, 1);
     cluster.advance(Duration.ofMinutes(15));
     elected.clear();
