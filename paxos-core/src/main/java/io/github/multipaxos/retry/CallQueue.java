@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * rejects them by the rule of {@link Shedding}, as a node does, and keeps the budget for their
  * retries. Thread-safe.
  *
- * <p>It measures in rounds. A round ends with the first success of a call that was sent in it.
+ * <p>It measures the calls with a {@link DelayEstimator}, by which their owner may size its window.
  */
 public final class CallQueue {
 
@@ -31,7 +31,8 @@ public final class CallQueue {
   // The rest is guarded by this.
   private final Set<Call> urgent = new LinkedHashSet<>();
   private final Set<Call> ordinary = new LinkedHashSet<>();
-  private final Shedding shedding = new Shedding();
+  private final DelayEstimator<Call> delay;
+  private final Shedding shedding;
   private final RetryBudget budget;
   private @Nullable RuntimeException closed;
   private boolean isDraining;
@@ -41,22 +42,16 @@ public final class CallQueue {
   private long lineExpiries;
   private long lastDeadlineNanos;
 
-  // Calls are shed in runs. Where they have numbers already, each gap empties the window.
+  // Calls are shed in runs, because a shed call may have a sequence number already, and each gap in
+  // those numbers stalls the window of its session. After one is shed, the next meets a stricter
+  // rule.
   private boolean hasShedNewcomer;
   private boolean hasShedOldest;
 
-  private long answeredNanos;
-  private long roundNanos;
-  private int roundSuccesses;
-  private long leastNanos = Long.MAX_VALUE;
-  private long lastNanos;
-  private long lastNanosEach;
-  private long expectedNanos;
-  private long nanosEach;
+  private int inFlight;
 
-  // The most time that was too little for a call sent late, since the last success. After an
-  // outage every call would else be sent just before its deadline, and none would ever succeed.
-  private long tooLittleNanos;
+  /** The call that was started last, until it or the probe ends. */
+  private @Nullable Call newest;
 
   /** What follows the pause of a call that a member has rejected as overloaded. */
   enum Turn {
@@ -75,6 +70,8 @@ public final class CallQueue {
     // The rest is guarded by the queue.
     private @Nullable Registration expiry;
     private long startedNanos;
+    private int load;
+    private boolean hasFilledWindow;
     private boolean wasRetried;
 
     /** Creates a call whose time runs from now. An urgent one waits only behind its like. */
@@ -99,6 +96,12 @@ public final class CallQueue {
     /** Sends the call. When it has ended, free its place and call {@link CallQueue#onEnd}. */
     protected abstract void start(long leftNanos);
 
+    /**
+     * Reports that this call has taken the last place of the window, and has succeeded as the probe
+     * of {@link CallQueue#delay}. Called under the lock of the queue, before further calls start.
+     */
+    protected void onFullWindowMeasured(long nowNanos) {}
+
     /** Fails a call that has no place. Called by any thread. */
     protected abstract void reject(RuntimeException why);
 
@@ -119,9 +122,14 @@ public final class CallQueue {
   public CallQueue(RetryTimer timer, Supplier<String> timedOut) {
     this.timer = timer;
     this.timedOut = timedOut;
-    this.answeredNanos = timer.nanos();
-    this.roundNanos = answeredNanos;
-    this.budget = new RetryBudget(answeredNanos);
+    this.delay = new DelayEstimator<>(timer.nanos());
+    this.shedding = new Shedding(delay);
+    this.budget = new RetryBudget(timer.nanos());
+  }
+
+  /** Returns the estimator, which changes only under the lock of this queue. */
+  public DelayEstimator<?> delay() {
+    return delay;
   }
 
   /** Starts a call now or in its turn, or rejects it. */
@@ -132,12 +140,11 @@ public final class CallQueue {
       why = closed;
       // While the queue is drained, an earlier call may have left its line and not started yet.
       boolean isFirst = !isDraining && urgent.isEmpty() && lineOf(call).isEmpty();
-      if (why == null && isFirst && call.takeRoom()) {
-        call.startedNanos = call.beganNanos;
-      } else if (why == null && !sheds(call)) {
-        await(call);
-        return;
-      } else if (why == null) {
+      if (why == null && !(isFirst && tryEnter(call, call.beganNanos))) {
+        if (!sheds(call)) {
+          await(call);
+          return;
+        }
         why = overloaded();
       }
     }
@@ -146,6 +153,23 @@ public final class CallQueue {
     } else {
       call.reject(why);
     }
+  }
+
+  /** Takes a place for a call if there is one, and chooses the probe. */
+  private boolean tryEnter(Call call, long nowNanos) {
+    boolean hasRoom = call.takeRoom();
+    if (hasRoom) {
+      call.startedNanos = nowNanos;
+      call.load = ++inFlight;
+      newest = call;
+    }
+    if (newest != null) {
+      newest.hasFilledWindow = !hasRoom;
+      if (delay.wantsProbe(newest.load, !hasRoom)) {
+        delay.beginProbe(newest, newest.load, newest.startedNanos);
+      }
+    }
+    return hasRoom;
   }
 
   private Set<Call> lineOf(Call call) {
@@ -210,24 +234,17 @@ public final class CallQueue {
       return false;
     }
     long now = call.beganNanos;
-    double wait = (double) line.size() * nanosEach;
-    // Not before calls have waited long: the pace of a cold node says little about a burst.
-    boolean isHopeless =
-        wait + expectedNanos > call.timeoutNanos
-            && isAnswering(now)
-            && now - line.iterator().next().beganNanos > call.timeoutNanos / 4;
-    if (isHopeless || (line.size() >= MAX_WAITING && isAnswering(now))) {
-      shedding.onShed(call.timeoutNanos, now);
+    if (line.size() >= MAX_WAITING) {
+      shedding.onLate(call.timeoutNanos, now);
+      return true;
     }
-    hasShedNewcomer =
-        isHopeless
-            || line.size() >= MAX_WAITING
-            || shedding.sheds(call.timeoutNanos, hasShedNewcomer ? 2 * wait : wait, now);
+    // The pace of a cold node says little about a burst, so it counts only when a call has waited
+    // long while others were answered.
+    long waited = now - line.iterator().next().beganNanos;
+    boolean isSaturated = waited - delay.silenceNanos(now) > call.timeoutNanos / 4;
+    int ahead = hasShedNewcomer ? 2 * line.size() : line.size();
+    hasShedNewcomer = shedding.shedsNewcomer(ahead, isSaturated, call.timeoutNanos, now);
     return hasShedNewcomer;
-  }
-
-  private boolean isAnswering(long nowNanos) {
-    return lastNanos > 0 && nowNanos - answeredNanos < Shedding.CALM_NANOS;
   }
 
   private void expire(Call call) {
@@ -241,13 +258,10 @@ public final class CallQueue {
     call.reject(why);
   }
 
-  /** A cluster that answers nothing is not overloaded. */
   private RuntimeException late(Call call, long nowNanos) {
-    if (answeredNanos - call.beganNanos <= 0) {
-      return new RejectedException(RejectionReason.DEADLINE, timedOut.get());
-    }
-    shedding.onShed(call.timeoutNanos, nowNanos);
-    return overloaded();
+    return shedding.onLate(call.timeoutNanos, nowNanos)
+        ? overloaded()
+        : new RejectedException(RejectionReason.DEADLINE, timedOut.get());
   }
 
   private static RejectedException overloaded() {
@@ -266,14 +280,22 @@ public final class CallQueue {
     long now = timer.nanos();
     boolean isWaitedFor;
     synchronized (this) {
+      inFlight--;
+      newest = call == newest || call == delay.probe() ? null : newest;
       if (failure == null) {
-        onSuccess(call, now);
+        budget.onSuccess(call.wasRetried);
+        delay.onAnswered(call.load, now - call.startedNanos, now);
       } else if (Retry.isOverload(failure)) {
-        answeredNanos = now;
-        shedding.onShed(call.timeoutNanos, now);
-      } else if (call.leftNanos(call.startedNanos) < call.timeoutNanos / 2
-          && call.leftNanos(now) < Shedding.shortWaitNanos(call.timeoutNanos)) {
-        tooLittleNanos = Math.max(tooLittleNanos, now - call.startedNanos);
+        delay.onProgress(now);
+        shedding.onLate(call.timeoutNanos, now);
+      } else if (call.leftNanos(now) < Shedding.shortWaitNanos(call.timeoutNanos)) {
+        delay.onTimedOut(now - call.startedNanos);
+      }
+      if (call == delay.probe()) {
+        delay.endProbe(failure == null, now);
+        if (failure == null && call.hasFilledWindow) {
+          call.onFullWindowMeasured(now);
+        }
       }
       isWaitedFor = !isEmpty();
     }
@@ -282,39 +304,13 @@ public final class CallQueue {
     }
   }
 
-  private void onSuccess(Call call, long nowNanos) {
-    answeredNanos = nowNanos;
-    tooLittleNanos = 0;
-    budget.onSuccess(call.wasRetried);
-    roundSuccesses++;
-    if (call.startedNanos - roundNanos < 0) {
-      return;
-    }
-    // The better of two rounds, because a pause or an election delays only one.
-    long took = Math.max(1, nowNanos - call.startedNanos);
-    long usual = Math.min(took, lastNanos);
-    leastNanos = Math.min(leastNanos, took);
-    expectedNanos = usual + Math.max(0, usual - leastNanos) / 2;
-    lastNanos = took;
-    if (call.expiry != null) { // only a full window shows the capacity
-      long each = (nowNanos - roundNanos) / roundSuccesses;
-      nanosEach = Math.min(each, lastNanosEach);
-      lastNanosEach = each;
-    } else if (!shedding.isShedding(nowNanos)) {
-      nanosEach = 0;
-      lastNanosEach = 0;
-    }
-    roundNanos = nowNanos;
-    roundSuccesses = 0;
-  }
-
   /** Returns whether calls wait although those that are sent take only a short time. */
   public synchronized boolean wantsMoreRoom() {
-    return !isEmpty() && lastNanos < Shedding.SHORT_WAIT_NANOS;
+    return !isEmpty() && delay.lastNanos() < Shedding.SHORT_WAIT_NANOS;
   }
 
   /** Returns whether a call was rejected as overloaded in the last second, here or by a member. */
-  public synchronized boolean isShedding() {
+  public boolean isShedding() {
     return shedding.isShedding(timer.nanos());
   }
 
@@ -362,17 +358,13 @@ public final class CallQueue {
     }
     long now = timer.nanos();
     long left = call.leftNanos(now);
-    long needed =
-        expectedNanos + (hasShedOldest ? Shedding.shortWaitNanos(call.timeoutNanos) / 2 : 0);
-    hasShedOldest =
-        left <= Math.min(2 * tooLittleNanos, call.timeoutNanos / 2)
-            || (left <= needed && isAnswering(now) && answeredNanos - call.beganNanos > 0);
+    long margin = hasShedOldest ? Shedding.shortWaitNanos(call.timeoutNanos) / 2 : 0;
+    hasShedOldest = left <= delay.neededNanos(call.timeoutNanos) + margin;
     if (hasShedOldest) {
       RuntimeException why = late(call, now);
       return () -> call.reject(why);
     }
-    call.startedNanos = now;
-    return call.takeRoom() ? () -> call.start(left) : null;
+    return tryEnter(call, now) ? () -> call.start(left) : null;
   }
 
   /**

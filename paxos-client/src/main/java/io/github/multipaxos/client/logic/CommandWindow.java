@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.retry.DelayEstimator;
 import java.util.function.IntSupplier;
 
 /**
@@ -9,10 +10,10 @@ import java.util.function.IntSupplier;
  */
 final class CommandWindow {
 
-  /** How much a full window may take longer than the quickest command, to be doubled. */
+  /** A command is quick if it takes at most this much more than twice the base delay. */
   private static final long QUICK_NANOS = 100_000_000;
 
-  /** The next commands may be dearer than the last, so a width that is not used is given up. */
+  /** The next commands may cost more than the last, so a width that is not used is given up. */
   private static final long UNUSED_NANOS = 250_000_000;
 
   /** How long the window stays below a width that the member has rejected. */
@@ -20,20 +21,18 @@ final class CommandWindow {
 
   private final int granted;
   private final IntSupplier offered;
+  private final DelayEstimator<?> delay;
   private int width;
   private boolean isFull;
   private long usedNanos;
-  private long leastNanos = Long.MAX_VALUE / 4;
   private long cautiousUntilNanos;
   private long lastSequence;
-
-  /** The last command of a full window; 0 if none is in flight. */
-  private long probe;
 
   /** The commands up to this one were sent before the window was last narrowed. */
   private long narrowedAfter;
 
-  CommandWindow(int granted, IntSupplier offered, long nowNanos) {
+  CommandWindow(int granted, IntSupplier offered, DelayEstimator<?> delay, long nowNanos) {
+    this.delay = delay;
     this.granted = granted;
     this.offered = offered;
     this.width = granted;
@@ -44,7 +43,7 @@ final class CommandWindow {
   /** Returns whether the next command may be sent now, and counts it if so. */
   boolean admits(long sequence, long acknowledged, long nowNanos) {
     long rank = sequence - acknowledged;
-    if (nowNanos - usedNanos > UNUSED_NANOS + 2 * leastNanos) {
+    if (nowNanos - usedNanos > UNUSED_NANOS + 2 * delay.baseNanos()) {
       width = granted;
     }
     if (rank > width / 4) {
@@ -54,25 +53,35 @@ final class CommandWindow {
       width = Math.max(granted, Math.min(width, offered.getAsInt()));
     }
     // A full window opens by a quarter at a time, or the slots would become ever smaller.
-    isFull = rank > (isFull ? Math.max(granted, width - width / 4) : width);
+    int open = isFull ? Math.max(granted, width - width / 4) : width;
+    isFull = rank > Math.min(open, delay.maxLoad());
     if (!isFull) {
       lastSequence = sequence;
-    } else if (probe <= acknowledged) {
-      probe = lastSequence;
     }
     return !isFull;
   }
 
-  void onReply(long sequence, long tookNanos, long timeoutNanos, long nowNanos) {
-    leastNanos = Math.min(leastNanos, tookNanos);
-    long quick = 2 * leastNanos + Math.min(QUICK_NANOS, timeoutNanos / 16);
-    if (tookNanos > 4 * quick) {
+  /** Narrows the window at the first slow reply, without waiting for the probe. */
+  void onReply(long sequence, long tookNanos, long timeoutNanos) {
+    if (tookNanos > 4 * quickNanos(timeoutNanos)) {
       reset();
-    } else if (tookNanos > 2 * quick) {
+    } else if (tookNanos > 2 * quickNanos(timeoutNanos)) {
       narrow(sequence);
-    } else if (sequence == probe && tookNanos <= quick && nowNanos - cautiousUntilNanos >= 0) {
-      width = Math.max(granted, Math.min(2 * width, offered.getAsInt()));
     }
+  }
+
+  /** Widens the window if all of it was answered quickly, or has the base delay checked. */
+  void onFullWindowMeasured(long timeoutNanos, long nowNanos) {
+    if (delay.probeAgeNanos(nowNanos) > quickNanos(timeoutNanos)) {
+      delay.testBase(nowNanos);
+    } else if (nowNanos - cautiousUntilNanos >= 0) {
+      int growth = delay.baseNanos() > 2 * QUICK_NANOS ? 4 : 2; // long rounds are few
+      width = Math.max(width, Math.min(growth * delay.probeLoad(), offered.getAsInt()));
+    }
+  }
+
+  private long quickNanos(long timeoutNanos) {
+    return 2 * delay.baseNanos() + Math.min(QUICK_NANOS, timeoutNanos / 16);
   }
 
   /** Reports that a member has rejected a command beyond the granted window as too many. */
@@ -92,10 +101,5 @@ final class CommandWindow {
   /** Gives up the whole width, because half of it would still add to a long backlog. */
   void reset() {
     width = granted;
-  }
-
-  /** Forgets the least delay, because the next member may be farther away. */
-  void onReconnect() {
-    leastNanos = Long.MAX_VALUE / 4;
   }
 }

@@ -220,7 +220,6 @@ final class LiveSession<C, R> {
 
   void onReconnect() {
     renewAtOnce();
-    context.serial().execute(() -> commands.window().onReconnect());
   }
 
   /** Renews without waiting for the time, or for a renewal that may be lost. */

@@ -115,6 +115,11 @@ final class SessionCommands<C, R> {
     }
 
     @Override
+    protected void onFullWindowMeasured(long nowNanos) {
+      window.onFullWindowMeasured(timeoutNanos, nowNanos);
+    }
+
+    @Override
     protected void reject(RuntimeException why) {
       held.stopWaiting();
       fail(why);
@@ -143,7 +148,6 @@ final class SessionCommands<C, R> {
     this.context = context;
     this.owner = owner;
     this.heldCommands = new HeldCommands<>(context.link()::encode, context.link()::copy);
-    this.window = new CommandWindow(0, () -> 0, 0);
     this.queue =
         new CallQueue(
             context.attempts(),
@@ -153,6 +157,7 @@ final class SessionCommands<C, R> {
                         + lastFailure.get()
                         + "; check that a majority of the members is up and can be reached"
                     : "the command timed out behind earlier commands of this client");
+    this.window = new CommandWindow(0, () -> 0, queue.delay(), 0);
   }
 
   /**
@@ -186,7 +191,8 @@ final class SessionCommands<C, R> {
   }
 
   void open(SessionId session, int granted) {
-    this.window = new CommandWindow(granted, context.link()::window, context.clock().nanos());
+    this.window =
+        new CommandWindow(granted, context.link()::window, queue.delay(), context.clock().nanos());
     this.kinds = new CommandKinds(granted);
     this.session = session;
     queue.drain();
@@ -255,8 +261,7 @@ final class SessionCommands<C, R> {
 
   private void onReply(Call<?> call, Timed<R> timed, boolean mayBeApplied) {
     owner.onReply(timed);
-    window.onReply(
-        call.sequence, call.endedNanos - call.sentNanos, call.timeoutNanos, call.endedNanos);
+    window.onReply(call.sequence, call.endedNanos - call.sentNanos, call.timeoutNanos);
     onCompleted(call, null);
     SessionResponse<R> response = timed.response();
     OutcomeUnknownException lost = LostResults.failureOf(response.reply());

@@ -77,11 +77,25 @@ class CommandWindowTest extends WithFakeLink {
   }
 
   @Test
-  void narrowsWhileRoundsAreSlow() {
+  void staysNarrowWhileCommandsQueueBehindEachOther() {
+    widen();
+    List<Integer> widths = new ArrayList<>();
+
+    for (int i = 0; i < 80; i++) {
+      clock.advance(220);
+      link.pending(Exec.class).get(0).reply(new Applied<>("done"));
+      widths.add(link.pending(Exec.class).size());
+    }
+
+    assertThat(widths.subList(20, 80)).allMatch(it -> it < 2 * WINDOW);
+  }
+
+  @Test
+  void widensAgainIfRoundsAreSlowWhateverTheirWidth() {
     widen();
 
-    assertThat(List.of(round(220), round(220), round(220), round(150)))
-        .containsExactly(10, 5, 3, 3);
+    assertThat(round(220)).isLessThanOrEqualTo(10);
+    assertThat(List.of(round(220), round(220), round(220))).endsWith(20);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.retry.DelayEstimator;
 import io.github.multipaxos.retry.Shedding;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,16 +20,17 @@ import org.jspecify.annotations.Nullable;
  * the {@link Window} waits here in the order of arrival. It has no number yet and no other node
  * knows it, so it can be rejected safely.
  *
- * <p>An operation may wait as long as it can still finish in time, so a burst is accepted. Once one
- * cannot, the load is more than a burst: as in CoDel, newcomers may then wait only briefly, until
- * nothing has been shed for a second. The queue is therefore short when an overload ends.
+ * <p>{@link Shedding} decides how long it may wait.
  */
 final class Admission {
 
   private final LongSupplier clock;
   private final Runnable wake;
   private final Window window;
+  private final DelayEstimator<PendingOperation<?>> delay;
+  private final Shedding shedding;
   private final PaxosException overloaded;
+  private final Supplier<PaxosException> timedOut;
   private final BiConsumer<PendingOperation<?>, PaxosException> reject;
 
   /** Includes the operation that is being sent, so that its caller's next cannot overtake it. */
@@ -37,23 +39,15 @@ final class Admission {
   // The rest is guarded by this.
   private final Queue<Waiting> waiting = new ArrayDeque<>(0);
   private long earliestDeadline;
-  private final Shedding shedding = new Shedding();
   private @Nullable Supplier<PaxosException> closed;
 
-  private static final class Waiting {
-    final PendingOperation<?> operation;
-    final Runnable send;
-
-    Waiting(PendingOperation<?> operation, Runnable send) {
-      this.operation = operation;
-      this.send = send;
-    }
-  }
+  private record Waiting(PendingOperation<?> operation, Runnable send) {}
 
   /**
    * Creates an instance with nothing in flight.
    *
    * @param wake has the protocol thread call {@link #admit}
+   * @param timedOut the failure if the cluster answers nothing, which is no overload
    * @param reject fails an operation that has not been sent
    */
   Admission(
@@ -61,12 +55,16 @@ final class Admission {
       long maxDelayNanos,
       Runnable wake,
       PaxosException overloaded,
+      Supplier<PaxosException> timedOut,
       BiConsumer<PendingOperation<?>, PaxosException> reject) {
     this.clock = clock;
     this.wake = wake;
     this.overloaded = overloaded;
+    this.timedOut = timedOut;
     this.reject = reject;
     this.window = new Window(clock, maxDelayNanos, this::wakeIfDue);
+    this.delay = window.delay();
+    this.shedding = new Shedding(delay);
   }
 
   Window window() {
@@ -75,32 +73,19 @@ final class Admission {
 
   /** Returns whether a new operation is to be rejected at once. */
   boolean sheds(long timeoutNanos) {
-    return (waitingCount.get() > 0 || timeoutNanos < window.expectedNanos())
-        && shedsUnderLoad(timeoutNanos);
-  }
-
-  private synchronized boolean shedsUnderLoad(long timeoutNanos) {
-    long now = clock.getAsLong();
-    double wait = (double) waitingCount.get() * window.nanosEach();
-    if (window.isSaturated() && wait + window.expectedNanos() > timeoutNanos) {
-      onShed(timeoutNanos, now);
-      return true;
-    }
-    return shedding.sheds(timeoutNanos, wait, now);
-  }
-
-  private synchronized void onShed(long timeoutNanos, long nowNanos) {
-    shedding.onShed(timeoutNanos, nowNanos);
+    return (!isEmpty() || (timeoutNanos < delay.expectedNanos() && window.inFlight() > 0))
+        && shedding.shedsNewcomer(
+            waitingCount.get(), window.isSaturated(), timeoutNanos, clock.getAsLong());
   }
 
   /** Reports a refusal by the limits of size, which a long queue reaches before its timeouts. */
   void onRefusal(RejectedException refusal, long timeoutNanos) {
     if (refusal.reason() == RejectionReason.OVERLOADED && !isEmpty() && window.isSaturated()) {
-      onShed(timeoutNanos, clock.getAsLong());
+      shedding.onLate(timeoutNanos, clock.getAsLong());
     }
   }
 
-  synchronized boolean isShedding(long nowNanos) {
+  boolean isShedding(long nowNanos) {
     return shedding.isShedding(nowNanos);
   }
 
@@ -148,7 +133,7 @@ final class Admission {
   }
 
   /** Sends the waiting operations for which there is room, in order if one thread calls this. */
-  void admit(Supplier<PaxosException> timedOut) {
+  void admit() {
     int count = waitingCount.get();
     long now = count == 0 ? 0 : clock.getAsLong();
     for (; count > 0 && window.hasRoom(); count--) {
@@ -157,13 +142,13 @@ final class Admission {
         return;
       }
       PendingOperation<?> operation = next.operation;
-      if (operation.remainingNanos(now) > window.expectedUnderLoadNanos()) {
+      if (operation.remainingNanos(now) > delay.neededNanos(operation.timeoutNanos())) {
         window.enter(operation, now);
         next.send.run();
         waitingCount.decrementAndGet();
       } else {
         waitingCount.decrementAndGet();
-        drop(operation, now, window.hasAnsweredSince(operation.beganNanos()), timedOut);
+        drop(operation, now);
       }
     }
   }
@@ -172,30 +157,17 @@ final class Admission {
     return waiting.poll();
   }
 
-  private void drop(
-      PendingOperation<?> operation, long now, boolean isBusy, Supplier<PaxosException> timedOut) {
-    boolean isShed = isBusy || operation.remainingNanos(now) > 0;
-    if (isShed) {
-      onShed(operation.timeoutNanos(), now);
-    }
-    reject.accept(operation, isShed ? overloaded : timedOut.get());
+  private void drop(PendingOperation<?> operation, long now) {
+    boolean isOverload = shedding.onLate(operation.timeoutNanos(), now);
+    reject.accept(operation, isOverload ? overloaded : timedOut.get());
   }
 
-  /**
-   * Rejects the waiting operations that can no longer finish in time. Called by any thread.
-   *
-   * @param timedOut the failure if the cluster answers nothing, which is no overload
-   */
-  void onTick(long now, long appliedSlot, long chosenSlot, Supplier<PaxosException> timedOut) {
+  /** Rejects the waiting operations that can no longer finish in time. Called by any thread. */
+  void onTick(long now, long appliedSlot, long chosenSlot) {
     window.onTick(now, appliedSlot, chosenSlot);
-    if (isEmpty()) {
-      return;
-    }
-    boolean isBehind = appliedSlot < chosenSlot;
-    boolean isAnswering = window.hasAnsweredSince(now - Shedding.CALM_NANOS);
-    for (PendingOperation<?> late : removeDueBy(now + (isAnswering ? window.expectedNanos() : 0))) {
-      boolean isBusy = isBehind || (isAnswering && window.hasAnsweredSince(late.beganNanos()));
-      drop(late, now, isBusy, timedOut);
+    if (!isEmpty()) {
+      long needed = delay.isServing(Long.MAX_VALUE, now) ? delay.expectedNanos() : 0;
+      removeDueBy(now + needed).forEach(late -> drop(late, now));
     }
   }
 

@@ -13,6 +13,7 @@ import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.protocol.step.Effects;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,8 +27,6 @@ public final class Admissions {
   private final Identity self;
   private final Ticks ticks;
   private final RejectedException overloaded;
-  private final Supplier<PaxosException> commandTimedOut;
-  private final Supplier<PaxosException> readTimedOut;
   private final Admission commands;
   private final Admission leaderReads;
   private final Admission staleReads;
@@ -44,8 +43,6 @@ public final class Admissions {
       Supplier<PaxosException> readTimedOut) {
     this.self = self;
     this.ticks = ticks;
-    this.commandTimedOut = commandTimedOut;
-    this.readTimedOut = readTimedOut;
     RejectedException shed = // has no stack trace, so one serves all
         new RejectedException(
             RejectionReason.OVERLOADED,
@@ -53,22 +50,23 @@ public final class Admissions {
                 + " retry after a pause",
             config.heartbeat());
     long maxDelayNanos = Math.max(MAX_DELAY_NANOS, 2 * config.electionTimeout().toNanos());
-    Supplier<Admission> kind =
-        () ->
+    Function<Supplier<PaxosException>, Admission> kind =
+        timedOut ->
             new Admission(
                 ticks::nanos,
                 maxDelayNanos,
                 inbox::wake,
                 shed,
+                timedOut,
                 (operation, why) -> {
                   limiter.release(operation.bytes());
                   operation.fail(why);
                 });
     overloaded = shed;
-    commands = kind.get();
-    leaderReads = kind.get();
-    staleReads = kind.get();
-    localReads = kind.get();
+    commands = kind.apply(commandTimedOut);
+    leaderReads = kind.apply(readTimedOut);
+    staleReads = kind.apply(readTimedOut);
+    localReads = kind.apply(readTimedOut);
     all = List.of(commands, leaderReads, staleReads, localReads);
   }
 
@@ -95,17 +93,13 @@ public final class Admissions {
   /** Sends the waiting operations for which there is room. Called before each step. */
   public void admit() {
     if (isDue()) {
-      all.forEach(it -> it.admit(timedOut(it)));
+      all.forEach(Admission::admit);
     }
   }
 
   /** Sends the waiting reads that need no step of the protocol. Called by any thread. */
   public void admitLocalReads() {
-    localReads.admit(readTimedOut);
-  }
-
-  private Supplier<PaxosException> timedOut(Admission kind) {
-    return kind == commands ? commandTimedOut : readTimedOut;
+    localReads.admit();
   }
 
   /** Reports that this group has missed a tick on a thread that it shares with others. */
@@ -115,9 +109,9 @@ public final class Admissions {
 
   /** Tells the windows which of their probes now wait for the state machine. */
   public void onDue(Effects effects) {
-    PendingOperation<?> command = commands.window().probe();
-    if (command != null && isChosen(command.number(), effects)) {
-      commands.window().onDue(command);
+    PendingOperation<?> command = commands.window().delay().probe();
+    if (command != null) {
+      onChosen(command, effects);
     }
     if (!effects.reads().isEmpty() || !effects.leasedReads().isEmpty()) {
       onReadsDue(leaderReads.window(), effects);
@@ -125,24 +119,24 @@ public final class Admissions {
     }
   }
 
-  private boolean isChosen(long sequence, Effects effects) {
+  private void onChosen(PendingOperation<?> probe, Effects effects) {
     for (Effects.ChosenDecree chosen : effects.chosen()) {
       if (chosen.decree() instanceof Decree.CommandBatch batch) {
+        commands.window().onChosen(batch.commandList().size());
         for (CommandRun run : batch.commandList().runs()) {
-          if (run.firstSequence() <= sequence
-              && sequence <= run.lastSequence()
+          if (run.firstSequence() <= probe.number()
+              && probe.number() <= run.lastSequence()
               && run.origin().equals(self.node())
               && run.boot() == self.boot()) {
-            return true;
+            commands.window().onDue(probe);
           }
         }
       }
     }
-    return false;
   }
 
   private static void onReadsDue(Window window, Effects effects) {
-    PendingOperation<?> read = window.probe();
+    PendingOperation<?> read = window.delay().probe();
     if (read != null
         && (effects.reads().contains(read.number())
             || effects.leasedReads().stream().anyMatch(it -> it.read() == read.number()))) {
@@ -154,19 +148,13 @@ public final class Admissions {
   public void onTick(long appliedSlot, long chosenSlot) {
     long now = ticks.nanos();
     for (Admission kind : all) {
-      kind.onTick(now, appliedSlot, chosenSlot, timedOut(kind));
+      kind.onTick(now, appliedSlot, chosenSlot);
     }
     admitLocalReads(); // the protocol thread may be blocked
   }
 
-  /** Follows the changes of the leader. */
-  public void observe(NodeEvent event) {
-    if (event instanceof NodeEvent.LeaderChanged) {
-      for (Admission kind : all) {
-        kind.window().onNewLeader();
-      }
-    }
-  }
+  /** Ignores an event. The windows learn the distance of a new leader by measuring it. */
+  public void observe(NodeEvent event) {}
 
   /** Returns whether operations were shed in the last second. */
   public boolean isShedding() {

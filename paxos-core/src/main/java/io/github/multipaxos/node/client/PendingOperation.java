@@ -71,7 +71,7 @@ public class PendingOperation<T> {
 
   /** Returns the window that measures this operation, if one does. */
   @Nullable Window measuredBy() {
-    return window != null && window.probe() == this ? window : null;
+    return window != null && window.delay().probe() == this ? window : null;
   }
 
   long beganNanos() {

@@ -4,6 +4,7 @@ import static io.github.multipaxos.retry.Shedding.SHORT_WAIT_NANOS;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.retry.DelayEstimator;
 import io.github.multipaxos.retry.Shedding;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -13,111 +14,134 @@ import org.jspecify.annotations.Nullable;
  * Limits the operations of one kind that a node has sent and not finished, so that the wait for the
  * state machine stays short. Nothing can overtake or withdraw a chosen command.
  *
- * <p>One operation at a time is measured, the probe. If it took {@code t} as the last of {@code n}
- * operations, then {@code n * target / t} can finish within the target (Little's law). Each probe
- * sets the limit anew, so a pause or an election is forgotten after one round trip.
+ * <p>If the probe of the {@link DelayEstimator} took {@code t} as the last of {@code n} operations,
+ * then {@code n * target / t} can finish within the target (Little's law). Each probe sets the
+ * limit anew, so a pause or an election is forgotten after one round trip. A probe is <i>due</i>
+ * when the protocol is done with it. Its delay from then on is known to be queueing.
  */
 final class Window {
 
+  /** The limit of an idle node. So few operations do not slow the protocol down. */
   private static final int FIRST_LIMIT = 16;
 
   /**
-   * The next operations may be dearer than those measured, so the limit stays near what is used.
+   * The next operations may cost more than those measured, so the limit stays near what is used.
    */
   private static final int MAX_GROWTH = 8;
 
   private final LongSupplier clock;
   private final long maxDelayNanos;
   private final Runnable onRoom;
-  private final AtomicInteger inFlight = new AtomicInteger();
+  private final DelayEstimator<PendingOperation<?>> delay;
+
+  // The difference of these two is in flight. They may overflow.
+  private final AtomicInteger entered = new AtomicInteger();
+  private final AtomicInteger left = new AtomicInteger();
   private volatile int limit = FIRST_LIMIT;
-  private volatile @Nullable PendingOperation<?> probe;
-  private volatile int probeRank;
-  private volatile long expectedNanos;
+  private volatile int slowProbes; // in a row
 
   // The rest is guarded by this.
-  private long probeSentNanos;
-  private int liveRank; // without the commands that have timed out, which may be applied already
-  private long probeDueNanos; // after it was sent; negative until it waits for the state machine
+  private int probeNumber; // the value of entered that counts it
+  private int liveLoad; // without the commands that have timed out, which may be applied already
+  private long probeDueNanos; // after it was sent; negative until it is due
+  private int probeBacklog; // the unfinished operations up to it, when it became due
+  private int probeTraffic; // the commands of all nodes that were chosen until then
   private boolean isProbeCrowded;
-  private long answeredNanos;
-  private long leastNanos = Long.MAX_VALUE;
-  private long lastNanos;
-  private long lastNanosEach;
-  private long nanosEach;
+  private boolean hasHeadroom; // the last probe was quick, and has not filled the window
+  private long costNanos = SHORT_WAIT_NANOS; // of one operation in the state machine
   private long queryNanos = -1; // a moving mean; negative for commands
-  private int slowProbes;
-  private int carefulProbes;
+  private int carefulProbes; // for so many more, the limit at most doubles
+
+  // Commands that have timed out keep their places: first as timedOut, and from the next tick on as
+  // unapplied, until the state machine has reached unappliedSlot.
   private int timedOut;
-  private int owed;
-  private long owedSlot;
+  private int unapplied;
+  private long unappliedSlot;
 
   /**
    * Creates an empty window.
    *
-   * @param maxDelayNanos how much longer than the fastest an operation may take in all
+   * @param maxDelayNanos how much longer than the base delay an operation may take in all
    * @param onRoom called when an operation has ended
    */
   Window(LongSupplier clock, long maxDelayNanos, Runnable onRoom) {
     this.clock = clock;
     this.maxDelayNanos = maxDelayNanos;
     this.onRoom = onRoom;
-    this.answeredNanos = clock.getAsLong();
+    this.delay = new DelayEstimator<>(clock.getAsLong());
+  }
+
+  /** Returns the estimator, which changes only under the lock of this window. */
+  DelayEstimator<PendingOperation<?>> delay() {
+    return delay;
+  }
+
+  int inFlight() {
+    return entered.get() - left.get();
   }
 
   /** Threads that ask at the same time may each exceed the limit by one. */
   boolean hasRoom() {
-    return inFlight.get() < limit;
+    return inFlight() < Math.min(limit, delay.maxLoad());
   }
 
   /** Counts an operation that is about to be sent. */
   void enter(PendingOperation<?> operation, long nowNanos) {
     operation.setWindow(this);
-    int rank = inFlight.incrementAndGet();
-    // The first operation of a batch takes as long as the last, but says nothing of its size.
-    if (probe == null || rank / 2 >= probeRank || (rank >= limit && rank > probeRank)) {
-      beginProbe(operation, rank, nowNanos);
+    int number = entered.incrementAndGet();
+    int load = Math.max(1, number - left.get());
+    if (delay.wantsProbe(load, load >= Math.min(limit, delay.maxLoad()))) {
+      beginProbe(operation, number, load, nowNanos);
     }
   }
 
-  private synchronized void beginProbe(PendingOperation<?> operation, int rank, long nowNanos) {
-    probe = operation;
-    probeRank = rank;
-    liveRank = Math.max(1, rank - timedOut - owed);
-    probeSentNanos = nowNanos;
+  private synchronized void beginProbe(
+      PendingOperation<?> operation, int number, int load, long nowNanos) {
+    delay.beginProbe(operation, load, nowNanos);
+    probeNumber = number;
+    liveLoad = Math.max(1, load - timedOut - unapplied);
     probeDueNanos = -1;
+    probeTraffic = 0;
     isProbeCrowded = false;
-    boolean isAlone = rank == 1 && nowNanos == operation.beganNanos(); // it has not waited
-    if (isAlone && nowNanos - answeredNanos > SHORT_WAIT_NANOS) { // the load has ended
-      lastNanos = 0;
-      expectedNanos = 0;
+    boolean isAlone = load == 1 && nowNanos == operation.beganNanos(); // it has not waited
+    if (isAlone && delay.silenceNanos(nowNanos) > SHORT_WAIT_NANOS) { // the load has ended
+      delay.onIdle();
       slowProbes = 0;
-      if (nowNanos - answeredNanos > Shedding.CALM_NANOS) { // as TCP does after idleness
+      hasHeadroom = true;
+      if (delay.silenceNanos(nowNanos) > Shedding.CALM_NANOS) { // as TCP does after idleness
         limit = Math.min(limit, FIRST_LIMIT);
       }
+    } else if (hasHeadroom && load >= limit) { // a burst begins
+      long fitting = (target(operation, delay.baseNanos()) - delay.baseNanos()) / costNanos;
+      limit = (int) Math.max(limit, Math.min(burstLimit(operation), fitting));
     }
   }
 
-  /** Forgets the least delay, because a new leader may be farther away. */
-  synchronized void onNewLeader() {
-    leastNanos = Long.MAX_VALUE;
+  /**
+   * Returns the least limit that can grow to a burst of 65,536 within half the timeout. It is high
+   * only where the timeout allows few round trips, because it trusts the cost of past operations.
+   */
+  private int burstLimit(PendingOperation<?> operation) {
+    long rounds = operation.timeoutNanos() / 2 / Math.max(1, delay.baseNanos());
+    return FIRST_LIMIT * (int) Math.pow(MAX_GROWTH, Math.max(0, 5 - Math.max(1, rounds)));
   }
 
-  /** Returns the operation that is being measured. */
-  @Nullable PendingOperation<?> probe() {
-    return probe;
+  /** Reports that so many commands, of any node, were chosen. */
+  synchronized void onChosen(int commands) {
+    probeTraffic += probeDueNanos < 0 ? commands : 0;
   }
 
   /** Reports that the protocol is done with an operation, which now waits for the state machine. */
   synchronized void onDue(PendingOperation<?> operation) {
-    if (operation == probe && probeDueNanos < 0) {
-      probeDueNanos = Math.max(0, clock.getAsLong() - probeSentNanos);
+    if (operation == delay.probe() && probeDueNanos < 0) {
+      probeDueNanos = delay.probeAgeNanos(clock.getAsLong());
+      probeBacklog = Math.max(1, probeNumber - left.get() - timedOut - unapplied);
     }
   }
 
-  /** Reports that other groups have delayed a step. Their operations count in no rank here. */
+  /** Reports that other groups have delayed a step. Their operations count in no load here. */
   void onCrowded() {
-    if (probe != null) {
+    if (delay.probe() != null) {
       synchronized (this) {
         isProbeCrowded = true;
       }
@@ -135,7 +159,7 @@ final class Window {
 
   /** Frees the place of an operation, unless it is a command that may still be applied. */
   void onEnd(PendingOperation<?> operation, @Nullable Throwable failure) {
-    if (operation == probe) {
+    if (operation == delay.probe()) {
       endProbe(operation, !(failure instanceof PaxosException));
     }
     if (failure instanceof OutcomeUnknownException) {
@@ -143,82 +167,86 @@ final class Window {
         timedOut++;
       }
     } else {
-      inFlight.decrementAndGet();
+      left.incrementAndGet();
       onRoom.run();
     }
   }
 
   private synchronized void endProbe(PendingOperation<?> operation, boolean isAnswered) {
-    if (operation != probe) {
+    if (operation != delay.probe()) {
       return;
     }
-    probe = null;
+    long now = clock.getAsLong();
+    long took = delay.probeAgeNanos(now);
     if (!isAnswered) {
-      if (probeDueNanos >= 0) {
-        onProbeOverdue(operation);
+      if (operation.remainingNanos(now) < operation.timeoutNanos() / 4) {
+        delay.onTimedOut(took);
       }
+      delay.endProbe(false, now);
       return;
     }
-    answeredNanos = clock.getAsLong();
-    long took = Math.max(1, answeredNanos - probeSentNanos);
-    long line = probeDueNanos > took - took / 8 ? probeDueNanos : 0; // if it hardly waited
-    long alone = probeDueNanos < 0 ? took : probeDueNanos + (took - probeDueNanos) / probeRank;
-    if (isProbeCrowded) { // or the groups of a host would take each other's load for a slow line
-      line = 0;
-      alone = leastNanos == Long.MAX_VALUE ? 0 : alone;
+    int load = delay.probeLoad();
+    boolean wasFull = load >= Math.min(limit, delay.maxLoad());
+    long waited = waitedNanos(took);
+    if (waited > 0 || costNanos == SHORT_WAIT_NANOS) {
+      costNanos = Math.max(1, queryNanos < 0 ? waited / Math.max(1, probeBacklog) : queryNanos);
     }
-    // So few operations do not slow the consensus, so the line or the disk has become slower.
-    leastNanos = Math.max(Math.min(leastNanos, alone), probeRank <= FIRST_LIMIT ? line : 0);
+    // The groups of a host must not take each other's load for a long line.
+    long unexplained = Math.min(took - waited, isProbeCrowded ? delay.baseNanos() : took);
+    boolean isTest = delay.isTesting();
+    // Several nodes may fill the queue of one leader, so the commands of all count as load. But
+    // a node with hardly any share of them cannot shorten the delay, and has to accept it.
+    boolean isLight = isTest ? load <= probeTraffic / FIRST_LIMIT : load <= FIRST_LIMIT;
+    delay.onAnswered(isLight ? 1 : Math.max(probeTraffic, load), unexplained, now);
+    delay.endProbe(true, now);
+    long base = delay.baseNanos();
     long target = target(operation, took);
-    boolean isTooSmall = probeRank >= limit && carefulProbes == 0;
-    long most = Math.max(FIRST_LIMIT, (long) probeRank * (isTooSmall ? MAX_GROWTH : 2));
-    // More operations would not lengthen the line.
-    long fixed = took < target ? Math.min(leastNanos, line) : 0;
-    int fitting = (int) Math.min(most, fitting(target - fixed, Math.max(1, took - fixed)));
-    // A probe with few ahead of it says little about what else would fit.
-    limit = took < target ? Math.max(fitting, limit - limit / 8) : fitting;
+    if (took < target) {
+      // The base delay does not grow with the load, so more may fit than Little's law says.
+      long fitting = Math.min(fitting(target - base, Math.max(1, took - base)), target / costNanos);
+      long most =
+          wasFull && carefulProbes == 0
+              ? Math.max(burstLimit(operation), (long) load * MAX_GROWTH)
+              : Math.max(FIRST_LIMIT, 2L * load);
+      // A probe with a light load says little about what else would fit, so the limit falls slowly.
+      long wanted = Math.min(most, Math.max(fitting, fitting(target, took)));
+      limit = (int) Math.max(wanted, limit - limit / 8);
+    } else if (!isTest) {
+      limit = fitting(target, took);
+    }
     slowProbes = took >= target - target / 4 ? slowProbes + 1 : 0;
     carefulProbes = isSaturated() ? 2 : Math.max(0, carefulProbes - 1); // one may be lucky
+    hasHeadroom = !wasFull && slowProbes == 0;
+    if (wasFull && unexplained - base > (target - base) / 2) {
+      delay.testBase(now);
+    }
+  }
 
-    // The better of two probes, because a pause delays only one.
-    long usual = Math.min(took, lastNanos);
-    expectedNanos = usual + Math.max(0, usual - leastNanos) / 2;
-    nanosEach = Math.min(took / probeRank, lastNanosEach);
-    lastNanos = took;
-    lastNanosEach = took / probeRank;
+  /** Returns how much of the probe's delay has passed since it became due. */
+  private long waitedNanos(long took) {
+    return probeDueNanos < 0 ? 0 : Math.max(0, took - probeDueNanos);
   }
 
   /**
-   * Distrusts the measurements, because the probe has timed out while it waited for the state
-   * machine. Otherwise each next probe would be sent too late as well, and none would correct them.
-   */
-  private void onProbeOverdue(PendingOperation<?> operation) {
-    expectedNanos = Math.max(expectedNanos, Math.min(operation.timeoutNanos() / 2, maxDelayNanos));
-    lastNanos = Long.MAX_VALUE;
-    lastNanosEach = Long.MAX_VALUE;
-  }
-
-  /**
-   * Returns how long the probe should have taken at most. The time for consensus may be that of a
-   * long line or a slow disk, which more operations would not lengthen, so only the timeout bounds
-   * it. Cheap queries are not blamed for the commands that they wait for.
+   * Returns how long the probe should have taken at most: the base delay and a share of the rest of
+   * the timeout, of which only a short time may be spent waiting for the state machine. The wait of
+   * a cheap query for commands does not count there, because fewer queries would not shorten it.
    */
   private long target(PendingOperation<?> operation, long took) {
-    long waited = probeDueNanos < 0 ? 0 : Math.max(0, took - probeDueNanos);
-    long rest = took - (queryNanos < 0 ? waited : Math.min(waited, queryNanos * probeRank));
-    long least = leastNanos == Long.MAX_VALUE ? 0 : leastNanos;
-    long spare = Math.max(0, operation.timeoutNanos() - least);
-    // Little, because a stall that outlasts the timeout leaves all that is in flight unknown.
-    // But a crowded thread needs large batches, since its rounds are long even with small ones.
-    long wanted = isProbeCrowded ? spare : Math.max(spare / 8, 2 * least);
+    long waited = waitedNanos(took);
+    long ownWait = queryNanos < 0 ? waited : Math.min(waited, queryNanos * delay.probeLoad());
+    long base = delay.baseNanos();
+    long spare = Math.max(0, operation.timeoutNanos() - base);
+    // The share is small, because a stall that outlasts the timeout leaves all that is in flight
+    // unknown. But a crowded thread needs large batches, since its rounds are long with any batch.
+    long wanted = isProbeCrowded ? spare : Math.max(spare / 8, 2 * base);
     long queued = Math.min(Math.min(spare / 3, maxDelayNanos), wanted);
-    long consensus = Math.max(0, took - waited);
-    return Math.min(rest + Math.max(SHORT_WAIT_NANOS, consensus), least + queued);
+    return Math.min(took - ownWait + Math.max(SHORT_WAIT_NANOS, took - waited), base + queued);
   }
 
   /** The root lets a node with few operations gain its share from one that keeps the queue full. */
   private int fitting(long target, long took) {
-    return (int) Math.ceil(liveRank * (double) target / took + Math.sqrt(liveRank)); // saturates
+    return (int) Math.ceil(liveLoad * (double) target / took + Math.sqrt(liveLoad)); // saturates
   }
 
   /**
@@ -226,53 +254,37 @@ final class Window {
    * once the state machine has passed all that was chosen then.
    */
   void onTick(long nowNanos, long appliedSlot, long chosenSlot) {
-    if (inFlight.get() == 0) {
+    if (inFlight() == 0) {
       return;
     }
     int freed = 0;
     synchronized (this) {
-      PendingOperation<?> operation = probe;
-      long took = nowNanos - probeSentNanos;
-      if (operation != null && took > 0 && took > target(operation, took)) {
-        limit = Math.min(limit, fitting(target(operation, took), took));
+      PendingOperation<?> probe = delay.probe();
+      long took = delay.probeAgeNanos(nowNanos);
+      if (probe != null && took > target(probe, took)) {
+        limit = Math.min(limit, fitting(target(probe, took), took));
       }
-      if (owed == 0) {
-        owed = timedOut;
-        owedSlot = chosenSlot;
+      if (appliedSlot < chosenSlot) { // the state machine has work, however slowly it answers
+        delay.onProgress(nowNanos);
+      }
+      if (unapplied == 0) {
+        unapplied = timedOut;
+        unappliedSlot = chosenSlot;
         timedOut = 0;
       }
-      if (appliedSlot >= owedSlot) {
-        freed = owed;
-        owed = 0;
+      if (appliedSlot >= unappliedSlot) {
+        freed = unapplied;
+        unapplied = 0;
       }
     }
     if (freed > 0) {
-      inFlight.addAndGet(-freed);
+      left.addAndGet(freed);
       onRoom.run();
     }
   }
 
-  /** Returns how much time an operation needs if it is sent now, with a margin. */
-  long expectedNanos() {
-    return inFlight.get() == 0 ? 0 : expectedNanos;
-  }
-
-  /** Returns the same for an operation that has waited, and that others will follow at once. */
-  long expectedUnderLoadNanos() {
-    return expectedNanos;
-  }
-
-  /** Returns the time between the ends of two operations. */
-  synchronized long nanosEach() {
-    return nanosEach;
-  }
-
-  /** Returns whether the limit has stopped growing, so that {@link #nanosEach} is the capacity. */
-  synchronized boolean isSaturated() {
+  /** Returns whether the limit has stopped growing, so that the measured pace is the capacity. */
+  boolean isSaturated() {
     return slowProbes >= 2;
-  }
-
-  synchronized boolean hasAnsweredSince(long nanos) {
-    return answeredNanos - nanos > 0;
   }
 }

@@ -1,0 +1,213 @@
+package io.github.multipaxos.retry;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates how long operations take, and how much of that their own queueing causes (rule C10).
+ * The windows of nodes and of clients use it. The owner makes all changes under one lock. Any
+ * thread may read the estimates.
+ *
+ * <p>The <i>load</i> of an operation is the number that were in flight when it was sent, including
+ * itself. One operation at a time, the <i>probe</i>, stands for the whole window.
+ *
+ * <p>The <i>base delay</i> is the part that a smaller window would not remove: that of links and
+ * syncs. Any quicker operation lowers it. It rises only on evidence, because under overload all
+ * recent delays include a queue, and a minimum over the last seconds would creep upwards. The
+ * evidence is an operation that was alone, or two of which one had twice the load of the other and
+ * was hardly slower. {@link #testBase} brings about such a pair.
+ *
+ * @param <P> the type of the operations
+ */
+public final class DelayEstimator<P> {
+
+  private static final long UNKNOWN = Long.MAX_VALUE / 4;
+
+  /** How often the base delay is tested under a steady overload, during which it may fall. */
+  private static final long RETEST_NANOS = 60_000_000_000L;
+
+  private volatile @Nullable P probe;
+  private volatile int probeLoad;
+  private long probeSentNanos;
+  private volatile int maxLoad = Integer.MAX_VALUE;
+  private volatile long baseNanos = UNKNOWN;
+  private volatile long expectedNanos;
+  private volatile long nanosEach;
+  private volatile long progressNanos;
+
+  /** The longest that an operation has waited in vain after it was sent, since the last success. */
+  private volatile long tooShortNanos;
+
+  // When a test was last asked for and last made, and the pace that was tested.
+  private long askedNanos;
+  private long testedNanos;
+  private long testedEach;
+
+  // The last probe that was answered.
+  private int lastLoad = 1;
+  private long lastNanos;
+
+  // The operation with which later ones are compared. It stays while they resemble it, so that a
+  // load that changes slowly yields evidence too.
+  private int referenceLoad = 1;
+  private long referenceNanos;
+
+  /** Creates an estimator that has measured nothing. */
+  public DelayEstimator(long nowNanos) {
+    this.progressNanos = nowNanos - UNKNOWN;
+  }
+
+  /**
+   * Returns whether an operation is to become the probe. The first of a batch takes as long as the
+   * last but says nothing of its size, so one with a much higher load replaces it.
+   *
+   * @param isFull whether the operation has taken the last place of its window
+   */
+  public boolean wantsProbe(int load, boolean isFull) {
+    return probe == null || load / 2 >= probeLoad || (isFull && load > probeLoad);
+  }
+
+  /** Makes an operation the probe. */
+  public void beginProbe(P operation, int load, long sentNanos) {
+    probe = operation;
+    probeLoad = load;
+    probeSentNanos = sentNanos;
+  }
+
+  public @Nullable P probe() {
+    return probe;
+  }
+
+  public int probeLoad() {
+    return probeLoad;
+  }
+
+  /** Returns the time since the last probe was sent, which is at least 1. */
+  public long probeAgeNanos(long nowNanos) {
+    return Math.max(1, nowNanos - probeSentNanos);
+  }
+
+  /**
+   * Reports the success of an operation, and corrects the base delay.
+   *
+   * @param load how many operations may have queued before it, including itself
+   * @param nanos its delay, less the part that the owner knows to be queueing
+   */
+  public void onAnswered(int load, long nanos, long nowNanos) {
+    long underLess = load < referenceLoad ? nanos : referenceNanos;
+    long underMore = load < referenceLoad ? referenceNanos : nanos;
+    boolean loadsDiffer = load / 2 >= referenceLoad || referenceLoad / 2 >= load;
+    if (loadsDiffer && underMore <= underLess + underLess / 8) {
+      baseNanos = Math.min(underLess, underMore);
+    }
+    baseNanos = load <= 1 ? nanos : Math.min(baseNanos, nanos);
+    if (loadsDiffer || Math.abs(nanos - referenceNanos) > referenceNanos / 8) {
+      referenceLoad = load;
+      referenceNanos = nanos;
+    }
+    tooShortNanos = 0;
+    onProgress(nowNanos);
+  }
+
+  /** Ends the probe. Call {@link #onAnswered} first if it has succeeded. */
+  public void endProbe(boolean isAnswered, long nowNanos) {
+    if (isAnswered && !isTesting()) {
+      long took = probeAgeNanos(nowNanos);
+      // The better of two probes counts, because a pause or an election delays only one.
+      long usual = Math.max(baseNanos, Math.min(took, lastNanos));
+      expectedNanos = usual + (usual - baseNanos) / 2;
+      nanosEach = Math.min(took / probeLoad, lastNanos / lastLoad);
+      lastLoad = probeLoad;
+      lastNanos = took;
+    }
+    probe = null;
+    maxLoad = Integer.MAX_VALUE;
+  }
+
+  /** Reports a sign that the cluster works. */
+  public void onProgress(long nowNanos) {
+    progressNanos = nowNanos;
+  }
+
+  /**
+   * Reports that an operation has timed out so long after it was sent. A queue sends its oldest
+   * operation first, so without this correction each next one would also be sent too late.
+   */
+  public void onTimedOut(long tookNanos) {
+    tooShortNanos = Math.max(tooShortNanos, tookNanos);
+    expectedNanos = Math.max(expectedNanos, lastNanos);
+    lastNanos = Math.max(lastNanos, 2 * tookNanos); // or it would hide a slow next probe
+  }
+
+  /**
+   * Gives the next probe a third of the last one's load. The owner calls this after each probe
+   * whose delay above the base delay keeps its window from growing. A test holds up the operations
+   * that wait, so it is not repeated while these calls go on and the pace does not get much worse.
+   */
+  public void testBase(long nowNanos) {
+    long each = lastNanos / lastLoad;
+    if (nowNanos - askedNanos > Shedding.CALM_NANOS + 4 * lastNanos
+        || nowNanos - testedNanos > RETEST_NANOS
+        || each > testedEach + testedEach / 2) {
+      testedNanos = nowNanos;
+      testedEach = each;
+      maxLoad = Math.max(1, lastLoad / 3);
+    }
+    askedNanos = nowNanos;
+  }
+
+  public boolean isTesting() {
+    return maxLoad < Integer.MAX_VALUE;
+  }
+
+  /** Returns how many operations may be in flight, whatever the window allows. */
+  public int maxLoad() {
+    return maxLoad;
+  }
+
+  /** Forgets the queueing of a load that has ended. The base delay stays. */
+  public void onIdle() {
+    lastNanos = 0;
+    expectedNanos = 0;
+    maxLoad = Integer.MAX_VALUE;
+  }
+
+  /** Returns the base delay, or 0 before the first measurement. */
+  public long baseNanos() {
+    return baseNanos == UNKNOWN ? 0 : baseNanos;
+  }
+
+  /** Returns the delay of the last probe that was answered. */
+  long lastNanos() {
+    return lastNanos;
+  }
+
+  /** Returns how long an operation takes under the present load, with a margin. */
+  public long expectedNanos() {
+    return expectedNanos;
+  }
+
+  /** Returns how much of its timeout an operation that has waited must have left to be sent. */
+  public long neededNanos(long timeoutNanos) {
+    return Math.max(expectedNanos, Math.min(2 * tooShortNanos, timeoutNanos / 2));
+  }
+
+  /** Returns how long an operation waits for a place behind so many others, by Little's law. */
+  double waitNanos(int ahead) {
+    return (double) ahead * nanosEach;
+  }
+
+  /** Returns the time since the last sign that the cluster works. */
+  public long silenceNanos(long nowNanos) {
+    return nowNanos - progressNanos;
+  }
+
+  /**
+   * Returns whether the cluster has worked lately, as an operation with this timeout sees it. Only
+   * then is a long queue an overload; otherwise there may be no quorum.
+   */
+  public boolean isServing(long timeoutNanos, long nowNanos) {
+    // After a timeout, neededNanos() drops operations halfway through theirs.
+    long patience = tooShortNanos > 0 ? timeoutNanos / 2 : timeoutNanos;
+    return silenceNanos(nowNanos) < Math.min(patience, Shedding.CALM_NANOS + expectedNanos);
+  }
+}
