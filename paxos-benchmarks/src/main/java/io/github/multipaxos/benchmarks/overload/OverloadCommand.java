@@ -30,12 +30,13 @@ import picocli.CommandLine.Spec;
         "For each row and load, starts three members with default settings in one process, and"
             + " measures their capacity in a closed loop. Then offers half of it, the overload, and"
             + " half again until all is normal: for a second every operation succeeds, with at most"
-            + " twice the usual latency plus 20 ms. Takes about twelve minutes.",
+            + " twice the usual latency plus 20 ms. Takes about thirteen minutes.",
     footerHeading = "%nRows, with 128 B, a timeout of 5 s and a cost of 1 ms unless stated:%n",
     footer = {
       "  sustained       commands at the leader",
       "  forwarded       commands at the followers",
       "  retries         at the leader for 2 s, a timeout of 1 s and two retries",
+      "  long-line       at the leader, with a round trip of 80 ms between members",
       "  client          one remote client, and an idle session",
       "  clients         16 remote clients, and an idle session",
       "  queries         linearizable reads at the leader",

@@ -8,6 +8,7 @@ enum Row {
   SUSTAINED,
   FORWARDED,
   RETRIES,
+  LONG_LINE,
   CLIENT,
   CLIENTS,
   QUERIES,
@@ -66,6 +67,7 @@ enum Row {
     return switch (this) {
       case GROUPS -> Math.max(16 * groups, (int) Math.min(perSecond, 512 * groups));
       case BRIEF_TIMEOUT -> 512;
+      case LONG_LINE -> 256;
       default -> 128;
     };
   }

@@ -14,6 +14,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -72,8 +73,7 @@ final class Target {
 
   private void startMember(int id, Members members, int groups, Path data) throws IOException {
     Consumer<PaxosNode.Builder<?, ?>> plain =
-        node ->
-            node.self(id).members(members).log(FileLog.in(data)).transport(NettyTransport.create());
+        node -> node.self(id).members(members).log(FileLog.in(data)).transport(transport());
     if (row == Row.GROUPS) {
       PaxosHost host =
           PaxosHost.builder().cluster("benchmark").self(id).members(members).data(data).start();
@@ -89,6 +89,10 @@ final class Target {
     } else {
       startNode(plain);
     }
+  }
+
+  private Transport transport() {
+    return row == Row.LONG_LINE ? new LongLine(NettyTransport.create()) : NettyTransport.create();
   }
 
   private SlowMachine machine() {
