@@ -37,10 +37,11 @@ public final class DelayEstimator<P> {
   /** The longest that an operation has waited in vain after it was sent, since the last success. */
   private volatile long tooShortNanos;
 
-  // When a test was last asked for and last made, and the pace that was tested.
+  // When a test was last asked for and last made, and the probe that led to it.
   private long askedNanos;
   private long testedNanos;
-  private long testedEach;
+  private int testedLoad;
+  private long testedDelayNanos;
 
   // The last probe that was answered.
   private int lastLoad = 1;
@@ -141,15 +142,16 @@ public final class DelayEstimator<P> {
   /**
    * Gives the next probe a third of the last one's load. The owner calls this after each probe
    * whose delay above the base delay keeps its window from growing. A test holds up the operations
-   * that wait, so it is not repeated while these calls go on and the pace does not get much worse.
+   * that wait, so it is not repeated while these calls go on with much the same delay and load.
    */
   public void testBase(long nowNanos) {
-    long each = lastNanos / lastLoad;
     if (nowNanos - askedNanos > Shedding.CALM_NANOS + 4 * lastNanos
         || nowNanos - testedNanos > RETEST_NANOS
-        || each > testedEach + testedEach / 2) {
+        || lastNanos > testedDelayNanos + testedDelayNanos / 2
+ || testedLoad > lastLoad + lastLoad / 2) {
       testedNanos = nowNanos;
-      testedEach = each;
+      testedLoad = lastLoad;
+      testedDelayNanos = lastNanos;
       maxLoad = Math.max(1, lastLoad / 3);
     }
     askedNanos = nowNanos;
