@@ -16,13 +16,17 @@ import org.jspecify.annotations.Nullable;
  * evidence is an operation that was alone, or two of which one had twice the load of the other and
  * was hardly slower. {@link #testBase} brings about such a pair.
  *
+ * <p>The queue of many other callers would yield such a pair too. But a queue grows with each
+ * operation, while a line or a disk becomes slower at once. So a pair raises the base delay no higher
+ * than the delay after its last <i>jump</i>.
+ *
  * @param <P> the type of the operations
  */
 public final class DelayEstimator<P> {
 
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
 
-  /** How often the base delay is tested under a steady overload, during which it may fall. */
+  /** How often the base delay is tested under a steady overload, in case it has drifted. */
   private static final long RETEST_NANOS = 60_000_000_000L;
 
   private volatile @Nullable P probe;
@@ -52,9 +56,13 @@ public final class DelayEstimator<P> {
   private int referenceLoad = 1;
   private long referenceNanos;
 
+  private long previousNanos; // the delay of the last operation that was answered
+  private long jumpNanos; // the last delay that was a quarter longer than the one before it
+
   /** Creates an estimator that has measured nothing. */
   public DelayEstimator(long nowNanos) {
     this.progressNanos = nowNanos - UNKNOWN;
+    this.askedNanos = progressNanos;
   }
 
   /**
@@ -94,11 +102,13 @@ public final class DelayEstimator<P> {
    * @param nanos its delay, less the part that the owner knows to be queueing
    */
   public void onAnswered(int load, long nanos, long nowNanos) {
+    jumpNanos = nanos > previousNanos + previousNanos / 4 ? nanos : jumpNanos;
+    previousNanos = nanos;
     long underLess = load < referenceLoad ? nanos : referenceNanos;
     long underMore = load < referenceLoad ? referenceNanos : nanos;
     boolean loadsDiffer = load / 2 >= referenceLoad || referenceLoad / 2 >= load;
     if (loadsDiffer && underMore <= underLess + underLess / 8) {
-      baseNanos = Math.min(underLess, underMore);
+      baseNanos = Math.max(baseNanos, Math.min(jumpNanos, Math.min(underLess, underMore)));
     }
     baseNanos = load <= 1 ? nanos : Math.min(baseNanos, nanos);
     if (loadsDiffer || Math.abs(nanos - referenceNanos) > referenceNanos / 8) {
@@ -142,13 +152,18 @@ public final class DelayEstimator<P> {
   /**
    * Gives the next probe a third of the last one's load. The owner calls this after each probe
    * whose delay above the base delay keeps its window from growing. A test holds up the operations
-   * that wait, so it is not repeated while these calls go on with much the same delay and load.
+   * that wait, so it is made only if a jump could explain the delay, and is not repeated while these calls go on with much the same delay and load.
    */
   public void testBase(long nowNanos) {
-    if (nowNanos - askedNanos > Shedding.CALM_NANOS + 4 * lastNanos
-        || nowNanos - testedNanos > RETEST_NANOS
-        || lastNanos > testedDelayNanos + testedDelayNanos / 2
- || testedLoad > lastLoad + lastLoad / 2) {
+    if (nowNanos - askedNanos > Shedding.CALM_NANOS + 4 * lastNanos) { // the first of a series
+      testedNanos = nowNanos;
+      testedDelayNanos = 0;
+    } else if (nowNanos - testedNanos > RETEST_NANOS) {
+      jumpNanos = lastNanos;
+      testedDelayNanos = 0;
+    }
+    boolean hasChanged = lastNanos > testedDelayNanos * 3 / 2 || testedLoad > lastLoad * 3 / 2;
+    if (hasChanged && jumpNanos >= lastNanos / 2) {
       testedNanos = nowNanos;
       testedLoad = lastLoad;
       testedDelayNanos = lastNanos;

@@ -47,6 +47,21 @@ class DelayEstimatorTest {
   }
 
   @Test
+  void takesADelayThatHasGrownGraduallyForTheQueueOfOthersUntilAMinuteHasPassed() {
+    for (int millis = 10; millis <= 500; millis += 2) {
+      probe(30, millis);
+    }
+
+    assertThat(probe(10, 500)).isEqualTo(10);
+    long began = now;
+    while (!testsAfter(30, 500) && now - began < 100_000 * MILLIS) {
+      assertThat(delay.baseNanos()).isEqualTo(10 * MILLIS);
+    }
+    assertThat((now - began) / MILLIS).isBetween(60_000L, 62_000L);
+    assertThat(probe(10, 500)).isEqualTo(500);
+  }
+
+  @Test
   void adoptsTheDelayOfALoneOperationAndAnyShorterOne() {
     probe(1, 2);
 

@@ -58,7 +58,7 @@ class DelayStepTest {
     List<Arguments> all = new ArrayList<>();
     for (Way way : Way.values()) {
       for (int[] it : steps) {
-        all.add(Arguments.of(way, "1", 200, 1500, it[0], it[1], it[2], it[3]));
+        all.add(Arguments.of(way, "1", 200, 2000, it[0], it[1], it[2], it[3]));
         all.add(Arguments.of(way, "2", 200, 5000, it[0], it[1], it[2], it[3]));
       }
     }
@@ -106,11 +106,12 @@ class DelayStepTest {
   @Tag("full")
   @CsvSource({
     "PROPOSE, 1, false, 200, 2, 500",
-    "PROPOSE, 123, true, 2, 2, 600",
-    "PROPOSE, 1, true, 2, 150, 950",
+    "PROPOSE, 123, true, 2, 2, 800",
+    "PROPOSE, 1, true, 2, 150, 1000",
     "PROPOSE, 1, true, 150, 2, 900",
     "READ, 1, false, 2, 100, 900",
-    "EXEC, 1, false, 150, 2, 600"
+    "EXEC, 1111, false, 2, 2, 950",
+    "EXEC, 1, false, 150, 2, 750"
   })
   void doesSoForOtherOverloads(
       Way way, String at, boolean isOnLinks, int trip, int nextTrip, int slowest)

@@ -50,7 +50,7 @@ final class Window {
   private boolean hasHeadroom; // the last probe was quick, and has not filled the window
   private long costNanos = SHORT_WAIT_NANOS; // of one operation in the state machine
   private long queryNanos = -1; // a moving mean; negative for commands
-  private long doubtedNanos; // the delay that has led to a test of the base delay
+  private long doubtedPace; // nanoseconds for each chosen command, before a test of the base delay
   private int carefulProbes; // for so many more, the limit at most doubles
 
   // Commands that have timed out keep their places: first as timedOut, and from the next tick on as
@@ -196,12 +196,14 @@ final class Window {
     long unexplained = Math.min(took - waited, isProbeCrowded ? delay.baseNanos() : took);
     boolean isTest = delay.isTesting();
     // Several nodes may fill the queue of one leader, so the commands of all count as load. But a
-    // node must accept a delay that it cannot shorten: its share is tiny, or a light test was in vain.
+    // node must accept a delay that it cannot shorten: if its share of them is tiny, or if the
+    // cluster's throughput has fallen during a light test, which a queue would have prevented.
     int traffic = Math.max(probeTraffic, load);
+    long pace = unexplained / traffic;
     boolean isLight =
         traffic <= FIRST_LIMIT
             || load <= traffic / FIRST_LIMIT
-            || (isTest && load <= FIRST_LIMIT && unexplained + unexplained / 8 >= doubtedNanos);
+            || (isTest && load <= FIRST_LIMIT && pace > doubtedPace + doubtedPace / 16);
     delay.onAnswered(isLight ? 1 : traffic, unexplained, now);
     delay.endProbe(true, now);
     long base = delay.baseNanos();
@@ -223,7 +225,7 @@ final class Window {
     carefulProbes = isSaturated() ? 2 : Math.max(0, carefulProbes - 1); // one may be lucky
     hasHeadroom = !wasFull && slowProbes == 0;
     if (wasFull && unexplained - base > (target - base) / 2) {
-      doubtedNanos = unexplained;
+      doubtedPace = pace;
       delay.testBase(now);
     }
   }
