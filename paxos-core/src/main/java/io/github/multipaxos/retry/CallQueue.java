@@ -48,7 +48,11 @@ public final class CallQueue {
   private boolean hasShedNewcomer;
   private boolean hasShedOldest;
 
+  /** The probe is often the call that a member rejects. The next success then stands in for it. */
+  private boolean hasProbeFailed;
+
   private int inFlight;
+  private int successes; // may overflow
 
   /** The call that was started last, until it or the probe ends. */
   private @Nullable Call newest;
@@ -71,6 +75,7 @@ public final class CallQueue {
     private @Nullable Registration expiry;
     private long startedNanos;
     private int load;
+    private int earlierSuccesses;
     private boolean hasFilledWindow;
     private boolean wasRetried;
 
@@ -161,6 +166,7 @@ public final class CallQueue {
     if (hasRoom) {
       call.startedNanos = nowNanos;
       call.load = ++inFlight;
+      call.earlierSuccesses = successes;
       newest = call;
     }
     if (newest != null) {
@@ -281,8 +287,12 @@ public final class CallQueue {
     boolean isWaitedFor;
     synchronized (this) {
       inFlight--;
+      if (failure == null && hasProbeFailed) {
+        delay.beginProbe(call, call.load, call.startedNanos);
+      }
       newest = call == newest || call == delay.probe() ? null : newest;
       if (failure == null) {
+        successes++;
         budget.onSuccess(call.wasRetried);
         delay.onAnswered(call.load, now - call.startedNanos, now);
       } else if (Retry.isOverload(failure)) {
@@ -292,7 +302,8 @@ public final class CallQueue {
         delay.onTimedOut(now - call.startedNanos);
       }
       if (call == delay.probe()) {
-        delay.endProbe(failure == null, now);
+        hasProbeFailed = failure != null;
+        delay.endProbe(failure == null ? successes - call.earlierSuccesses : 0, now);
         if (failure == null && call.hasFilledWindow) {
           call.onFullWindowMeasured(now);
         }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * was hardly slower. {@link #testBase} brings about such a pair.
  *
  * <p>The queue of many other callers would yield such a pair too. But a queue grows with each
- * operation, while a line or a disk becomes slower at once. So a pair raises the base delay no higher
- * than the delay after its last <i>jump</i>.
+ * operation, while a line or a disk becomes slower at once. So a pair raises the base delay no
+ * higher than the delay after its last <i>jump</i>.
  *
  * @param <P> the type of the operations
  */
@@ -49,6 +49,7 @@ public final class DelayEstimator<P> {
 
   // The last probe that was answered.
   private int lastLoad = 1;
+  private int lastSuccesses = 1;
   private long lastNanos;
 
   // The operation with which later ones are compared. It stays while they resemble it, so that a
@@ -119,14 +120,19 @@ public final class DelayEstimator<P> {
     onProgress(nowNanos);
   }
 
-  /** Ends the probe. Call {@link #onAnswered} first if it has succeeded. */
-  public void endProbe(boolean isAnswered, long nowNanos) {
-    if (isAnswered && !isTesting()) {
+  /**
+   * Ends the probe. Call {@link #onAnswered} first if it has succeeded.
+   *
+   * @param successes how many operations have succeeded since it was sent; 0 if it has failed
+   */
+  public void endProbe(int successes, long nowNanos) {
+    if (successes > 0 && !isTesting()) {
       long took = probeAgeNanos(nowNanos);
       // The better of two probes counts, because a pause or an election delays only one.
       long usual = Math.max(baseNanos, Math.min(took, lastNanos));
       expectedNanos = usual + (usual - baseNanos) / 2;
-      nanosEach = Math.min(took / probeLoad, lastNanos / lastLoad);
+      nanosEach = Math.min(took / successes, lastNanos / lastSuccesses);
+      lastSuccesses = successes;
       lastLoad = probeLoad;
       lastNanos = took;
     }
@@ -152,7 +158,8 @@ public final class DelayEstimator<P> {
   /**
    * Gives the next probe a third of the last one's load. The owner calls this after each probe
    * whose delay above the base delay keeps its window from growing. A test holds up the operations
-   * that wait, so it is made only if a jump could explain the delay, and is not repeated while these calls go on with much the same delay and load.
+   * that wait, so it is made only if a jump could explain the delay, and is not repeated while
+   * these calls go on with much the same delay and load.
    */
   public void testBase(long nowNanos) {
     if (nowNanos - askedNanos > Shedding.CALM_NANOS + 4 * lastNanos) { // the first of a series
@@ -163,7 +170,9 @@ public final class DelayEstimator<P> {
       testedDelayNanos = 0;
     }
     boolean hasChanged = lastNanos > testedDelayNanos * 3 / 2 || testedLoad > lastLoad * 3 / 2;
-    if (hasChanged && jumpNanos >= lastNanos / 2) {
+    // The tests of several nodes change each other's delay and load, so each keeps a distance.
+    boolean isDue = testedDelayNanos == 0 || nowNanos - testedNanos > 2 * Shedding.CALM_NANOS;
+    if (isDue && hasChanged && jumpNanos >= lastNanos / 2) {
       testedNanos = nowNanos;
       testedLoad = lastLoad;
       testedDelayNanos = lastNanos;
@@ -208,7 +217,7 @@ public final class DelayEstimator<P> {
     return Math.max(expectedNanos, Math.min(2 * tooShortNanos, timeoutNanos / 2));
   }
 
-  /** Returns how long an operation waits for a place behind so many others, by Little's law. */
+  /** Returns how long an operation waits for a place behind so many others. */
   double waitNanos(int ahead) {
     return (double) ahead * nanosEach;
   }

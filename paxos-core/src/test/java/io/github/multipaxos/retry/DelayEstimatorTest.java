@@ -16,7 +16,7 @@ class DelayEstimatorTest {
     delay.beginProbe("probe", load, now);
     now += millis * MILLIS;
     delay.onAnswered(load, millis * MILLIS, now);
-    delay.endProbe(true, now);
+    delay.endProbe(load, now);
     return delay.baseNanos() / MILLIS;
   }
 

@@ -16,8 +16,10 @@ final class CommandWindow {
   /** The next commands may cost more than the last, so a width that is not used is given up. */
   private static final long UNUSED_NANOS = 250_000_000;
 
-  /** How long the window stays below a width that the member has rejected. It is short,
-   * because the member also rejects commands while its own window adapts to a longer line. */
+  /**
+   * How long the window stays below a width that the member has rejected. It is short, because the
+   * member also rejects commands while its own window adapts to a longer line.
+   */
   private static final long CAUTION_NANOS = 1_000_000_000;
 
   private final int granted;

@@ -183,7 +183,7 @@ final class Window {
       if (operation.remainingNanos(now) < operation.timeoutNanos() / 4) {
         delay.onTimedOut(took);
       }
-      delay.endProbe(false, now);
+      delay.endProbe(0, now);
       return;
     }
     int load = delay.probeLoad();
@@ -202,10 +202,11 @@ final class Window {
     long pace = unexplained / traffic;
     boolean isLight =
         traffic <= FIRST_LIMIT
-            || load <= traffic / FIRST_LIMIT
-            || (isTest && load <= FIRST_LIMIT && pace > doubtedPace + doubtedPace / 16);
+            || (isTest
+                ? load <= FIRST_LIMIT && pace > doubtedPace + doubtedPace / 16
+                : load <= traffic / FIRST_LIMIT);
     delay.onAnswered(isLight ? 1 : traffic, unexplained, now);
-    delay.endProbe(true, now);
+    delay.endProbe(load, now);
     long base = delay.baseNanos();
     long target = target(operation, took);
     if (took < target) {
