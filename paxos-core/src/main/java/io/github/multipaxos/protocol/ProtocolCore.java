@@ -144,6 +144,8 @@ public final class ProtocolCore {
       roles.elections().onLinksChanged(links);
     } else if (event instanceof Event.SlowMembers slow) {
       roles.elections().onSlowMembers(slow);
+    } else if (event instanceof Event.QuorumDelay delay) {
+      silence.onQuorumDelay(delay.ticks());
     } else if (event instanceof Event.PeersUnreachable unreachable) {
       retainedLog.onUnreachable(unreachable.peers());
     } else if (event instanceof Event.PeerGone gone) {

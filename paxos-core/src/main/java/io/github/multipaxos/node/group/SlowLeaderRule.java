@@ -39,6 +39,7 @@ final class SlowLeaderRule {
   private DelayMeter.Reading seen;
   private NodeId leader = NodeId.NOBODY;
   private long epoch;
+  private long toldTicks;
   private volatile Event.SlowMembers told = Event.SlowMembers.NONE;
   private volatile @Nullable NodeWarning warning;
 
@@ -72,6 +73,18 @@ final class SlowLeaderRule {
           statusView.lagTicks() == 0 && limiter.shortage().isEmpty() && limiter.refusal() == null);
       leader = statusView.view().leaderNode().orElse(leader);
       judge(new Placement(core.membership(), seen, MIN_GAIN_NANOS));
+      tellOwnDelay();
+    }
+  }
+
+  /** Keeps the last value while the delay is unknown, as it may be just when the leader fails. */
+  private void tellOwnDelay() {
+    MemberDelay own = seen.members().get(self);
+    long now =
+        own == null ? toldTicks : ticks.within(Duration.ofNanos(own.total() - own.lateness()));
+    if (now != toldTicks) {
+      toldTicks = now;
+      protocol.accept(new Event.QuorumDelay(now));
     }
   }
 

@@ -22,12 +22,16 @@ public final class LeaderSilence {
    */
   private static final int OUTAGE_TIMEOUTS = 2;
 
+  /** An election takes three exchanges with a quorum, and is worth it after twice that time. */
+  private static final int QUORUM_DELAYS = 6;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ProtocolTiming timing;
   private long firstSuspicionTick = NEVER;
   private double longestTicks;
   private long longestAtTick;
+  private long quorumTicks;
 
   private NodeId leader = NodeId.NOBODY;
   private long heardTick;
@@ -112,13 +116,18 @@ public final class LeaderSilence {
     heldUpTicks += ticks;
   }
 
+  /** Reports how long this node needs for the votes of a quorum. */
+  public void onQuorumDelay(long ticks) {
+    quorumTicks = ticks;
+  }
+
   /** Returns whether the suspicion of the followed leader begins with this tick. */
   boolean beginsToSuspect(NodeId followed, long tick) {
     long silent = tick - heardTick - heldUpTicks;
     if (isSuspected
         || !followed.equals(leader)
         || tick < firstSuspicionTick
-        || silent <= timing.suspicionTicks()) {
+        || silent <= Math.max(timing.suspicionTicks(), QUORUM_DELAYS * quorumTicks)) {
       return false;
     }
     isSuspected = silent > MARGIN * longest(tick) && silent < timing.electionTicks();

@@ -137,6 +137,9 @@ public sealed interface Event {
     }
   }
 
+  /** Reports how long this node needs for the votes of a quorum (rules K4 and E12). */
+  record QuorumDelay(long ticks) implements Event {}
+
   /**
    * Reports to which members this node has no route, because they are down, deaf or cut off (rules
    * K1 and L5).
