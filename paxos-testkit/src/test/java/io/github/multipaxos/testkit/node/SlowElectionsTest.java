@@ -52,6 +52,7 @@ class SlowElectionsTest {
 
   private final Random random = new Random(1);
   private final Set<Ballot> elected = new HashSet<>();
+  private Ballot first = Ballot.NONE;
   private int leaderEvents;
   private DrivenCluster<Long, Long> cluster;
 
@@ -68,13 +69,16 @@ class SlowElectionsTest {
     cluster.driver().elect(1);
     cluster.advance(ofMillis(4000 + random.nextInt(100)));
     elected.clear();
+    first = cluster.node(1).status().ballot();
     leaderEvents = 0;
   }
 
   private void onEvent(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed) {
       leaderEvents++;
-      changed.leader().ifPresent(any -> elected.add(changed.ballot()));
+      if (changed.leader().isPresent() && !changed.ballot().equals(first)) {
+        elected.add(changed.ballot());
+      }
     }
   }
 
