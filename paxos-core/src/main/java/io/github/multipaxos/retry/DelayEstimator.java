@@ -51,6 +51,7 @@ public final class DelayEstimator<P> {
   private int lastLoad = 1;
   private int lastSuccesses = 1;
   private long lastNanos;
+  private boolean hasTimedOut; // since then, so that a slow next probe is not taken for a pause
 
   // The operation with which later ones are compared. It stays while they resemble it, so that a
   // load that changes slowly yields evidence too.
@@ -129,7 +130,8 @@ public final class DelayEstimator<P> {
     if (successes > 0 && !isTesting()) {
       long took = probeAgeNanos(nowNanos);
       // The better of two probes counts, because a pause or an election delays only one.
-      long usual = Math.max(baseNanos, Math.min(took, lastNanos));
+      long usual = Math.max(baseNanos, hasTimedOut ? took : Math.min(took, lastNanos));
+      hasTimedOut = false;
       expectedNanos = usual + (usual - baseNanos) / 2;
       nanosEach = Math.min(took / successes, lastNanos / lastSuccesses);
       lastSuccesses = successes;
@@ -152,7 +154,7 @@ public final class DelayEstimator<P> {
   public void onTimedOut(long tookNanos) {
     tooShortNanos = Math.max(tooShortNanos, tookNanos);
     expectedNanos = Math.max(expectedNanos, lastNanos);
-    lastNanos = Math.max(lastNanos, 2 * tookNanos); // or it would hide a slow next probe
+    hasTimedOut = true;
   }
 
   /**

@@ -54,7 +54,7 @@ public final class Shedding {
    */
   public boolean shedsNewcomer(int ahead, boolean isSaturated, long timeoutNanos, long nowNanos) {
     double wait = delay.waitNanos(ahead);
-    return isSaturated && wait + delay.expectedNanos() > timeoutNanos
+    return (isSaturated && wait + delay.expectedNanos() > timeoutNanos)
         ? onLate(timeoutNanos, nowNanos)
         : sheds(timeoutNanos, wait, nowNanos);
   }

@@ -101,6 +101,7 @@ class DelayEstimatorTest {
     assertThat(delay.neededNanos(1000 * MILLIS)).isEqualTo(2 * MILLIS);
 
     delay.onTimedOut(400 * MILLIS);
+    delay.onTimedOut(1000 * MILLIS);
 
     assertThat(delay.neededNanos(1000 * MILLIS)).isEqualTo(600 * MILLIS);
   }

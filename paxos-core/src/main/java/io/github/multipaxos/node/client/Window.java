@@ -124,7 +124,7 @@ final class Window {
    */
   private int burstLimit(PendingOperation<?> operation) {
     long rounds = operation.timeoutNanos() / 2 / Math.max(1, delay.baseNanos());
-    return FIRST_LIMIT * (int) Math.pow(MAX_GROWTH, Math.max(0, 5 - Math.max(1, rounds)));
+    return FIRST_LIMIT * (int) Math.pow(MAX_GROWTH, (int) Math.max(0, 5 - Math.max(1, rounds)));
   }
 
   /** Reports that so many commands, of any node, were chosen. */
