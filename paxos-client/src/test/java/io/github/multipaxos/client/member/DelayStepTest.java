@@ -140,7 +140,7 @@ class DelayStepTest {
     for (int i = 0; i < count; i++) {
       burst.add(caller.apply(Duration.ofMillis(timeout)));
     }
-    cluster.advance(timeout);
+    cluster.advance(timeout * 3 / 4);
 
     assertThat(burst.stream().filter(it -> it.isDone() && !it.isCompletedExceptionally()).count())
         .isEqualTo(count);
