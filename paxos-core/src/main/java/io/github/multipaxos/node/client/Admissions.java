@@ -1,7 +1,6 @@
 package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.Consistency;
-import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -152,9 +151,6 @@ public final class Admissions {
     }
     admitLocalReads(); // the protocol thread may be blocked
   }
-
-  /** Ignores an event. The windows learn the distance of a new leader by measuring it. */
-  public void observe(NodeEvent event) {}
 
   /** Returns whether operations were shed in the last second. */
   public boolean isShedding() {

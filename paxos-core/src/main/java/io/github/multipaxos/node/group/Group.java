@@ -133,7 +133,6 @@ public final class Group<C, R> {
             host.events()
                 .andThen(readinessLog::observe)
                 .andThen(transfers::observe)
-                .andThen(operations.admissions()::observe)
                 .andThen(this::tellFounding)
                 .andThen(this::handOverAgain));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
