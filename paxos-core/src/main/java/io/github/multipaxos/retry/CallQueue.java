@@ -143,6 +143,11 @@ public final class CallQueue {
     synchronized (this) {
       call.onAdded();
       why = closed;
+      if (inFlight == 0
+          && isEmpty()
+          && delay.silenceNanos(call.beganNanos) > Shedding.SHORT_WAIT_NANOS) {
+        delay.onIdle();
+      }
       // While the queue is drained, an earlier call may have left its line and not started yet.
       boolean isFirst = !isDraining && urgent.isEmpty() && lineOf(call).isEmpty();
       if (why == null && !(isFirst && tryEnter(call, call.beganNanos))) {

@@ -51,6 +51,7 @@ public final class DelayEstimator<P> {
   private int lastLoad = 1;
   private int lastSuccesses = 1;
   private long lastNanos;
+  private long lastBaseNanos;
   private boolean hasTimedOut; // since then, so that a slow next probe is not taken for a pause
 
   // The operation with which later ones are compared. It stays while they resemble it, so that a
@@ -130,9 +131,12 @@ public final class DelayEstimator<P> {
     if (successes > 0 && !isTesting()) {
       long took = probeAgeNanos(nowNanos);
       // The better of two probes counts, because a pause or an election delays only one.
-      long usual = Math.max(baseNanos, hasTimedOut ? took : Math.min(took, lastNanos));
+      // That holds for the base delay too, which one probe sets if it was alone.
+      long least = Math.min(baseNanos, lastBaseNanos);
+      long usual = Math.max(least, hasTimedOut ? took : Math.min(took, lastNanos));
       hasTimedOut = false;
-      expectedNanos = usual + (usual - baseNanos) / 2;
+      lastBaseNanos = baseNanos;
+      expectedNanos = usual + Math.max(0, usual - baseNanos) / 2;
       nanosEach = Math.min(took / successes, lastNanos / lastSuccesses);
       lastSuccesses = successes;
       lastLoad = probeLoad;

@@ -44,6 +44,28 @@ class DelayStepTest {
     assertThat(load.finish().failures()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"PROPOSE, 1, 0", "EXEC, 1, 0", "EXEC, 2, 10000"})
+  void slowCommandsThatWereAloneRejectNoLaterBurst(Way way, int slowCommands, int idle)
+      throws IOException {
+    LoadedCluster cluster = new LoadedCluster(30, 1, 1);
+    var caller = cluster.caller(way, 1);
+    cluster.driver.await(caller.apply(Duration.ofSeconds(10)));
+    for (int i = 0; i < slowCommands; i++) {
+      cluster.delay(30, 1500);
+      var slow = caller.apply(Duration.ofSeconds(10));
+      cluster.advance(20);
+      cluster.delay(30, 1);
+      cluster.driver.await(slow);
+    }
+    cluster.advance(idle);
+
+    var burst = Stream.generate(() -> caller.apply(Duration.ofSeconds(1))).limit(300).toList();
+    cluster.advance(1200);
+
+    assertThat(burst).allMatch(it -> it.isDone() && !it.isCompletedExceptionally());
+  }
+
   static Stream<Arguments> steps() {
     int[][] steps = {
       {2, 1, 60, 1},
