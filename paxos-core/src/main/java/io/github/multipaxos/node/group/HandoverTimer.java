@@ -51,7 +51,7 @@ final class HandoverTimer {
     long passed = Math.max(0, Math.min(nanos - now, unitNanos));
     now = nanos;
     if (!current.equals(leader)) {
-      if (hasLasted()) {
+      if (slowNanos > 0) { // rule E6 hands over long before a warning
         onHandover();
       }
       leader = current;

@@ -376,6 +376,21 @@ class SlowLeaderTest {
     assertThat(leaders).hasSizeBetween(1, 6);
   }
 
+  @Test
+  void aPreferredLeaderWithASlowDiskDoesNotReturnInEachBreakOfTheLoad() {
+    start();
+    prefer(1);
+    delays.sync(1, ofMillis(100));
+    for (int i = 0; i < 4; i++) {
+      OpenLoad load = write(2, 10);
+      cluster.advance(ofSeconds(15));
+      load.stop();
+      cluster.advance(ofSeconds(50));
+    }
+
+    assertThat(leaders).hasSizeBetween(1, 3);
+  }
+
   @Tag("full")
   @Test
   void aFaultThatFollowsTheLeaderMovesItAtMostSixTimesInAnHour() {
