@@ -144,6 +144,8 @@ public final class ProtocolCore {
       roles.elections().onLinksChanged(links);
     } else if (event instanceof Event.SlowMembers slow) {
       roles.elections().onSlowMembers(slow);
+    } else if (event instanceof Event.PeerSending sending) {
+      roles.elections().onSending(sending.peer());
     } else if (event instanceof Event.QuorumDelay delay) {
       silence.onQuorumDelay(delay.ticks());
     } else if (event instanceof Event.PeersUnreachable unreachable) {
@@ -239,6 +241,11 @@ public final class ProtocolCore {
   /** Returns the current leader's ballot; {@link Ballot#NONE} if no leader is known. */
   public Ballot leader() {
     return roles.elections().leader();
+  }
+
+  /** Returns the leader if its heartbeat is overdue, and otherwise {@link NodeId#NOBODY}. */
+  public NodeId quietLeader() {
+    return silence.quietLeader(clock.tick());
   }
 
   /** Returns the tick at which this follower's election timeout expires. */

@@ -82,6 +82,9 @@ final class SlowLeaderRule {
     MemberDelay own = seen.members().get(self);
     long now =
         own == null ? toldTicks : ticks.within(Duration.ofNanos(own.total() - own.lateness()));
+    if (own != null && own.sync() == 0) { // an idle disk has not become quicker
+      now = Math.max(now, toldTicks);
+    }
     if (now != toldTicks) {
       toldTicks = now;
       protocol.accept(new Event.QuorumDelay(now));

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 /** Measures the round trip to one process of a peer from its echoes (rule K4). Not thread-safe. */
 final class LinkDelay {
 
-  /** From this rate on, a third of 100 Mbit/s, the group's own data may be what fills the line. */
-  private static final double BUSY_BYTES_PER_SECOND = 4 << 20;
+  /** From this rate on, nearly 10 Mbit/s, the group's own data may be what fills the line. */
+  private static final double BUSY_BYTES_PER_SECOND = 1 << 20;
 
   private final long bootId;
   private final long windowNanos;

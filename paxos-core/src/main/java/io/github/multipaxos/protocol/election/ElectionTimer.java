@@ -156,8 +156,9 @@ final class ElectionTimer {
    * @param isSuspected whether the leader is unusually silent (rule E12)
    */
   boolean rejectsPreVote(long tick, NodeId candidate, boolean isSuspected) {
+    boolean isVoid = isGone(promised.node()) || (isSuspected && promised.equals(leader));
     return (!isSuspected && isRecent(leader, lastContactTick, candidate, tick))
-        || (!isGone(promised.node()) && isRecent(promised, promisedTick, candidate, tick));
+        || (!isVoid && isRecent(promised, promisedTick, candidate, tick));
   }
 
   private boolean isRecent(Ballot ballot, long sinceTick, NodeId candidate, long tick) {

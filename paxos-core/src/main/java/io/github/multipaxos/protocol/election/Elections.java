@@ -94,6 +94,7 @@ public final class Elections {
       stepDown("follows " + ballot);
     }
     early.cancel();
+    proposer.onLeaderKnown();
     silence.onLeader(isSelf ? NodeId.NOBODY : ballot.node(), clock.tick());
     if (timer.onLeader(ballot, clock.tick()) && !isSelf) {
       outbox.notice(new Notice.Follows(ballot));
@@ -131,6 +132,13 @@ public final class Elections {
       if (timer.revokeHint(promised, clock.tick())) {
         outbox.notice(new Notice.Follows(timer.leader()));
       }
+    }
+  }
+
+  /** Ends the suspicion of a leader whose message is still arriving (rule E12). */
+  public void onSending(NodeId from) {
+    if (silence.onSending(from, clock.tick())) {
+      cancelEarly();
     }
   }
 

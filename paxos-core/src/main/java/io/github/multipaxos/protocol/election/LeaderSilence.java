@@ -67,6 +67,11 @@ public final class LeaderSilence {
       replaced = NodeId.NOBODY;
       remember(tick - replacedHeardTick, tick);
     }
+    return onSending(from, tick);
+  }
+
+  /** Notes a part of a message. Returns whether it ends a suspicion of its sender. */
+  boolean onSending(NodeId from, long tick) {
     if (!from.equals(leader)) {
       return false;
     }
@@ -75,6 +80,11 @@ public final class LeaderSilence {
     remember(tick - heardTick, tick);
     restart(tick);
     return wasSuspected;
+  }
+
+  /** Returns the leader if its heartbeat is overdue, and otherwise {@link NodeId#NOBODY}. */
+  public NodeId quietLeader(long tick) {
+    return tick - heardTick > timing.heartbeatTicks() + 1 ? leader : NodeId.NOBODY;
   }
 
   /** Forgets a peer whose process has ended, since the time to restart it is no pause. */

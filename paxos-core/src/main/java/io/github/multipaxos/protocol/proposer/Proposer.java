@@ -79,6 +79,12 @@ public final class Proposer {
     return state instanceof Follower || isAsking ? Role.FOLLOWER : Role.CANDIDATE;
   }
 
+  /** Reports that some node leads, so that the next phase 1 has the usual time (rule P2). */
+  public void onLeaderKnown() {
+    doublings = 0;
+    unanswered = Ballot.NONE;
+  }
+
   /** Returns whether this node runs a pre-vote before its election timeout (rules E9 and E10). */
   public boolean isAskingEarly() {
     return state instanceof PreVote preVote && preVote.cause() != PreVoteCause.TIMEOUT;
@@ -237,7 +243,7 @@ public final class Proposer {
         new Leadership(
             config, outbox, states, preparation.ballot(), chosenThrough + 1, epoch, tick);
     state = leadership;
-    doublings = 0;
+    onLeaderKnown();
     clocks.lead();
     leadership.recover(preparation.votesToRecover(), tick);
     return true;

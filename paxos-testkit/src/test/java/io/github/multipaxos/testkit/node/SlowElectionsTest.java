@@ -4,6 +4,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.spi.Traffic;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
@@ -53,6 +57,7 @@ class SlowElectionsTest {
   private final Random random = new Random(1);
   private final Set<Ballot> elected = new HashSet<>();
   private Ballot first = Ballot.NONE;
+  private boolean isArriving;
   private int leaderEvents;
   private DrivenCluster<Long, Long> cluster;
 
@@ -65,12 +70,22 @@ class SlowElectionsTest {
                     .settings(Settings.of(settings))
                     .listener(this::onEvent));
     cluster.delays().roundTrips(size, ofMillis(tripMillis)).syncs(size, ofMillis(1));
+    IntStream.rangeClosed(1, size).forEach(id -> cluster.wrapTransport(id, this::counting));
     cluster.startAll();
     cluster.driver().elect(1);
     cluster.advance(ofMillis(4000 + random.nextInt(100)));
     elected.clear();
     first = cluster.node(1).status().ballot();
     leaderEvents = 0;
+  }
+
+  private Transport counting(Transport inner) {
+    return new ForwardingTransport(inner) {
+      @Override
+      public Traffic traffic(NodeId peer) {
+        return new Traffic(0, isArriving ? cluster.driver().nanos() / 1000 : 0);
+      }
+    };
   }
 
   private void onEvent(NodeEvent event) {
@@ -176,6 +191,42 @@ class SlowElectionsTest {
 
     pause(450, cluster.leader());
     assertThat(elected).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLeaderWhoseLargeMessageIsStillArrivingIsNotSuspected(boolean isArriving) {
+    start(3, 2, Map.of());
+    for (int id : List.of(2, 3)) {
+      cluster.delays().oneWay(1, id, ofMillis(700));
+    }
+    this.isArriving = isArriving;
+    cluster.advance(ofMillis(650));
+
+    assertThat(elected).hasSize(isArriving ? 0 : 1);
+  }
+
+  @Test
+  void aLeaderThatFreezesJustAfterItsElectionIsReplacedAsSoon() {
+    start(5, 2, Map.of());
+    cluster.driver().elect(2);
+    cluster.advance(ofMillis(100));
+    elected.clear();
+
+    pause(450, 2);
+    assertThat(elected).hasSize(1);
+  }
+
+  @Test
+  void anIdleClusterRemembersThatItsElectionsAreSlow() {
+    start(3, 2, Map.of());
+    cluster.delays().syncs(3, ofMillis(1200));
+    cluster.driver().await(cluster.node(1).propose(1L));
+    cluster.advance(ofSeconds(9));
+
+    pause(450, 1);
+    cluster.advance(ofSeconds(5));
+    assertThat(leaderEvents).isZero();
   }
 
   @Test
