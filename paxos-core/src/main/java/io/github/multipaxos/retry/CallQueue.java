@@ -325,11 +325,6 @@ public final class CallQueue {
     return !isEmpty() && delay.lastNanos() < Shedding.SHORT_WAIT_NANOS;
   }
 
-  /** Returns whether a call was rejected as overloaded in the last second, here or by a member. */
-  public boolean isShedding() {
-    return shedding.isShedding(timer.nanos());
-  }
-
   private boolean isEmpty() {
     return urgent.isEmpty() && ordinary.isEmpty();
   }

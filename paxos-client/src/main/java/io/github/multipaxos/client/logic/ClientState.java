@@ -64,16 +64,7 @@ final class ClientState<C, R, E> {
 
   void start() {
     context.link().onReconnect(this::onReconnect);
-    context.link().observeShedding(this::isShedding);
     context.link().start(this::onOtherCluster);
-  }
-
-  private boolean isShedding() {
-    LiveSession<C, R> last = session;
-    return (last != null && last.isShedding())
-        || leaderQueries.isShedding()
-        || staleQueries.isShedding()
-        || localQueries.isShedding();
   }
 
   private void onReconnect() {

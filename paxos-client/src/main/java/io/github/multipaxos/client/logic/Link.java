@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +36,6 @@ public interface Link<C, R, E> {
 
   /** Sets a task for whenever a member is reached after one was lost. Called before the start. */
   default void onReconnect(Runnable task) {}
-
-  /**
-   * Gives the link a way to ask whether the client has shed a command or a query in the last
-   * second. Called before the start. Any thread may ask, unless it holds a lock that an attempt
-   * needs.
-   */
-  default void observeShedding(BooleanSupplier isShedding) {}
 
   /**
    * Returns the bytes with which a command may be {@linkplain SessionRequest#withEncoded proposed}

@@ -386,8 +386,4 @@ final class LiveSession<C, R> {
   static RejectedException noSession(String message) {
     return new RejectedException(RejectionReason.NO_SESSION, message);
   }
-
-  boolean isShedding() {
-    return commands.isShedding();
-  }
 }

@@ -46,10 +46,6 @@ final class Queries<R> {
     return query.result;
   }
 
-  boolean isShedding() {
-    return queue.isShedding();
-  }
-
   /** Fails the queries that were not sent. */
   void close(RuntimeException why) {
     queue.close(why);

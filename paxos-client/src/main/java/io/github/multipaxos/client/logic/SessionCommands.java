@@ -198,11 +198,6 @@ final class SessionCommands<C, R> {
     queue.drain();
   }
 
-  /** Called by any thread. */
-  boolean isShedding() {
-    return queue.isShedding();
-  }
-
   CommandWindow window() {
     return window;
   }
