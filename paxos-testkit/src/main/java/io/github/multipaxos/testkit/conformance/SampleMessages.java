@@ -108,7 +108,7 @@ final class SampleMessages {
     messages.add(new Relayed(NodeId.of(1), 0, highest, 0, new Message.Accepted(LOW, 1)));
     // The form of an echo, which is addressed to its own sender.
     CommandList echo = CommandList.numbered(new CommandId(highest, 1, 1), List.of(new byte[50]));
-    messages.add(new Relayed(highest, 1, highest, 0, new Message.Forward(Ballot.NONE, echo)));
+    messages.add(new Relayed(highest, 1, highest, 0, new Forward(Ballot.NONE, echo)));
     messages.add(new Relayed(highest, -1, NodeId.of(1), 4, new Introduction(identity)));
   }
 
