@@ -256,6 +256,8 @@ class LostDirectoryTest {
     three.close();
     three.start();
     three.write("later still");
+    // A write needs only the leader, but both peers are to know this boot.
+    world.driver().await(() -> !three.node().status().connected().containsValue(false));
     three.close();
     restartPeersOfThree();
 
