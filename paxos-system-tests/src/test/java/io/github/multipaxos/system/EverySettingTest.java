@@ -93,6 +93,7 @@ class EverySettingTest {
             "joinsAs",
             "existing",
             "skipCommands",
+            "suspectSilence",
             "config",
             "settings",
             "feed");
