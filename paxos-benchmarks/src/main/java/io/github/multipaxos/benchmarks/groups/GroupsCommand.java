@@ -171,12 +171,14 @@ public final class GroupsCommand implements Callable<Integer> {
     column.put("leaders on each host", "%s", hosts.leaders());
     column.put("seconds from a kill until all groups have leaders", "%.1f", hosts.killBusiest());
     column.put("seconds from its restart until the host is ready", "%.1f", hosts.start());
+    hosts.awaitSteadyLeaders(seconds / 5);
     for (int bytes : List.of(GroupLoad.PAYLOAD_BYTES, LARGE_BYTES)) {
       hosts.flood(bytes);
       Interval flood = hosts.measure(seconds);
       String load = String.format(Locale.ROOT, ", flooded with %,d B", bytes);
       column.put(
           "commands completed / failed" + load, "%,d / %,d", flood.commands(), flood.failed());
+      column.put("new leaders" + load, "%d", flood.elections());
       column.put("live heap MiB" + load, "%d", hosts.highest("heap", "live") >> 20);
       column.put("seconds until all groups have recovered" + load, "%.1f", hosts.recover());
     }

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.groups;
 
 import io.github.multipaxos.benchmarks.child.ResourceUsage;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
+import io.github.multipaxos.benchmarks.system.GroupSystem;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
@@ -24,13 +25,14 @@ final class HostProcess implements Answers {
   /** The threads of the JVM, and the one that {@link #drive}s. */
   private final int otherThreads = threads.getThreadCount() + 1;
 
+  private final GroupSystem system;
   private final List<GroupLoad> loads;
   private volatile int window;
   private volatile int floodBytes;
 
   private HostProcess(String system, ReplicaPlacement placement, int groups) throws Exception {
-    loads =
-        GroupSystems.named(system).start(placement, groups).stream().map(GroupLoad::new).toList();
+    this.system = GroupSystems.named(system);
+    loads = this.system.start(placement, groups).stream().map(GroupLoad::new).toList();
   }
 
   /** The arguments are the system, the number of groups, the id, the directory and all ports. */
@@ -103,6 +105,7 @@ final class HostProcess implements Answers {
         .with("resident", usage.peakBytes())
         .with("completed", loads.stream().mapToLong(GroupLoad::completedCount).sum())
         .with("failed", loads.stream().mapToLong(GroupLoad::failedCount).sum())
+        .with("elections", system.elections())
         .with("threads", threads.getThreadCount() - otherThreads)
         .with("mostThreads", threads.getPeakThreadCount() - otherThreads);
   }

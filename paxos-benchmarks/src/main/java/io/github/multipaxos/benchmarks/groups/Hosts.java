@@ -42,7 +42,12 @@ final class Hosts implements AutoCloseable {
    * @param cpuSeconds includes {@code compilerSeconds}
    */
   record Interval(
-      double seconds, long commands, long failed, double cpuSeconds, double compilerSeconds) {}
+      double seconds,
+      long commands,
+      long failed,
+      long elections,
+      double cpuSeconds,
+      double compilerSeconds) {}
 
   Hosts(GroupSystem system, int groups, List<String> jvmOptions, Path parent) throws IOException {
     this.system = system;
@@ -96,6 +101,16 @@ final class Hosts implements AutoCloseable {
     while (leaders().stream().anyMatch(led -> led > 2 + 1.2 * groups / HOSTS)
         && secondsSince(start) < SPREAD_SECONDS) {
       Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  /** Waits until a restarted host has its share, and no leader has changed for a while. */
+  void awaitSteadyLeaders(double seconds) throws FailedRunException, InterruptedException {
+    awaitSpreadLeaders();
+    long start = System.nanoTime();
+    boolean hasChanged = true;
+    while (hasChanged && secondsSince(start) < SPREAD_SECONDS) {
+      hasChanged = measure(seconds).elections() > 0;
     }
   }
 
@@ -175,6 +190,7 @@ final class Hosts implements AutoCloseable {
         growth("nanos", before, after) / 1e9 / after.size(),
         growth("completed", before, after),
         growth("failed", before, after),
+        growth("elections", before, after),
         growth("cpu", before, after) / 1e9,
         threads.compilerSeconds() - compiled);
   }

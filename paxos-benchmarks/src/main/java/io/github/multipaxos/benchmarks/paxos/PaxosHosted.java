@@ -22,7 +22,8 @@ public final class PaxosHosted extends Paxos {
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
     PaxosHost host = PaxosGroups.startHost(placement, network());
-    List<PaxosReplica> groups = PaxosGroups.startGroups(host, GROUPS);
+    List<PaxosReplica> groups =
+        PaxosGroups.startGroups(host, PaxosGroups.names(GROUPS), event -> {});
     return new ReplicaAdapter() {
       @Override
       public boolean leads() {

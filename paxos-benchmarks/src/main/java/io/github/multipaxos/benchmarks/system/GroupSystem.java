@@ -29,4 +29,9 @@ public interface GroupSystem {
    * @throws Exception if a replica cannot start; the message is shown to the user
    */
   List<ReplicaAdapter> start(ReplicaPlacement placement, int groups) throws Exception;
+
+  /** Returns how often a replica of this process has become a leader; 0 if that is not counted. */
+  default long elections() {
+    return 0;
+  }
 }

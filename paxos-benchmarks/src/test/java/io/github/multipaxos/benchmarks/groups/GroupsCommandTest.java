@@ -57,6 +57,7 @@ class GroupsCommandTest {
         .containsPattern("commands per second, 16 outstanding \\| [0-9]")
         .containsPattern("idle CPU s per minute \\(of which JIT\\) \\| [0-9]")
         .containsPattern("until all groups have leaders \\| [0-9]")
+        .containsPattern("new leaders, flooded with 16,384 B \\| \\d")
         .containsPattern("live heap MiB, flooded with 16,384 B \\| [1-9]");
     assertThat(directory).isEmptyDirectory();
   }
