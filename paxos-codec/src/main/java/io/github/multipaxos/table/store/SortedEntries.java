@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
 
 /**
  * A sorted list of entries, as the map from which PCollections builds a tree in linear time. That
- * uses only the comparator and the entries.
+ * uses only the comparator and the entries, so the other methods can ask such a tree.
  */
 @SuppressWarnings("JdkObsolete") // PCollections asks for a SortedMap
 final class SortedEntries<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
@@ -26,7 +26,11 @@ final class SortedEntries<K, V> extends AbstractMap<K, V> implements SortedMap<K
 
   /** Returns the tree of entries that are sorted, and have different keys. */
   static <K, V> TreePMap<K, V> toTree(List<Entry<K, V>> entries, Comparator<? super K> order) {
-    return TreePMap.fromSortedMap(new SortedEntries<>(entries, order));
+    return new SortedEntries<>(entries, order).tree();
+  }
+
+  private TreePMap<K, V> tree() {
+    return TreePMap.fromSortedMap(this);
   }
 
   @Override
@@ -51,26 +55,26 @@ final class SortedEntries<K, V> extends AbstractMap<K, V> implements SortedMap<K
 
   @Override
   public K firstKey() {
-    throw new UnsupportedOperationException();
+    return tree().firstKey();
   }
 
   @Override
   public K lastKey() {
-    throw new UnsupportedOperationException();
+    return tree().lastKey();
   }
 
   @Override
   public SortedMap<K, V> subMap(K from, K to) {
-    throw new UnsupportedOperationException();
+    return tree().subMap(from, to);
   }
 
   @Override
   public SortedMap<K, V> headMap(K to) {
-    throw new UnsupportedOperationException();
+    return tree().headMap(to);
   }
 
   @Override
   public SortedMap<K, V> tailMap(K from) {
-    throw new UnsupportedOperationException();
+    return tree().tailMap(from);
   }
 }
