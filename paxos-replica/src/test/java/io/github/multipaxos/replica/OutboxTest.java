@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,10 +48,10 @@ class OutboxTest {
   record Billed(long lastKey) implements Command {}
 
   static final class Office extends TableMachine<State, Command, Boolean> {
-    private final int fatalNumber;
+    private final int forgottenNumber;
 
-    Office(boolean isDeclared, int fatalNumber) {
-      this.fatalNumber = fatalNumber;
+    Office(boolean isDeclared, int forgottenNumber) {
+      this.forgottenNumber = forgottenNumber;
       if (isDeclared) {
         declareOutbox(State::mails, State::keys);
         declareOutbox(State::bills, State::keys);
@@ -60,8 +62,8 @@ class OutboxTest {
     public Boolean apply(Command command, Moment at) {
       if (command instanceof Add add) {
         for (int number = add.from(); number < add.to(); number++) {
-          if (number == fatalNumber) {
-            throw new IllegalStateException("a bug of one release");
+          if (number == forgottenNumber) {
+            continue; // a bug of one release, which the results do not show
           }
           state().mails().put(state().keys().next(at), number);
           state().bills().put(state().keys().next(at), number);
@@ -202,14 +204,21 @@ class OutboxTest {
   @Test
   void aLeaderThatHasDivergedRemovesNoRowThatOnlyTheOthersHave() {
     restart(1, new Office(true, 1));
-    List.of(1, 2, 3).forEach(id -> deliver(id, receiver));
+    List.of(2, 3).forEach(id -> deliver(id, receiver));
+    AtomicInteger looks = new AtomicInteger();
+    Function<State, Table<Long, Integer>> counting =
+        state -> {
+          looks.incrementAndGet();
+          return state.mails();
+        };
+    Registration unusedDelivery = replica(1).deliver(counting, Sent::new, receiver);
     add(1, 0, 1);
     awaitEmpty(1);
 
-    var unused = replica(1).propose(new Add(1, 2));
-    var applied = replica(1).propose(new Add(2, 3));
-    // Nothing is compared while the clock stands, and the leader looks at its outbox many times.
-    await().pollDelay(Duration.ofMillis(500)).until(applied::isDone);
+    cluster.propose(new Add(1, 3));
+    // No digest is compared while the clock stands. Three looks include a whole turn of delivery.
+    looks.set(0);
+    await().until(() -> looks.get() >= 3);
     cluster.restUntil(() -> !cluster.failures().isEmpty());
     cluster.kill(1);
     awaitEmpty(cluster.leader());
