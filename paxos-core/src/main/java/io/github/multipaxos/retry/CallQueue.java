@@ -5,9 +5,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,25 +20,25 @@ public final class CallQueue {
 
   private static final int MAX_WAITING = 65_536;
 
-  /** How much later than its deadline a call may expire, because threads reach the lock in turn. */
-  private static final long SLACK_NANOS = 1_000_000;
+  /** After a search for expired calls, the next waits this long for each call that is left. */
+  private static final long REST_NANOS_PER_CALL = 200;
 
   private final RetryTimer timer;
   private final Supplier<String> timedOut;
 
   // The rest is guarded by this.
-  private final Set<Call> urgent = new LinkedHashSet<>();
-  private final Set<Call> ordinary = new LinkedHashSet<>();
+  private final WaitingLine<Call> urgent = new WaitingLine<>(Call::deadlineNanos);
+  private final WaitingLine<Call> ordinary = new WaitingLine<>(Call::deadlineNanos);
   private final DelayEstimator<Call> delay;
   private final Shedding shedding;
   private final RetryBudget budget;
   private @Nullable RuntimeException closed;
   private boolean isDraining;
 
-  // Ordinary calls whose deadlines are in order share the timer of the first.
-  private @Nullable Registration lineExpiry;
-  private long lineExpiries;
-  private long lastDeadlineNanos;
+  // All calls that wait share one timer.
+  private Registration expiry = () -> {};
+  private boolean isTimerSet;
+  private long expiryNanos;
 
   // Calls are shed in runs, because a shed call may have a sequence number already, and each gap in
   // those numbers stalls the window of its session. After one is shed, the next meets a stricter
@@ -72,7 +70,6 @@ public final class CallQueue {
     private final boolean isUrgent;
 
     // The rest is guarded by the queue.
-    private @Nullable Registration expiry;
     private long startedNanos;
     private int load;
     private int earlierSuccesses;
@@ -114,8 +111,9 @@ public final class CallQueue {
       return queue.turn(this, mayBeApplied);
     }
 
-    private long leftNanos(long nowNanos) {
-      return timeoutNanos - (nowNanos - beganNanos);
+    private long deadlineNanos() {
+      return beganNanos
+          + Math.min(timeoutNanos, Long.MAX_VALUE / 4); // differences must not overflow
     }
   }
 
@@ -149,10 +147,11 @@ public final class CallQueue {
         delay.onIdle();
       }
       // While the queue is drained, an earlier call may have left its line and not started yet.
-      boolean isFirst = !isDraining && urgent.isEmpty() && lineOf(call).isEmpty();
+      boolean isFirst = !isDraining && urgent.size() == 0 && lineOf(call).size() == 0;
       if (why == null && !(isFirst && tryEnter(call, call.beganNanos))) {
         if (!sheds(call)) {
-          await(call);
+          lineOf(call).add(call);
+          expireAt(call.deadlineNanos());
           return;
         }
         why = overloaded();
@@ -183,65 +182,45 @@ public final class CallQueue {
     return hasRoom;
   }
 
-  private Set<Call> lineOf(Call call) {
+  private WaitingLine<Call> lineOf(Call call) {
     return call.isUrgent ? urgent : ordinary;
   }
 
-  private void await(Call call) {
-    long deadline = call.beganNanos + call.timeoutNanos;
-    long later = ordinary.isEmpty() ? 0 : deadline - lastDeadlineNanos;
-    lineOf(call).add(call);
-    if (call.isUrgent || later < -SLACK_NANOS) {
-      call.expiry = timer.schedule(Math.max(0, call.leftNanos(timer.nanos())), () -> expire(call));
-      return;
-    }
-    call.expiry = () -> {};
-    lastDeadlineNanos = later >= 0 ? deadline : lastDeadlineNanos;
-    if (lineExpiry == null) {
-      watchLine(call);
+  private void expireAt(long nanos) {
+    if (!isTimerSet || nanos - expiryNanos < 0) {
+      expiry.close();
+      isTimerSet = true;
+      expiryNanos = nanos;
+      expiry = timer.schedule(Math.max(0, nanos - timer.nanos()), this::expire);
     }
   }
 
-  private void watchLine(Call first) {
-    long number = ++lineExpiries;
-    lineExpiry =
-        timer.schedule(Math.max(0, first.leftNanos(timer.nanos())), () -> expireLine(number));
+  private void cancelExpiry() {
+    expiry.close();
+    isTimerSet = false;
   }
 
-  private void expireLine(long number) {
+  private void expire() {
     List<Runnable> rejections = new ArrayList<>();
     synchronized (this) {
       long now = timer.nanos();
-      while (number == lineExpiries && !ordinary.isEmpty()) {
-        Call first = ordinary.iterator().next();
-        if (first.leftNanos(now) > 0) {
-          watchLine(first);
-        } else {
-          remove(first);
-          RuntimeException why = late(first, now);
-          rejections.add(() -> first.reject(why));
+      cancelExpiry();
+      for (WaitingLine<Call> line : List.of(urgent, ordinary)) {
+        for (Call call : line.removeDueBy(now)) {
+          rejections.add(rejectLate(call, now));
+        }
+        if (line.size() > 0) {
+          expireAt(now + Math.max(line.earliest() - now, line.size() * REST_NANOS_PER_CALL));
         }
       }
     }
     rejections.forEach(Runnable::run);
   }
 
-  /** Takes a call out of its line, and returns whether it was there. */
-  private boolean remove(Call call) {
-    boolean hasWaited = lineOf(call).remove(call);
-    if (call.expiry != null) {
-      call.expiry.close();
-    }
-    if (lineExpiry != null && ordinary.isEmpty()) {
-      lineExpiry.close();
-      lineExpiry = null;
-    }
-    return hasWaited;
-  }
-
   private boolean sheds(Call call) {
-    Set<Call> line = lineOf(call);
-    if (line.isEmpty()) {
+    WaitingLine<Call> line = lineOf(call);
+    Call first = line.peek();
+    if (first == null) {
       return false;
     }
     long now = call.beganNanos;
@@ -251,28 +230,20 @@ public final class CallQueue {
     }
     // The pace of a cold node says little about a burst, so it counts only when a call has waited
     // long while others were answered.
-    long waited = now - line.iterator().next().beganNanos;
+    long waited = now - first.beganNanos;
     boolean isSaturated = waited - delay.silenceNanos(now) > call.timeoutNanos / 4;
     int ahead = hasShedNewcomer ? 2 * line.size() : line.size();
     hasShedNewcomer = shedding.shedsNewcomer(ahead, isSaturated, call.timeoutNanos, now);
     return hasShedNewcomer;
   }
 
-  private void expire(Call call) {
-    RuntimeException why;
-    synchronized (this) {
-      if (!remove(call)) {
-        return;
-      }
-      why = late(call, timer.nanos());
-    }
-    call.reject(why);
-  }
-
-  private RuntimeException late(Call call, long nowNanos) {
-    return shedding.onLate(call.timeoutNanos, nowNanos)
-        ? overloaded()
-        : new RejectedException(RejectionReason.DEADLINE, timedOut.get());
+  /** Counts a call that cannot finish in time, and returns what rejects it outside the lock. */
+  private Runnable rejectLate(Call call, long nowNanos) {
+    RuntimeException why =
+        shedding.onLate(call.timeoutNanos, nowNanos)
+            ? overloaded()
+            : new RejectedException(RejectionReason.DEADLINE, timedOut.get());
+    return () -> call.reject(why);
   }
 
   private static RejectedException overloaded() {
@@ -303,8 +274,8 @@ public final class CallQueue {
       } else if (Retry.isOverload(failure)) {
         delay.onProgress(now);
         shedding.onLate(call.timeoutNanos, now);
-      } else if (call.leftNanos(now) < Shedding.shortWaitNanos(call.timeoutNanos)) {
-        delay.onTimedOut(now - call.startedNanos);
+      } else if (call.deadlineNanos() - now < Shedding.shortWaitNanos(call.timeoutNanos)) {
+        delay.onTimedOut(now - call.startedNanos, now);
       }
       if (call == delay.probe()) {
         hasProbeFailed = failure != null;
@@ -326,7 +297,7 @@ public final class CallQueue {
   }
 
   private boolean isEmpty() {
-    return urgent.isEmpty() && ordinary.isEmpty();
+    return urgent.size() + ordinary.size() == 0;
   }
 
   /** Starts the calls for which there is room. One thread does so at a time, without recursion. */
@@ -350,17 +321,18 @@ public final class CallQueue {
   }
 
   private synchronized @Nullable Runnable next() {
-    Set<Call> line = urgent.isEmpty() ? ordinary : urgent;
-    if (!line.isEmpty()) {
-      Call call = line.iterator().next();
-      Runnable step = stepOf(call);
-      if (step != null) {
-        remove(call);
-        return step;
-      }
+    WaitingLine<Call> line = urgent.size() == 0 ? ordinary : urgent;
+    Call call = line.peek();
+    Runnable step = call == null ? null : stepOf(call);
+    if (step == null) {
+      isDraining = false;
+    } else {
+      line.poll();
     }
-    isDraining = false;
-    return null;
+    if (isEmpty()) {
+      cancelExpiry();
+    }
+    return step;
   }
 
   private @Nullable Runnable stepOf(Call call) {
@@ -368,12 +340,11 @@ public final class CallQueue {
       return () -> {};
     }
     long now = timer.nanos();
-    long left = call.leftNanos(now);
+    long left = call.deadlineNanos() - now;
     long margin = hasShedOldest ? Shedding.shortWaitNanos(call.timeoutNanos) / 2 : 0;
     hasShedOldest = left <= delay.neededNanos(call.timeoutNanos) + margin;
     if (hasShedOldest) {
-      RuntimeException why = late(call, now);
-      return () -> call.reject(why);
+      return rejectLate(call, now);
     }
     return tryEnter(call, now) ? () -> call.start(left) : null;
   }
@@ -403,9 +374,9 @@ public final class CallQueue {
     List<Call> waiting;
     synchronized (this) {
       closed = why;
-      waiting = new ArrayList<>(urgent);
-      waiting.addAll(ordinary);
-      waiting.forEach(this::remove);
+      waiting = urgent.removeAll();
+      waiting.addAll(ordinary.removeAll());
+      cancelExpiry();
     }
     waiting.forEach(call -> call.reject(why));
   }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The queue of many other callers would yield such a pair too. But a queue grows with each
  * operation, while a line or a disk becomes slower at once. So a pair raises the base delay no
- * higher than the delay after its last <i>jump</i>.
+ * higher than the delay after its last <i>jump</i>. A busy processor yields such pairs by chance,
+ * so a higher base delay also takes effect only when no operation has been quicker for a moment.
  *
  * @param <P> the type of the operations
  */
@@ -28,6 +29,9 @@ public final class DelayEstimator<P> {
 
   /** How often the base delay is tested under a steady overload, in case it has drifted. */
   private static final long RETEST_NANOS = 60_000_000_000L;
+
+  /** How long the evidence for a higher base delay must last. */
+  private static final long DOUBT_NANOS = 250_000_000;
 
   private volatile @Nullable P probe;
   private volatile int probeLoad;
@@ -40,6 +44,9 @@ public final class DelayEstimator<P> {
 
   /** The longest that an operation has waited in vain after it was sent, since the last success. */
   private volatile long tooShortNanos;
+
+  /** When an operation last timed out while the cluster answered nothing. */
+  private volatile long outageNanos;
 
   // When a test was last asked for and last made, and the probe that led to it.
   private long askedNanos;
@@ -59,6 +66,10 @@ public final class DelayEstimator<P> {
   private int referenceLoad = 1;
   private long referenceNanos;
 
+  // The base delay that the evidence supports, and when it last agreed with the one in effect.
+  private long evidentNanos = UNKNOWN;
+  private long agreedNanos;
+
   private long previousNanos; // the delay of the last operation that was answered
   private long jumpNanos; // the last delay that was a quarter longer than the one before it
 
@@ -66,6 +77,7 @@ public final class DelayEstimator<P> {
   public DelayEstimator(long nowNanos) {
     this.progressNanos = nowNanos - UNKNOWN;
     this.askedNanos = progressNanos;
+    this.outageNanos = progressNanos;
   }
 
   /**
@@ -111,9 +123,16 @@ public final class DelayEstimator<P> {
     long underMore = load < referenceLoad ? referenceNanos : nanos;
     boolean loadsDiffer = load / 2 >= referenceLoad || referenceLoad / 2 >= load;
     if (loadsDiffer && underMore <= underLess + underLess / 8) {
-      baseNanos = Math.max(baseNanos, Math.min(jumpNanos, Math.min(underLess, underMore)));
+      evidentNanos = Math.max(evidentNanos, Math.min(jumpNanos, Math.min(underLess, underMore)));
+    } else if (nanos < evidentNanos - evidentNanos / 4) {
+      evidentNanos = baseNanos;
     }
-    baseNanos = load <= 1 ? nanos : Math.min(baseNanos, nanos);
+    evidentNanos = load <= 1 ? nanos : Math.min(evidentNanos, nanos);
+    long lasted = nowNanos - agreedNanos + evidentNanos; // with the first operation of the pair
+    if (evidentNanos <= baseNanos + baseNanos / 8 || lasted > DOUBT_NANOS) {
+      baseNanos = evidentNanos;
+      agreedNanos = nowNanos;
+    }
     if (loadsDiffer || Math.abs(nanos - referenceNanos) > referenceNanos / 8) {
       referenceLoad = load;
       referenceNanos = nanos;
@@ -155,10 +174,11 @@ public final class DelayEstimator<P> {
    * Reports that an operation has timed out so long after it was sent. A queue sends its oldest
    * operation first, so without this correction each next one would also be sent too late.
    */
-  public void onTimedOut(long tookNanos) {
+  public void onTimedOut(long tookNanos, long nowNanos) {
     tooShortNanos = Math.max(tooShortNanos, tookNanos);
     expectedNanos = Math.max(expectedNanos, lastNanos);
-    hasTimedOut = true;
+    hasTimedOut = silenceNanos(nowNanos) < Shedding.CALM_NANOS + expectedNanos;
+    outageNanos = hasTimedOut ? outageNanos : nowNanos;
   }
 
   /**
@@ -240,6 +260,7 @@ public final class DelayEstimator<P> {
   public boolean isServing(long timeoutNanos, long nowNanos) {
     // After a timeout, neededNanos() drops operations halfway through theirs.
     long patience = tooShortNanos > 0 ? timeoutNanos / 2 : timeoutNanos;
-    return silenceNanos(nowNanos) < Math.min(patience, Shedding.CALM_NANOS + expectedNanos);
+    return silenceNanos(nowNanos) < Math.min(patience, Shedding.CALM_NANOS + expectedNanos)
+        && nowNanos - outageNanos > Shedding.CALM_NANOS; // what waits now has waited in the outage
   }
 }

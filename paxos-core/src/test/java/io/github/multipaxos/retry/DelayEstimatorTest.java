@@ -47,6 +47,20 @@ class DelayEstimatorTest {
   }
 
   @Test
+  void adoptsAShortDelayOnlyIfItLasts() {
+    probe(100, 3);
+    probe(500, 42);
+    assertThat(probe(1600, 33)).isEqualTo(3);
+    assertThat(probe(800, 16)).isEqualTo(3);
+
+    probe(500, 40);
+    for (int i = 0; i < 5; i++) {
+      assertThat(probe(1000, 40)).isEqualTo(3);
+    }
+    assertThat(probe(1000, 40)).isEqualTo(40);
+  }
+
+  @Test
   void takesADelayThatHasGrownGraduallyForTheQueueOfOthersUntilAMinuteHasPassed() {
     for (int millis = 10; millis <= 500; millis += 2) {
       probe(30, millis);
@@ -100,8 +114,8 @@ class DelayEstimatorTest {
     probe(8, 600);
     assertThat(delay.neededNanos(1000 * MILLIS)).isEqualTo(2 * MILLIS);
 
-    delay.onTimedOut(400 * MILLIS);
-    delay.onTimedOut(1000 * MILLIS);
+    delay.onTimedOut(400 * MILLIS, now);
+    delay.onTimedOut(1000 * MILLIS, now);
 
     assertThat(delay.neededNanos(1000 * MILLIS)).isEqualTo(600 * MILLIS);
   }

@@ -188,4 +188,19 @@ class DelayStepTest {
     assertThat(load.take().failures()).containsKey("DEADLINE").doesNotContainKey("OVERLOADED");
     assertThat(cluster.warnsOfOverload(1)).isFalse();
   }
+
+  @ParameterizedTest
+  @CsvSource({"PROPOSE, 2300", "PROPOSE, 2800", "READ, 2800", "EXEC, 2300", "EXEC, 2800"})
+  void reportsNoOverloadWhenAnOutageEnds(Way way, int outageMillis) throws IOException {
+    LoadedCluster cluster = new LoadedCluster(2, 1, 1);
+    OpenLoad load = cluster.load(way, 100, 1000, "1");
+    cluster.advance(2000);
+
+    cluster.pauseFollowers(outageMillis);
+    cluster.advance(3000);
+
+    assertThat(load.take().failures()).isNotEmpty().doesNotContainKey("OVERLOADED");
+    cluster.advance(1000);
+    assertThat(load.take().failures()).isEmpty();
+  }
 }

@@ -97,6 +97,12 @@ final class LoadedCluster {
     processes.get(id - 1).kill();
   }
 
+  void pauseFollowers(int millis) {
+    processes.subList(1, 3).forEach(DrivenNode::pause);
+    advance(millis);
+    processes.subList(1, 3).forEach(DrivenNode::resume);
+  }
+
   boolean warnsOfOverload(int id) {
     return members.get(id - 1).node().details().warnings().stream()
         .anyMatch(it -> it.code().equals(NodeWarning.OVERLOADED));

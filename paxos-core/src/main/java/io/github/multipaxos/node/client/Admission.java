@@ -5,10 +5,8 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.retry.DelayEstimator;
 import io.github.multipaxos.retry.Shedding;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.github.multipaxos.retry.WaitingLine;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -37,8 +35,8 @@ final class Admission {
   private final AtomicInteger waitingCount = new AtomicInteger();
 
   // The rest is guarded by this.
-  private final Queue<Waiting> waiting = new ArrayDeque<>(0);
-  private long earliestDeadline;
+  private final WaitingLine<Waiting> waiting =
+      new WaitingLine<>(it -> it.operation.deadlineNanos());
   private @Nullable Supplier<PaxosException> closed;
 
   private record Waiting(PendingOperation<?> operation, Runnable send) {}
@@ -104,9 +102,6 @@ final class Admission {
     synchronized (this) {
       why = closed;
       if (why == null) {
-        if (waiting.isEmpty() || operation.remainingNanos(earliestDeadline) < 0) {
-          earliestDeadline = operation.deadlineNanos();
-        }
         waiting.add(new Waiting(operation, send));
         waitingCount.incrementAndGet();
       }
@@ -167,27 +162,13 @@ final class Admission {
     window.onTick(now, appliedSlot, chosenSlot);
     if (!isEmpty()) {
       long needed = delay.isServing(Long.MAX_VALUE, now) ? delay.expectedNanos() : 0;
-      removeDueBy(now + needed).forEach(late -> drop(late, now));
+      removeDueBy(now + needed).forEach(late -> drop(late.operation, now));
     }
   }
 
-  private synchronized List<PendingOperation<?>> removeDueBy(long nanos) {
-    List<PendingOperation<?>> due = new ArrayList<>();
-    if (earliestDeadline - nanos <= 0) {
-      long least = Long.MAX_VALUE / 2;
-      for (int count = waiting.size(); count > 0; count--) {
-        Waiting next = waiting.remove();
-        long remaining = next.operation.remainingNanos(nanos);
-        if (remaining <= 0) {
-          due.add(next.operation);
-          waitingCount.decrementAndGet(); // or the protocol thread would spin during callbacks
-        } else {
-          waiting.add(next);
-          least = Math.min(least, remaining);
-        }
-      }
-      earliestDeadline = nanos + least;
-    }
+  private synchronized List<Waiting> removeDueBy(long nanos) {
+    List<Waiting> due = waiting.removeDueBy(nanos);
+    waitingCount.addAndGet(-due.size()); // or the protocol thread would spin during callbacks
     return due;
   }
 

@@ -1,9 +1,10 @@
 package io.github.multipaxos.node.client;
 
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.retry.WaitingLine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,22 +27,13 @@ public final class ProposalScreen<R> {
   private final ProposalQueue<R> queue;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final Supplier<PaxosException> timedOut;
-  private final List<Held> held = new ArrayList<>(); // guarded by the queue
+  private final WaitingLine<Held> held = new WaitingLine<>(Held::deadlineTick); // guarded by queue
   private @Nullable Check check; // guarded by the queue; null while commands are held
   private volatile boolean hasHeld;
 
   /** A command that is pending under a number, so that it fails when the node stops. */
-  private static final class Held {
-    final long number;
-    final byte[] payload;
-    final long deadlineTick;
-
-    Held(long number, byte[] payload, long deadlineTick) {
-      this.number = number;
-      this.payload = payload;
-      this.deadlineTick = deadlineTick;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
+  private record Held(long number, byte[] payload, long deadlineTick) {}
 
   ProposalScreen(
       ProposalQueue<R> queue,
@@ -96,7 +88,7 @@ public final class ProposalScreen<R> {
     List<Runnable> rejections = new ArrayList<>();
     synchronized (queue) {
       queue.screenWith(null);
-      for (Held one : held) {
+      for (Held one : held.removeAll()) {
         PaxosException rejection = next == null ? null : next.rejection(one.payload);
         if (rejection != null) {
           rejections.add(() -> proposals.fail(one.number, () -> rejection));
@@ -107,7 +99,6 @@ public final class ProposalScreen<R> {
           }
         }
       }
-      held.clear();
       hasHeld = false;
       check = next;
       queue.screenWith(next == null ? null : this);
@@ -117,21 +108,20 @@ public final class ProposalScreen<R> {
 
   /** Rejects the held commands whose time is over. */
   public void expire(long tick) {
-    reject(one -> one.deadlineTick <= tick, timedOut);
+    reject(line -> line.removeDueBy(tick), timedOut);
   }
 
   void rejectAll(Supplier<PaxosException> why) {
-    reject(one -> true, why);
+    reject(WaitingLine::removeAll, why);
   }
 
-  private void reject(Predicate<Held> which, Supplier<PaxosException> why) {
+  private void reject(Function<WaitingLine<Held>, List<Held>> which, Supplier<PaxosException> why) {
     if (!hasHeld) {
       return;
     }
     List<Held> rejected;
     synchronized (queue) {
-      rejected = held.stream().filter(which).toList();
-      held.removeIf(which);
+      rejected = which.apply(held);
     }
     rejected.forEach(one -> proposals.fail(one.number, why));
   }

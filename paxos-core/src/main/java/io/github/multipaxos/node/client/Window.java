@@ -51,7 +51,7 @@ final class Window {
   private long costNanos = SHORT_WAIT_NANOS; // of one operation in the state machine
   private long queryNanos = -1; // a moving mean; negative for commands
   private long doubtedPace; // nanoseconds for each chosen command, before a test of the base delay
-  private int carefulProbes; // for so many more, the limit at most doubles
+  private long lateNanos; // when a probe last missed its target
 
   // Commands that have timed out keep their places: first as timedOut, and from the next tick on as
   // unapplied, until the state machine has reached unappliedSlot.
@@ -70,6 +70,7 @@ final class Window {
     this.maxDelayNanos = maxDelayNanos;
     this.onRoom = onRoom;
     this.delay = new DelayEstimator<>(clock.getAsLong());
+    this.lateNanos = clock.getAsLong() - Shedding.CALM_NANOS;
   }
 
   /** Returns the estimator, which changes only under the lock of this window. */
@@ -181,9 +182,10 @@ final class Window {
     long took = delay.probeAgeNanos(now);
     if (!isAnswered) {
       if (operation.remainingNanos(now) < operation.timeoutNanos() / 4) {
-        delay.onTimedOut(took);
+        delay.onTimedOut(took, now);
       }
       delay.endProbe(0, now);
+      lateNanos = now;
       return;
     }
     int load = delay.probeLoad();
@@ -210,20 +212,23 @@ final class Window {
     long base = delay.baseNanos();
     long target = target(operation, took);
     if (took < target) {
-      // The base delay does not grow with the load, so more may fit than Little's law says.
-      long fitting = Math.min(fitting(target - base, Math.max(1, took - base)), target / costNanos);
-      long most =
-          wasFull && carefulProbes == 0
-              ? Math.max(burstLimit(operation), (long) load * MAX_GROWTH)
-              : Math.max(FIRST_LIMIT, 2L * load);
+      long wanted = Math.min(Math.max(FIRST_LIMIT, 2L * load), fitting(target, took));
+      if (now - lateNanos >= Shedding.CALM_NANOS) { // or this probe may only have been lucky
+        // The base delay does not grow with the load, so more may fit than Little's law says.
+        long more = Math.min(fitting(target - base, Math.max(1, took - base)), target / costNanos);
+        long most =
+            wasFull
+                ? Math.max(burstLimit(operation), (long) load * MAX_GROWTH)
+                : Math.max(FIRST_LIMIT, 2L * load);
+        wanted = Math.min(most, Math.max(more, fitting(target, took)));
+      }
       // A probe with a light load says little about what else would fit, so the limit falls slowly.
-      long wanted = Math.min(most, Math.max(fitting, fitting(target, took)));
       limit = (int) Math.max(wanted, limit - limit / 8);
     } else if (!isTest) {
       limit = fitting(target, took);
     }
     slowProbes = took >= target - target / 4 ? slowProbes + 1 : 0;
-    carefulProbes = isSaturated() ? 2 : Math.max(0, carefulProbes - 1); // one may be lucky
+    lateNanos = wasFull && (isSaturated() || took >= target) ? now : lateNanos;
     hasHeadroom = !wasFull && slowProbes == 0;
     if (wasFull && unexplained - base > (target - base) / 2) {
       doubtedPace = pace;
