@@ -144,8 +144,8 @@ public final class ProtocolCore {
       roles.elections().onLinksChanged(links);
     } else if (event instanceof Event.SlowMembers slow) {
       roles.elections().onSlowMembers(slow);
-    } else if (event instanceof Event.PeerSending sending) {
-      roles.elections().onSending(sending.peer());
+    } else if (event instanceof Event.SilenceExcused excused) {
+      roles.elections().onExcused(excused.peer());
     } else if (event instanceof Event.QuorumDelay delay) {
       silence.onQuorumDelay(delay.ticks());
     } else if (event instanceof Event.PeersUnreachable unreachable) {

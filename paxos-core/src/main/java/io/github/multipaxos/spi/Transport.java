@@ -125,7 +125,9 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Returns the amount of data exchanged with a peer; {@link Traffic#NONE} if the transport does
-   * not count it. Called by any thread after {@link #start}.
+   * not count it. Count bytes as they arrive, before their message is complete: a follower then
+   * does not suspect a leader whose large message is on its way. Called by any thread after {@link
+   * #start}.
    */
   default Traffic traffic(NodeId peer) {
     return Traffic.NONE;

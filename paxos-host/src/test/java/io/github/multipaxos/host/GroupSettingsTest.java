@@ -3,12 +3,18 @@ package io.github.multipaxos.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupSettingsTest {
 
@@ -29,6 +35,24 @@ class GroupSettingsTest {
       hosts.start(1, "order-book", setting);
       assertThat(hosts.plus(1, "order-book", 1)).isEqualTo(8);
       assertThat(hosts.host(1).warnings()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void theMainGroupReplacesASilentLeaderSoonUnlessASettingForbidsIt(boolean suspects, int leaders)
+      throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.found("main", "election-timeout=1s", "heartbeat=100ms", "suspect-silence=" + suspects);
+      hosts.driver.elect(1);
+      hosts.driver.advance(Duration.ofSeconds(3));
+
+      hosts.site.isolated().add(NodeId.of(1));
+      hosts.driver.advance(Duration.ofMillis(600));
+
+      assertThat(
+              Stream.of(2, 3).filter(id -> hosts.node(id, "main").status().role() == Role.LEADER))
+          .hasSize(leaders);
     }
   }
 

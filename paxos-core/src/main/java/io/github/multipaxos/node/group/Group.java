@@ -241,8 +241,8 @@ public final class Group<C, R> {
     stepper.everyTick(() -> skips.onTick(statusView, stepper.tick()));
     SlowLeaderRule slowLeader = new SlowLeaderRule(host, statusView, limiter, inbox::put);
     stepper.everyTick(() -> slowLeader.onTick(core));
-    LeaderTraffic traffic = new LeaderTraffic(host.links().relays(), inbox::put);
-    stepper.everyTick(() -> traffic.onTick(core.quietLeader()));
+    SilenceExcuses excuses = new SilenceExcuses(host.links().relays(), inbox::put);
+    stepper.everyTick(() -> excuses.onTick(core.quietLeader()));
     status =
         new GroupStatus(
             host,

@@ -32,6 +32,11 @@ final class HandoverTimer {
 
   private NodeId leader = NodeId.NOBODY;
   private long slowNanos;
+  private boolean wasSlow;
+
+  /** Whether a handover is counted already that may still be under way. */
+  private boolean isCounted;
+
   private long now;
 
   HandoverTimer(long unitNanos) {
@@ -51,7 +56,7 @@ final class HandoverTimer {
     long passed = Math.max(0, Math.min(nanos - now, unitNanos));
     now = nanos;
     if (!current.equals(leader)) {
-      if (slowNanos > 0) { // rule E6 hands over long before a warning
+      if ((wasSlow || hasLasted()) && !isCounted) { // rule E6 hands over long before a warning
         onHandover();
       }
       leader = current;
@@ -60,6 +65,8 @@ final class HandoverTimer {
     } else {
       slowNanos = Math.max(0, Math.min(slowNanos + (isSlow ? passed : -passed), waitNanos()));
     }
+    wasSlow = slowNanos > 0 && isSlow;
+    isCounted &= slowNanos > 0 && !hasLasted();
     while (!handovers.isEmpty() && now - handovers.element() > MEMORY_UNITS * unitNanos) {
       handovers.remove();
     }
@@ -82,6 +89,7 @@ final class HandoverTimer {
     handovers.add(now);
     replaced.put(leader, now);
     slowNanos = 0;
+    isCounted = true;
   }
 
   /** Returns the members that have had to hand over, and have not been quick for a wait since. */

@@ -39,6 +39,7 @@ final class SlowLeaderRule {
   private DelayMeter.Reading seen;
   private NodeId leader = NodeId.NOBODY;
   private long epoch;
+  private long syncNanos;
   private long toldTicks;
   private volatile Event.SlowMembers told = Event.SlowMembers.NONE;
   private volatile @Nullable NodeWarning warning;
@@ -80,11 +81,11 @@ final class SlowLeaderRule {
   /** Keeps the last value while the delay is unknown, as it may be just when the leader fails. */
   private void tellOwnDelay() {
     MemberDelay own = seen.members().get(self);
-    long now =
-        own == null ? toldTicks : ticks.within(Duration.ofNanos(own.total() - own.lateness()));
-    if (own != null && own.sync() == 0) { // an idle disk has not become quicker
-      now = Math.max(now, toldTicks);
+    if (own == null) {
+      return;
     }
+    syncNanos = own.sync() == 0 ? syncNanos : own.sync(); // an idle disk has not become quicker
+    long now = ticks.within(Duration.ofNanos(Math.max(syncNanos, own.votes().orElseThrow())));
     if (now != toldTicks) {
       toldTicks = now;
       protocol.accept(new Event.QuorumDelay(now));

@@ -14,7 +14,7 @@ final class LinkDelay {
   private final RecentMean inbound;
   private Echo latest;
   private OptionalLong outbound = OptionalLong.empty();
-  private long unloaded = Echo.MAX_NANOS;
+  private long least = Echo.MAX_NANOS;
   private long bytes = Long.MAX_VALUE;
   private long countedNanos;
   private long busyUntilNanos;
@@ -62,8 +62,8 @@ final class LinkDelay {
   }
 
   /**
-   * Returns how long a vote of the peer would take. The round trip of a busy link may fall, but not
-   * rise: any other leader would have the same queue, although its links are idle now.
+   * Returns how long a vote of the peer would take. A busy link counts with the least round trip
+   * that it has had: any other leader would have the same queue, although its links are idle now.
    */
   long vote(long roundTrip, Traffic traffic, long now) {
     long total = traffic.sentBytes() + traffic.receivedBytes();
@@ -72,7 +72,8 @@ final class LinkDelay {
     }
     bytes = total;
     countedNanos = now;
-    unloaded = now - busyUntilNanos < 0 ? Math.min(unloaded, roundTrip) : roundTrip;
+    least = Math.min(least, roundTrip);
+    long unloaded = now - busyUntilNanos < 0 ? least : roundTrip;
     return Math.min(unloaded + peer().lateness() + peer().sync(), Echo.MAX_NANOS);
   }
 }

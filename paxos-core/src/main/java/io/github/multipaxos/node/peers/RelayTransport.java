@@ -152,6 +152,11 @@ public final class RelayTransport extends ForwardingTransport {
     flush();
   }
 
+  /** Returns whether all other members have missed two advertisements. */
+  public boolean hearsNobody() {
+    return routes.hearsNobodyFor(2 * heartbeatTicks);
+  }
+
   /** Returns what measures the delays of the links (rule K4). */
   public DelayMeter delays() {
     return delays;

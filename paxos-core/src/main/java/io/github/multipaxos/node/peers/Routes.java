@@ -95,6 +95,11 @@ final class Routes {
     return neighbour != null && tick - neighbour.lastContactTick < linkTimeoutTicks;
   }
 
+  /** Returns whether no message of any member has come for more than so many ticks. */
+  boolean hearsNobodyFor(int ticks) {
+    return neighbours.values().stream().allMatch(it -> tick - it.lastContactTick > ticks);
+  }
+
   /** Stores a member's route advertisement. */
   void onAdvertisement(NodeId from, Reachability advertised) {
     Neighbour neighbour = neighbours.get(from);

@@ -135,9 +135,9 @@ public final class Elections {
     }
   }
 
-  /** Ends the suspicion of a leader whose message is still arriving (rule E12). */
-  public void onSending(NodeId from) {
-    if (silence.onSending(from, clock.tick())) {
+  /** Ends the suspicion of a leader whose silence the links explain (rule E12). */
+  public void onExcused(NodeId from) {
+    if (silence.onExcused(from, clock.tick())) {
       cancelEarly();
     }
   }

@@ -67,11 +67,11 @@ public final class LeaderSilence {
       replaced = NodeId.NOBODY;
       remember(tick - replacedHeardTick, tick);
     }
-    return onSending(from, tick);
+    return onExcused(from, tick);
   }
 
-  /** Notes a part of a message. Returns whether it ends a suspicion of its sender. */
-  boolean onSending(NodeId from, long tick) {
+  /** Counts a peer's silence anew. Returns whether that ends a suspicion of it. */
+  boolean onExcused(NodeId from, long tick) {
     if (!from.equals(leader)) {
       return false;
     }

@@ -137,8 +137,8 @@ public sealed interface Event {
     }
   }
 
-  /** Reports that parts of a peer's message have arrived (rule E12). */
-  record PeerSending(NodeId peer) implements Event {}
+  /** Reports that the links explain why no message of a peer has arrived (rule E12). */
+  record SilenceExcused(NodeId peer) implements Event {}
 
   /** Reports how long this node needs for the votes of a quorum (rules K4 and E12). */
   record QuorumDelay(long ticks) implements Event {}

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,5 +91,25 @@ class HandoverTimerTest {
     runWithFaultOnNodeOne(HOUR + 200, now -> now < 20 || now > HOUR + 100);
 
     assertThat(moves).containsExactly(10L, 59L, HOUR + 110L);
+  }
+
+  @Test
+  void countsItsOwnHandoverOnceAlthoughItTakesAWhile() {
+    LongStream.rangeClosed(0, 10).forEach(now -> advance(now, Set.of(ONE)));
+    timer.onHandover();
+    advance(11, Set.of(ONE));
+    leader = TWO;
+
+    LongStream.rangeClosed(12, 52).forEach(now -> advance(now, Set.of(TWO)));
+    assertThat(timer.isDue()).isTrue();
+  }
+
+  @Test
+  void doesNotCountALeaderThatLeavesAfterItsPauseIsOver() {
+    LongStream.rangeClosed(0, 7).forEach(now -> advance(now, now < 6 ? Set.of(ONE) : Set.of()));
+    leader = TWO;
+
+    LongStream.rangeClosed(8, 18).forEach(now -> advance(now, Set.of(TWO)));
+    assertThat(timer.isDue()).isTrue();
   }
 }

@@ -9,18 +9,16 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import io.github.multipaxos.testkit.simulation.engine.Tally;
 import io.github.multipaxos.text.Settings;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,19 +37,11 @@ class SlowElectionsTest {
 
   private static final int MINUTES = Boolean.getBoolean("tests.full") ? 60 : 4;
 
-  private static final class Echo implements StateMachine<Long, Long> {
+  private static final class Echo implements Stateless<Long, Long> {
     @Override
     public Long apply(Long command, Moment at) {
       return command;
     }
-
-    @Override
-    public Snapshot snapshot() {
-      return out -> {};
-    }
-
-    @Override
-    public void restore(InputStream in) {}
   }
 
   private final Random random = new Random(1);
@@ -204,6 +194,50 @@ class SlowElectionsTest {
     cluster.advance(ofMillis(650));
 
     assertThat(elected).hasSize(isArriving ? 0 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 550, 700})
+  void aFailureOfTheWholeNetworkElectsNobodyIfTheLeaderIsHeardLast(int millis) {
+    start(3, 2, Map.of());
+    cluster.network().isolate(NodeId.of(1), List.of(NodeId.of(2), NodeId.of(3)));
+    cluster.network().cutBoth(NodeId.of(2), NodeId.of(3));
+    cluster.advance(ofMillis(millis));
+
+    cluster.network().heal(NodeId.of(2), NodeId.of(3));
+    cluster.network().heal(NodeId.of(3), NodeId.of(2));
+    cluster.advance(ofMillis(100));
+    cluster.network().healAll();
+    cluster.advance(ofSeconds(3));
+
+    assertThat(elected).isEmpty();
+  }
+
+  @Test
+  void aFollowerThatOncePausedForLongSuspectsAsSoonWithoutWrites() {
+    start(3, 2, Map.of());
+    pause(3000, 2);
+    cluster.advance(ofSeconds(10));
+
+    pause(450, 1);
+    assertThat(elected).hasSize(1);
+  }
+
+  @Test
+  void aLeaderThatIsCutOffAndSuspectedAnswersNoStaleLeaseRead() {
+    start(3, 2, Map.of("lease-duration", "800ms"));
+    assertThat(answersLeaseRead(1)).isTrue();
+
+    cluster.network().isolate(NodeId.of(1), List.of(NodeId.of(2), NodeId.of(3)));
+    cluster.driver().await(() -> !elected.isEmpty());
+
+    assertThat(answersLeaseRead(1)).isFalse();
+  }
+
+  private boolean answersLeaseRead(int id) {
+    var read = cluster.node(id).read(Consistency.LEASE, Moment::slot);
+    cluster.advance(ofMillis(1));
+    return read.isDone() && !read.isCompletedExceptionally();
   }
 
   @Test

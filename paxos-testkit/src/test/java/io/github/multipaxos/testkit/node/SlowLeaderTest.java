@@ -6,13 +6,10 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.NodeId;
@@ -21,12 +18,11 @@ import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.Delays;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import io.github.multipaxos.testkit.simulation.engine.Tally;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,25 +56,12 @@ class SlowLeaderTest {
   private final List<Integer> leaders = new ArrayList<>();
 
   private PaxosNode.Builder<Long, Long> builder(int id) {
-    StateMachine<Long, Long> machine =
-        new StateMachine<>() {
-          @Override
-          public Long apply(Long command, Moment at) {
-            if (applyNanos[id] > 0) {
-              cluster.process(id).spend(applyNanos[id]);
-            }
-            return command;
+    Stateless<Long, Long> machine =
+        (command, at) -> {
+          if (applyNanos[id] > 0) {
+            cluster.process(id).spend(applyNanos[id]);
           }
-
-          @Override
-          public Snapshot snapshot() {
-            return out -> out.write(0);
-          }
-
-          @Override
-          public void restore(InputStream in) throws IOException {
-            in.readAllBytes();
-          }
+          return command;
         };
     return PaxosNode.builder(machine, Codec.longs())
         .listener(
@@ -354,8 +337,9 @@ class SlowLeaderTest {
               }
             });
     start();
-    busySince[0] = cluster.driver().nanos();
     moveAway(1, 150);
+    cluster.advance(ofSeconds(3)); // the queue is there before the rate is
+    busySince[0] = cluster.driver().nanos();
     cluster.advance(ofSeconds(40));
 
     assertThat(leaders).isEmpty();

@@ -140,6 +140,18 @@ class HostilePeersTest {
     return new Message.Accept(new Ballot(1, NodeId.of(1)), 1, decree, 0);
   }
 
+  /** By this a follower knows that its leader is sending a large message (rule E12). */
+  @Test
+  void countsTheBytesOfAFrameThatIsNotComplete() throws Exception {
+    RawPeer three = established();
+    long before = one.transport().traffic(NodeId.of(3)).receivedBytes();
+
+    three.write(header(100_000)).write(new byte[5000]);
+
+    await().until(() -> one.transport().traffic(NodeId.of(3)).receivedBytes() >= before + 5000);
+    assertThat(one.receivedFrom(3)).isEmpty();
+  }
+
   // ---- strangers
 
   @Test
