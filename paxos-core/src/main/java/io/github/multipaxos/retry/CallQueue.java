@@ -293,7 +293,7 @@ public final class CallQueue {
 
   /** Returns whether calls wait although those that are sent take only a short time. */
   public synchronized boolean wantsMoreRoom() {
-    return !isEmpty() && delay.lastNanos() < Shedding.SHORT_WAIT_NANOS;
+    return !isEmpty() && delay.previousNanos() < Shedding.SHORT_WAIT_NANOS;
   }
 
   private boolean isEmpty() {

@@ -228,9 +228,9 @@ public final class DelayEstimator<P> {
     return baseNanos == UNKNOWN ? 0 : baseNanos;
   }
 
-  /** Returns the delay of the last probe that was answered. */
-  long lastNanos() {
-    return lastNanos;
+  /** Returns the delay of the last operation that was answered. */
+  long previousNanos() {
+    return previousNanos;
   }
 
   /** Returns how long an operation takes under the present load, with a margin. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,22 @@ class DelayStepTest {
       Way way, String at, boolean isOnLinks, int trip, int nextTrip, int slowest)
       throws IOException {
     servesItsCapacityAfterAStepUnderOverload(way, at, isOnLinks, trip, nextTrip, slowest);
+  }
+
+  /** A window that grows with each answer must not lose sight of its delay. */
+  @Test
+  void keepsTheQueriesOfAnOverloadInTheClient() throws IOException {
+    LoadedCluster cluster = new LoadedCluster(2, 1, 1);
+    cluster.applyNanos = 1_000_000;
+    OpenLoad load = cluster.load(Way.QUERY, 4000, 5000, "1");
+
+    for (int second = 0; second < 8; second++) {
+      cluster.advance(1000);
+      assertThat(cluster.warnsOfOverload(1)).isFalse();
+      Tally tally = load.take();
+      assertThat(tally.failures().keySet()).isSubsetOf("OVERLOADED");
+      assertThat(tally.successes()).isGreaterThan(900);
+    }
   }
 
   /** Each burst needs a round trip or two and its work, which is at most half its timeout. */
