@@ -105,7 +105,7 @@ public final class NodeWarning {
   public static final String LARGE_STATE = "LARGE_STATE";
 
   /**
-   * The consumer of an outbox fails, or does not return, so its rows wait.
+   * The consumer of an outbox fails, does not return or is missing, so its rows wait.
    *
    * @since 0.1.0
    */

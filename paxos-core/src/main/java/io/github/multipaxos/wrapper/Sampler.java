@@ -68,6 +68,9 @@ public interface Sampler {
   /** Receives what {@link #hazard} has returned for the snapshot that was restored. */
   void onRestored(String hazard);
 
+  /** Reports that the state after a slot has been hashed, so that it will be compared. */
+  default void onHashed(long slot) {}
+
   /**
    * Reports a slot at which the state has passed a comparison with the other replicas. Called by
    * the protocol thread at each tick, also with a slot below an earlier one.

@@ -9,10 +9,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class Outbox<V> implements LeaderTask {
 
   private static final int BATCH_ROWS = 100;
+
+  /** As many as a leader keeps hashes for followers that lag. */
+  private static final int MAX_VERSIONS = 512;
+
   private static final long POLL_MILLIS = 100;
   private static final long RETRY_MILLIS = 1000;
   private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
@@ -38,15 +48,16 @@ final class Outbox<V> implements LeaderTask {
    *
    * @param isDeclared whether its keys are known to rise
    * @param confirmedSlot the last slot at which a majority of the replicas had the same state
+   * @param hashListeners are called with each slot that will be compared, while its state is live
    */
-  record Source(String name, boolean isDeclared, LongSupplier confirmedSlot) {}
+  record Source(
+      String name,
+      boolean isDeclared,
+      LongSupplier confirmedSlot,
+      Set<LongConsumer> hashListeners) {}
 
   /** The rows of the table after a slot. */
-  record Version<V>(Table<Long, V> rows, long slot) {
-    Version<V> above(long key) {
-      return new Version<>(rows.tailMap(key, false), slot);
-    }
-  }
+  record Version<V>(Table<Long, V> rows, long slot) {}
 
   /** A local read is enough: it shows only chosen rows, and an old one only repeats some. */
   interface Reader<V> {
@@ -57,24 +68,34 @@ final class Outbox<V> implements LeaderTask {
   private record Wait(long sinceNanos, String problem) {}
 
   private final Source source;
+  private final Supplier<Table<Long, V>> liveRows;
   private final Reader<V> reader;
   private final LongFunction<Future<?>> remove;
   private final Delivery<V> consumer;
   private final RareWarning log = new RareWarning(Replica.class);
 
-  /** The rows that may be delivered. Those of a later state may differ on the other replicas. */
-  private @Nullable Version<V> confirmed;
+  /**
+   * The rows by slot. It has every slot that is compared, because equal states at one slot prove
+   * nothing about the rows of an earlier or a later one. Guarded by this.
+   */
+  private final NavigableMap<Long, Table<Long, V>> versions = new TreeMap<>();
 
-  /** The oldest version that is not confirmed. A newer one might never be, under steady load. */
-  private @Nullable Version<V> awaited;
+  /** The oldest slot with rows that is not confirmed, and when it was read. */
+  private long awaitedSlot;
 
   private long awaitedNanos;
   private volatile int waitingRows;
   private volatile @Nullable String problem;
   private volatile @Nullable Wait wait;
 
-  Outbox(Source source, Reader<V> reader, LongFunction<Future<?>> remove, Delivery<V> consumer) {
+  Outbox(
+      Source source,
+      Supplier<Table<Long, V>> liveRows,
+      Reader<V> reader,
+      LongFunction<Future<?>> remove,
+      Delivery<V> consumer) {
     this.source = source;
+    this.liveRows = liveRows;
     this.reader = reader;
     this.remove = remove;
     this.consumer = consumer;
@@ -88,6 +109,8 @@ final class Outbox<V> implements LeaderTask {
   public void run(Grant grant) throws InterruptedException {
     // A grant can be invalid for a moment within its term, and the task would not be run again.
     Future<Void> lost = grant.lost();
+    LongConsumer onHashed = slot -> keep(new Version<>(liveRows.get(), slot));
+    source.hashListeners.add(onHashed);
     try {
       while (!lost.isDone()) {
         Thread.sleep(deliverOnce(grant, lost));
@@ -95,8 +118,9 @@ final class Outbox<V> implements LeaderTask {
     } finally {
       problem = null; // the next leader has the rows now
       wait = null;
-      confirmed = null;
-      awaited = null;
+      awaitedSlot = 0;
+      source.hashListeners.remove(onHashed);
+      forgetThrough(Long.MAX_VALUE);
     }
   }
 
@@ -111,11 +135,19 @@ final class Outbox<V> implements LeaderTask {
       }
       step = "its consumer";
       call(batch, grant);
-      long lastKey = batch.lastKey();
-      if (!source.isDeclared && read().rows.headMap(lastKey, true).size() > batch.size()) {
-        confirmed = null; // the command would remove a row that the consumer has not got
-        awaited = null;
+      // A consumer may return early when the end of the term interrupts it.
+      if (!grant.isValid()) {
         return POLL_MILLIS;
+      } else if (Thread.interrupted()) {
+        throw new InterruptedException("the consumer has returned with its thread interrupted");
+      }
+      long lastKey = batch.lastKey();
+      if (!source.isDeclared) {
+        Version<V> now = read();
+        if (now.rows.headMap(lastKey, true).size() > batch.size()) {
+          forgetThrough(now.slot); // the command would remove a row that the consumer has not got
+          return POLL_MILLIS;
+        }
       }
       step = "the command that removes its delivered rows";
       remove.apply(lastKey).get();
@@ -126,8 +158,7 @@ final class Outbox<V> implements LeaderTask {
                 + lastKey
                 + "; let the command call headMap(key, true).clear()");
       }
-      confirmed = confirmed == null ? null : confirmed.above(lastKey);
-      awaited = awaited == null ? null : awaited.above(lastKey);
+      onRemoved(lastKey);
       problem = null;
       return 0;
     } catch (Exception | Error e) {
@@ -153,16 +184,41 @@ final class Outbox<V> implements LeaderTask {
   private @Nullable Table<Long, V> nextBatch() throws InterruptedException, ExecutionException {
     Version<V> now = read();
     long confirmedSlot = source.confirmedSlot.getAsLong();
-    if (now.slot <= confirmedSlot || now.rows.isEmpty()) {
-      confirmed = now;
-      awaited = null;
-    } else if (awaited == null || awaited.slot <= confirmedSlot) {
-      confirmed = awaited == null ? confirmed : awaited;
-      awaited = now;
+    if (now.rows.isEmpty()) {
+      forgetThrough(now.slot);
+      awaitedSlot = 0;
+    } else if (awaitedSlot <= confirmedSlot) {
+      keep(now); // a leader that nobody can contradict counts as confirmed at any slot
+      awaitedSlot = now.slot;
       awaitedNanos = System.nanoTime();
     }
-    wait = awaited == null ? null : new Wait(awaitedNanos, UNCONFIRMED);
-    return confirmed == null || confirmed.rows.isEmpty() ? null : first(confirmed.rows);
+    wait = awaitedSlot <= confirmedSlot ? null : new Wait(awaitedNanos, UNCONFIRMED);
+    Table<Long, V> confirmed = rowsAt(confirmedSlot);
+    return confirmed == null || confirmed.isEmpty() ? null : first(confirmed);
+  }
+
+  private synchronized void keep(Version<V> version) {
+    versions.put(version.slot, version.rows);
+    if (versions.size() > MAX_VERSIONS) {
+      versions.pollFirstEntry();
+    }
+  }
+
+  private synchronized @Nullable Table<Long, V> rowsAt(long slot) {
+    Map.Entry<Long, Table<Long, V>> found = versions.floorEntry(slot);
+    if (found == null) {
+      return null;
+    }
+    forgetThrough(found.getKey() - 1);
+    return found.getValue();
+  }
+
+  private synchronized void forgetThrough(long slot) {
+    versions.headMap(slot, true).clear();
+  }
+
+  private synchronized void onRemoved(long lastKey) {
+    versions.replaceAll((slot, rows) -> rows.tailMap(lastKey, false));
   }
 
   private Version<V> read() throws InterruptedException, ExecutionException {

@@ -6,6 +6,7 @@ import io.github.multipaxos.Registration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /** The outboxes of a replica that have a consumer, by the names of their tables. Thread-safe. */
 final class Outboxes {
@@ -26,7 +27,23 @@ final class Outboxes {
     };
   }
 
-  List<NodeWarning> warnings() {
-    return byName.values().stream().flatMap(it -> it.warnings().stream()).toList();
+  /**
+   * Returns why rows wait or could be lost.
+   *
+   * @param due the outboxes whose rows this replica should be delivering
+   */
+  List<NodeWarning> warnings(List<String> due) {
+    return Stream.concat(
+            byName.values().stream().flatMap(it -> it.warnings().stream()),
+            due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
+        .toList();
+  }
+
+  private static NodeWarning withoutConsumer(String name) {
+    return NodeWarning.of(
+        NodeWarning.DELIVERY_FAILED,
+        "the outbox "
+            + name
+            + " keeps its rows, because this replica leads and has no consumer for it; call deliver() on every member");
   }
 }

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -61,6 +63,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private @Nullable PaxosClient<C, R, Object> client;
   private volatile @Nullable ClientServer server;
   private volatile Runnable closeStatus = () -> {};
+  private volatile BooleanSupplier leads = () -> false; // the node asks for warnings as it starts
   private boolean isClosed;
 
   @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
@@ -75,7 +78,11 @@ public final class Replica<S, C, R> implements AutoCloseable {
     var unused = served.machine().state(); // an initial state that cannot be stored fails here
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
-        () -> Stream.concat(runner.warnings().stream(), outboxes.warnings().stream()).toList();
+        () -> {
+          List<String> due = leads.getAsBoolean() ? runner.outboxesWithRows() : List.of();
+          return Stream.concat(runner.warnings().stream(), outboxes.warnings(due).stream())
+              .toList();
+        };
     runner.setRunning(true);
     try {
       endpoint =
@@ -87,6 +94,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       throw e;
     }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
+    leads = () -> endpoint.node().status().role() == Role.LEADER;
   }
 
   /**
@@ -303,13 +311,12 @@ public final class Replica<S, C, R> implements AutoCloseable {
         sent, "deliver(…) needs a function that creates a command, which is null");
     Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
     Outbox.Source source = served.runner().outbox(outbox);
+    Supplier<Table<Long, V>> rows = () -> served.read(outbox);
     Outbox.Reader<V> reader =
-        () ->
-            node.read(
-                Consistency.LOCAL,
-                at -> new Outbox.Version<V>(served.<Table<Long, V>>read(outbox), at.slot()));
+        () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot()));
     return outboxes.start(
-        new Outbox<>(source, reader, lastKey -> propose(sent.apply(lastKey)), consumer), node);
+        new Outbox<>(source, rows, reader, lastKey -> propose(sent.apply(lastKey)), consumer),
+        node);
   }
 
   /**

@@ -44,6 +44,11 @@ interface Runner<S, C> {
     throw new IllegalArgumentException("an outbox is a Table, so it needs a TableMachine");
   }
 
+  /** Returns the names of the declared outboxes that have rows. Called by any thread. */
+  default List<String> outboxesWithRows() {
+    return List.of();
+  }
+
   /** Reports that a replica begins to run the machine, or has ceased to. */
   default void setRunning(boolean isRunning) {}
 }

@@ -8,8 +8,11 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
   private final Transactions<S> transactions;
   private final LongSupplier digest;
   private final AtomicLong confirmedSlot = new AtomicLong();
+  private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
 
   TableRunner(TableMachine<S, C, ?> machine, LongSupplier digest) {
     this.machine = machine;
@@ -85,7 +89,15 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
   @Override
   public Outbox.Source outbox(Function<? super S, ?> table) {
     return new Outbox.Source(
-        transactions.placeOf(table), transactions.isDeclaredOutbox(table), confirmedSlot::get);
+        transactions.placeOf(table),
+        transactions.isDeclaredOutbox(table),
+        confirmedSlot::get,
+        hashListeners);
+  }
+
+  @Override
+  public List<String> outboxesWithRows() {
+    return transactions.store().outboxesWithRows();
   }
 
   @Override
@@ -125,6 +137,11 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
 
   @Override
   public void onRestored(String hazard) {}
+
+  @Override
+  public void onHashed(long slot) {
+    hashListeners.forEach(it -> it.accept(slot));
+  }
 
   @Override
   public void onConfirmed(long slot) {

@@ -41,6 +41,9 @@ class OutboxTest {
 
   record Add(int from, int to) implements Command {}
 
+  /** Puts a row whose value depends on the release. */
+  record Odd() implements Command {}
+
   record Late(long key) implements Command {}
 
   record Sent(long lastKey) implements Command {}
@@ -68,6 +71,8 @@ class OutboxTest {
           state().mails().put(state().keys().next(at), number);
           state().bills().put(state().keys().next(at), number);
         }
+      } else if (command instanceof Odd) {
+        state().mails().put(state().keys().next(at), forgottenNumber);
       } else if (command instanceof Late late) {
         state().mails().put(late.key(), -1);
       } else if (command instanceof Sent sent) {
@@ -137,7 +142,7 @@ class OutboxTest {
         });
     cluster.restUntil(() -> receiver.batches.size() >= 2);
 
-    assertThat(cluster.warnings(1))
+    assertThat(warningsOfMails())
         .singleElement()
         .asString()
         .startsWith(NodeWarning.DELIVERY_FAILED)
@@ -146,7 +151,7 @@ class OutboxTest {
 
     isDown.set(false);
     awaitEmpty(1);
-    cluster.restUntil(() -> cluster.warnings(1).isEmpty());
+    cluster.restUntil(() -> warningsOfMails().isEmpty());
     assertThat(receiver.batches).containsOnly(receiver.batches.get(0));
     receiver.assertHasStored(numbers(0, 3));
   }
@@ -174,15 +179,15 @@ class OutboxTest {
   void aCommandThatRemovesNothingShowsInTheStatus() {
     cluster.propose(new Add(0, 3));
     Registration delivery = replica(1).deliver(State::mails, Billed::new, receiver);
-    cluster.restUntil(() -> !cluster.warnings(1).isEmpty());
+    cluster.restUntil(() -> !warningsOfMails().isEmpty());
 
-    assertThat(cluster.warnings(1))
+    assertThat(warningsOfMails())
         .singleElement()
         .asString()
         .startsWith(NodeWarning.DELIVERY_FAILED)
         .contains("3 rows", "the check that the command has removed them");
     delivery.close();
-    cluster.restUntil(() -> cluster.warnings(1).isEmpty());
+    assertThat(warningsOfMails()).singleElement().asString().contains("has no consumer");
   }
 
   @Test
@@ -205,25 +210,85 @@ class OutboxTest {
   void aLeaderThatHasDivergedRemovesNoRowThatOnlyTheOthersHave() {
     restart(1, new Office(true, 1));
     List.of(2, 3).forEach(id -> deliver(id, receiver));
-    AtomicInteger looks = new AtomicInteger();
-    Function<State, Table<Long, Integer>> counting =
-        state -> {
-          looks.incrementAndGet();
-          return state.mails();
-        };
-    Registration unusedDelivery = replica(1).deliver(counting, Sent::new, receiver);
+    Runnable awaitTurn = deliverWatched();
     add(1, 0, 1);
     awaitEmpty(1);
 
+    cluster.propose(new Add(0, 0)); // the first slot of a second is compared
     cluster.propose(new Add(1, 3));
-    // No digest is compared while the clock stands. Three looks include a whole turn of delivery.
-    looks.set(0);
-    await().until(() -> looks.get() >= 3);
+    awaitTurn.run(); // no digest is compared while the clock stands
     cluster.restUntil(() -> !cluster.failures().isEmpty());
     cluster.kill(1);
     awaitEmpty(cluster.leader());
 
     receiver.assertHasStored(numbers(0, 3));
+  }
+
+  @Test
+  void aRowThatDiffersOnlyUntilItIsCancelledIsNotDelivered() {
+    restart(1, new Office(true, 7));
+    Runnable awaitTurn = deliverWatched();
+    add(1, 0, 1);
+    awaitEmpty(1);
+    cluster.rest();
+    cluster.propose(new Add(0, 0)); // the first slot of a second is compared
+    cluster.propose(new Odd());
+    awaitTurn.run();
+
+    cluster.propose(new Add(1, 2));
+    cluster.propose(new Sent(replica(1).read(it -> it.mails().firstKey()).join()));
+    cluster.restUntil(
+        () -> {
+          cluster.propose(new Add(0, 0));
+          awaitTurn.run();
+          return receiver.batches.size() > 1;
+        });
+
+    receiver.assertHasStored(numbers(0, 2));
+  }
+
+  @Test
+  void aConsumerThatReturnsBecauseItsTermHasEndedLosesNoRow() {
+    cluster.propose(new Add(0, 3));
+    CountDownLatch isCalled = new CountDownLatch(1);
+    CountDownLatch hasReturned = new CountDownLatch(1);
+    Registration first =
+        replica(1)
+            .deliver(
+                State::mails,
+                Sent::new,
+                (batch, grant) -> {
+                  isCalled.countDown();
+                  try {
+                    new CountDownLatch(1).await();
+                  } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    hasReturned.countDown();
+                  }
+                });
+    cluster.restUntil(() -> isCalled.getCount() == 0);
+
+    cluster.elect(2);
+    cluster.restUntil(() -> hasReturned.getCount() == 0);
+    first.close();
+    add(1, 3, 4);
+    deliver(2, receiver);
+    awaitEmpty(2);
+
+    receiver.assertHasStored(numbers(0, 4));
+  }
+
+  @Test
+  void aLeaderWithoutAConsumerWarnsWhileRowsWait() {
+    assertThat(cluster.warnings(1)).isEmpty();
+
+    cluster.propose(new Add(0, 1));
+    cluster.caughtUp(2);
+
+    assertThat(cluster.warnings(2)).isEmpty();
+    assertThat(cluster.warnings(1))
+        .hasSize(2)
+        .allMatch(it -> it.startsWith("DELIVERY_FAILED") && it.contains("call deliver()"));
   }
 
   @Test
@@ -362,6 +427,26 @@ class OutboxTest {
 
   private void deliver(int id, Delivery<Integer> consumer) {
     Registration unused = replica(id).deliver(State::mails, Sent::new, consumer);
+  }
+
+  /** Delivers on member 1, and returns what waits for a whole turn of that delivery. */
+  private Runnable deliverWatched() {
+    AtomicInteger looks = new AtomicInteger();
+    Function<State, Table<Long, Integer>> counting =
+        state -> {
+          looks.incrementAndGet();
+          return state.mails();
+        };
+    Registration unused = replica(1).deliver(counting, Sent::new, receiver);
+    return () -> {
+      looks.set(0);
+      await().until(() -> looks.get() >= 3 || !cluster.failures().isEmpty());
+    };
+  }
+
+  /** Leaves out the warning that the bills have no consumer. */
+  private List<String> warningsOfMails() {
+    return cluster.warnings(1).stream().filter(it -> !it.contains("State.bills")).toList();
   }
 
   private void add(int id, int from, int to) {

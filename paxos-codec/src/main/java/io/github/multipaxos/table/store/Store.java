@@ -168,6 +168,14 @@ public final class Store<S> {
     return slot != null && slot.keys != null;
   }
 
+  /** Returns the places of the declared outboxes that had rows just now. Called by any thread. */
+  public List<String> outboxesWithRows() {
+    return slots.stream()
+        .filter(it -> it.keys != null && it.rows.size() > 0)
+        .map(it -> it.part.place())
+        .toList();
+  }
+
   @SuppressWarnings("ReferenceEquality") // empty tables are equal
   private @Nullable Slot slotOf(Object component) {
     return slots.stream().filter(it -> it.view == component).findAny().orElse(null);

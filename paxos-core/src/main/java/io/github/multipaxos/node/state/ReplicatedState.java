@@ -591,6 +591,9 @@ public final class ReplicatedState<C, R> {
     try {
       Sampler.Digest digest =
           results.isSparse() ? StoredResults.current().uncounted(this::digest) : digest();
+      if (sampler != null) {
+        sampler.onHashed(slot);
+      }
       return Optional.of(hashes.of(slot, hash.value(), skips().hash(), digest));
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
