@@ -156,7 +156,7 @@ final class SessionCommands<C, R> {
                     ? "the command timed out before a session was open: "
                         + lastFailure.get()
                         + "; check that a majority of the members is up and can be reached"
-                    : "the command timed out behind earlier commands of this client");
+                    : "the command timed out behind earlier commands of this client, which are not answered; check that a majority of the members is up and can be reached");
     this.window = new CommandWindow(0, () -> 0, queue.delay(), 0);
   }
 

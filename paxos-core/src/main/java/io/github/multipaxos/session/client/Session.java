@@ -60,7 +60,10 @@ public final class Session<C, R> {
       boolean isResumed) {
     this.window = new AtomicInteger(window);
     this.queue =
-        new CallQueue(timer, () -> "the command timed out behind earlier commands of this session");
+        new CallQueue(
+            timer,
+            () ->
+                "the command timed out behind earlier commands of this session, which are not answered; check that a majority of the members is up and can be reached");
     this.cluster = isResumed ? new WindowFinder<>(cluster, this.window) : cluster;
     this.timer = timer;
     this.timeout = timeout;
