@@ -240,6 +240,7 @@ class OutboxTest {
     cluster.restUntil(
         () -> {
           cluster.propose(new Add(0, 0));
+          cluster.propose(new Add(0, 0)); // so that the latest state is never the compared one
           awaitTurn.run();
           return receiver.batches.size() > 1;
         });
