@@ -45,7 +45,7 @@ public final class DelayEstimator<P> {
   /** The longest that an operation has waited in vain after it was sent, since the last success. */
   private volatile long tooShortNanos;
 
-  /** When an operation last timed out while the cluster answered nothing. */
+  /** The end of the last silence in which operations have timed out. */
   private volatile long outageNanos;
 
   // When a test was last asked for and last made, and the probe that led to it.
@@ -137,8 +137,8 @@ public final class DelayEstimator<P> {
       referenceLoad = load;
       referenceNanos = nanos;
     }
-    tooShortNanos = 0;
     onProgress(nowNanos);
+    tooShortNanos = 0;
   }
 
   /**
@@ -167,7 +167,14 @@ public final class DelayEstimator<P> {
 
   /** Reports a sign that the cluster works. */
   public void onProgress(long nowNanos) {
+    if (tooShortNanos > 0 && isSilent(nowNanos)) {
+      outageNanos = nowNanos;
+    }
     progressNanos = nowNanos;
+  }
+
+  private boolean isSilent(long nowNanos) {
+    return silenceNanos(nowNanos) >= Shedding.CALM_NANOS + expectedNanos;
   }
 
   /**
@@ -177,8 +184,7 @@ public final class DelayEstimator<P> {
   public void onTimedOut(long tookNanos, long nowNanos) {
     tooShortNanos = Math.max(tooShortNanos, tookNanos);
     expectedNanos = Math.max(expectedNanos, lastNanos);
-    hasTimedOut = silenceNanos(nowNanos) < Shedding.CALM_NANOS + expectedNanos;
-    outageNanos = hasTimedOut ? outageNanos : nowNanos;
+    hasTimedOut = !isSilent(nowNanos); // an outage says nothing about the delay after it
   }
 
   /**
@@ -260,7 +266,8 @@ public final class DelayEstimator<P> {
   public boolean isServing(long timeoutNanos, long nowNanos) {
     // After a timeout, neededNanos() drops operations halfway through theirs.
     long patience = tooShortNanos > 0 ? timeoutNanos / 2 : timeoutNanos;
-    return silenceNanos(nowNanos) < Math.min(patience, Shedding.CALM_NANOS + expectedNanos)
+    return silenceNanos(nowNanos) < patience
+        && !isSilent(nowNanos)
         && nowNanos - outageNanos > Shedding.CALM_NANOS; // what waits now has waited in the outage
   }
 }

@@ -207,10 +207,17 @@ class DelayStepTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PROPOSE, 2300", "PROPOSE, 2800", "READ, 2800", "EXEC, 2300", "EXEC, 2800"})
-  void reportsNoOverloadWhenAnOutageEnds(Way way, int outageMillis) throws IOException {
+  @CsvSource({
+    "PROPOSE, 1000, 2300",
+    "PROPOSE, 5000, 8000",
+    "READ, 1000, 2800",
+    "EXEC, 1000, 2800",
+    "EXEC, 5000, 8000"
+  })
+  void reportsNoOverloadWhenAnOutageEnds(Way way, int timeoutMillis, int outageMillis)
+      throws IOException {
     LoadedCluster cluster = new LoadedCluster(2, 1, 1);
-    OpenLoad load = cluster.load(way, 100, 1000, "1");
+    OpenLoad load = cluster.load(way, 100, timeoutMillis, "1");
     cluster.advance(2000);
 
     cluster.pauseFollowers(outageMillis);
