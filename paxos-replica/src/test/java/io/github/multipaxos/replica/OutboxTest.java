@@ -15,16 +15,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,9 +44,6 @@ class OutboxTest {
   sealed interface Command {}
 
   record Add(int from, int to) implements Command {}
-
-  /** Puts a row whose value depends on the release. */
-  record Odd() implements Command {}
 
   record Late(long key) implements Command {}
 
@@ -71,8 +72,6 @@ class OutboxTest {
           state().mails().put(state().keys().next(at), number);
           state().bills().put(state().keys().next(at), number);
         }
-      } else if (command instanceof Odd) {
-        state().mails().put(state().keys().next(at), forgottenNumber);
       } else if (command instanceof Late late) {
         state().mails().put(late.key(), -1);
       } else if (command instanceof Sent sent) {
@@ -224,28 +223,56 @@ class OutboxTest {
     receiver.assertHasStored(numbers(0, 3));
   }
 
+  /** The leader alone has had the row 0, which was cancelled before the states were compared. */
   @Test
-  void aRowThatDiffersOnlyUntilItIsCancelledIsNotDelivered() {
-    restart(1, new Office(true, 7));
-    Runnable awaitTurn = deliverWatched();
-    add(1, 0, 1);
-    awaitEmpty(1);
-    cluster.rest();
-    cluster.propose(new Add(0, 0)); // the first slot of a second is compared
-    cluster.propose(new Odd());
-    awaitTurn.run();
-
-    cluster.propose(new Add(1, 2));
-    cluster.propose(new Sent(replica(1).read(it -> it.mails().firstKey()).join()));
-    cluster.restUntil(
+  void deliversTheRowsOfTheComparedSlotAndOfNoOther() throws InterruptedException {
+    Office office = new Office(true, NEVER);
+    office.apply(new Add(0, 3), new Moment(1, 0));
+    Table<Long, Integer> all = Transactions.of(office).store().version().mails();
+    Table<Long, Integer> later = all.tailMap(all.firstKey(), false);
+    Set<LongConsumer> hashListeners = new HashSet<>();
+    AtomicLong confirmedSlot = new AtomicLong();
+    AtomicInteger reads = new AtomicInteger();
+    Outbox.Reader<Integer> reader =
         () -> {
-          cluster.propose(new Add(0, 0));
-          cluster.propose(new Add(0, 0)); // so that the latest state is never the compared one
-          awaitTurn.run();
-          return receiver.batches.size() > 1;
-        });
+          if (reads.incrementAndGet() == 1) {
+            return CompletableFuture.completedFuture(new Outbox.Version<>(all, 1));
+          }
+          hashListeners.forEach(it -> it.accept(2));
+          confirmedSlot.set(2);
+          return CompletableFuture.completedFuture(new Outbox.Version<>(later, 3));
+        };
+    Grant grant = new Term(new CompletableFuture<>());
 
-    receiver.assertHasStored(numbers(0, 2));
+    new Outbox<Integer>(
+            new Outbox.Source("mails", true, confirmedSlot::get, hashListeners),
+            () -> later.headMap(later.lastKey()),
+            reader,
+            key -> CompletableFuture.completedFuture(true),
+            (batch, same) -> {
+              receiver.deliver(batch, same);
+              same.close();
+            })
+        .run(grant);
+
+    receiver.assertHasStored(List.of(1));
+  }
+
+  private record Term(CompletableFuture<Void> lost) implements Grant {
+    @Override
+    public long token() {
+      return 1;
+    }
+
+    @Override
+    public boolean isValid() {
+      return !lost.isDone();
+    }
+
+    @Override
+    public void close() {
+      lost.complete(null);
+    }
   }
 
   @Test
