@@ -66,9 +66,9 @@ public final class DelayEstimator<P> {
   private int referenceLoad = 1;
   private long referenceNanos;
 
-  // The base delay that the evidence supports, and when it last agreed with the one in effect.
+  // The base delay that the evidence supports, and since when it is above the one in effect.
   private long evidentNanos = UNKNOWN;
-  private long agreedNanos;
+  private long doubtedNanos;
 
   private long previousNanos; // the delay of the last operation that was answered
   private long jumpNanos; // the last delay that was a quarter longer than the one before it
@@ -117,21 +117,26 @@ public final class DelayEstimator<P> {
    * @param nanos its delay, less the part that the owner knows to be queueing
    */
   public void onAnswered(int load, long nanos, long nowNanos) {
+    boolean wasInDoubt = isInDoubt();
     jumpNanos = nanos > previousNanos + previousNanos / 4 ? nanos : jumpNanos;
     previousNanos = nanos;
     long underLess = load < referenceLoad ? nanos : referenceNanos;
     long underMore = load < referenceLoad ? referenceNanos : nanos;
     boolean loadsDiffer = load / 2 >= referenceLoad || referenceLoad / 2 >= load;
-    if (loadsDiffer && underMore <= underLess + underLess / 8) {
+    boolean isPair = loadsDiffer && underMore <= underLess + underLess / 8;
+    if (isPair) {
       evidentNanos = Math.max(evidentNanos, Math.min(jumpNanos, Math.min(underLess, underMore)));
-    } else if (nanos < evidentNanos - evidentNanos / 4) {
-      evidentNanos = baseNanos;
+    } else if (nanos < evidentNanos - evidentNanos / 4 || nanos / 2 > evidentNanos) {
+      evidentNanos = baseNanos; // the delay of a line would have been steady
     }
     evidentNanos = load <= 1 ? nanos : Math.min(evidentNanos, nanos);
-    long lasted = nowNanos - agreedNanos + evidentNanos; // with the first operation of the pair
-    if (evidentNanos <= baseNanos + baseNanos / 8 || lasted > DOUBT_NANOS) {
+    doubtedNanos = wasInDoubt ? doubtedNanos : nowNanos;
+    // After a heavy load, one slow answer may be a stall. Two long ones have lasted already.
+    if (!isInDoubt()
+        || Math.max(load, referenceLoad) <= 1
+        || (isPair && 2 * Math.min(underLess, underMore) > DOUBT_NANOS)
+        || (wasInDoubt && nowNanos - doubtedNanos + 2 * evidentNanos > DOUBT_NANOS)) {
       baseNanos = evidentNanos;
-      agreedNanos = nowNanos;
     }
     if (loadsDiffer || Math.abs(nanos - referenceNanos) > referenceNanos / 8) {
       referenceLoad = load;
@@ -139,6 +144,10 @@ public final class DelayEstimator<P> {
     }
     onProgress(nowNanos);
     tooShortNanos = 0;
+  }
+
+  private boolean isInDoubt() {
+    return evidentNanos > baseNanos + baseNanos / 8;
   }
 
   /**

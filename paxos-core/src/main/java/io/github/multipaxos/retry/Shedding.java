@@ -33,12 +33,17 @@ public final class Shedding {
    * reason is an overload.
    */
   public synchronized boolean onLate(long timeoutNanos, long nowNanos) {
-    if (!delay.isServing(timeoutNanos, nowNanos)) {
+    if (!isServing(timeoutNanos, nowNanos)) {
       return false;
     }
     shedTimeoutNanos = Math.max(timeoutNanos, isShedding(nowNanos) ? shedTimeoutNanos : 0);
     shedNanos = nowNanos;
     return true;
+  }
+
+  /** An overload can stall the cluster for longer than a brief timeout, and is not over then. */
+  private boolean isServing(long timeoutNanos, long nowNanos) {
+    return delay.isServing(isShedding(nowNanos) ? Long.MAX_VALUE : timeoutNanos, nowNanos);
   }
 
   /** Returns whether an operation was shed in the last second. */
@@ -63,7 +68,7 @@ public final class Shedding {
   synchronized boolean sheds(long timeoutNanos, double waitNanos, long nowNanos) {
     // Callers with much more time than those that were shed may still have only a burst.
     if (isShedding(nowNanos)
-        && delay.isServing(timeoutNanos, nowNanos)
+        && isServing(timeoutNanos, nowNanos)
         && timeoutNanos / 2 <= shedTimeoutNanos
         && waitNanos > shortWaitNanos(timeoutNanos)) {
       shedNanos = nowNanos;

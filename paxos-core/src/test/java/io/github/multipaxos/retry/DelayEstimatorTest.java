@@ -47,6 +47,14 @@ class DelayEstimatorTest {
   }
 
   @Test
+  void takesNoStallForALine() {
+    probe(100, 3);
+
+    assertThat(probe(1, 400)).isEqualTo(3);
+    assertThat(probe(100, 20)).isEqualTo(3);
+  }
+
+  @Test
   void adoptsAShortDelayOnlyIfItLasts() {
     probe(100, 3);
     probe(500, 42);

@@ -142,6 +142,19 @@ class DelayStepTest {
     servesItsCapacityAfterAStepUnderOverload(way, at, isOnLinks, trip, nextTrip, slowest);
   }
 
+  @Test
+  void goesOnSheddingThroughAStallThatOutlastsABriefTimeout() throws IOException {
+    LoadedCluster cluster = new LoadedCluster(2, 1, 1);
+    cluster.applyNanos = 1_000_000;
+    OpenLoad load = cluster.load(Way.PROPOSE, 3000, 200, "1");
+    cluster.advance(1500);
+
+    cluster.pauseFollowers(280);
+    cluster.advance(1000);
+
+    assertThat(load.take().failures()).containsKey("OVERLOADED").doesNotContainKey("DEADLINE");
+  }
+
   /** A window that grows with each answer must not lose sight of its delay. */
   @Test
   void keepsTheQueriesOfAnOverloadInTheClient() throws IOException {

@@ -253,7 +253,7 @@ final class Window {
     long spare = Math.max(0, operation.timeoutNanos() - base);
     // The share is small, because a stall that outlasts the timeout leaves all that is in flight
     // unknown. But a crowded thread needs large batches, since its rounds are long with any batch.
-    long wanted = isProbeCrowded ? spare : Math.max(spare / 8, 2 * base);
+    long wanted = isProbeCrowded ? spare : Math.max(operation.timeoutNanos() / 8 - base, 2 * base);
     long queued = Math.min(Math.min(spare / 3, maxDelayNanos), wanted);
     return Math.min(took - ownWait + Math.max(SHORT_WAIT_NANOS, took - waited), base + queued);
   }
