@@ -23,8 +23,9 @@ final class LeaderSpread {
   private static final int STABLE_WAITS = 4;
 
   /**
-   * A group that has a leader.
+   * A group of this host.
    *
+   * @param leader the host that leads it; 0 if this host knows none just now
    * @param candidates the hosts that could take it over at once; none if it is not to move
    */
   record Led(String group, int leader, Set<Integer> candidates) {}
@@ -48,6 +49,9 @@ final class LeaderSpread {
    */
   private final Map<String, Long> own = new LinkedHashMap<>();
 
+  /** A busy host can lose sight of a leader for a moment, and must not take that for a vacancy. */
+  private final Map<String, Integer> lastLeaders = new HashMap<>();
+
   /** A host gets groups when it has been a candidate for {@code minWait}. */
   LeaderSpread(int self, long minWait) {
     this.self = self;
@@ -55,12 +59,14 @@ final class LeaderSpread {
   }
 
   /** Returns the groups that this host should hand over now, each with its next leader. */
-  Map<String, Integer> due(List<Led> groups, long now) {
+  Map<String, Integer> due(List<Led> all, long now) {
+    List<Led> groups = all.stream().filter(it -> it.leader() != 0).toList();
+    groups.forEach(it -> lastLeaders.put(it.group(), it.leader()));
     Map<Integer, Integer> load = new HashMap<>();
     Map<String, Led> byName = new HashMap<>();
     Set<Integer> candidates = new LinkedHashSet<>();
+    all.forEach(it -> load.merge(lastLeaders.getOrDefault(it.group(), 0), 1, Integer::sum));
     for (Led led : groups) {
-      load.merge(led.leader(), 1, Integer::sum);
       byName.put(led.group(), led);
       candidates.addAll(led.candidates());
       if (led.leader() == self) {

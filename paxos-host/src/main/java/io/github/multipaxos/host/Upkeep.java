@@ -164,21 +164,13 @@ final class Upkeep {
   private List<Led> leadersOf(SortedMap<String, NodeDetails> groups) {
     List<Led> leaders = new ArrayList<>();
     groups.forEach(
-        (group, details) ->
-            details
-                .status()
-                .leader()
-                .ifPresent(
-                    leader -> {
-                      boolean mayMove =
-                          spreads.computeIfAbsent(group, options::spreads)
-                              && !details.status().members().isChanging();
-                      leaders.add(
-                          new Led(
-                              group,
-                              ReplicaIds.hostOf(leader),
-                              mayMove ? candidatesOf(details) : Set.of()));
-                    }));
+        (group, details) -> {
+          int leader = details.status().leader().map(ReplicaIds::hostOf).orElse(0);
+          boolean mayMove =
+              spreads.computeIfAbsent(group, options::spreads)
+                  && !details.status().members().isChanging();
+          leaders.add(new Led(group, leader, mayMove ? candidatesOf(details) : Set.of()));
+        });
     return leaders;
   }
 

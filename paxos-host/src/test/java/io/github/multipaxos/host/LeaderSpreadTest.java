@@ -75,6 +75,18 @@ class LeaderSpreadTest {
   }
 
   @Test
+  void countsAGroupWhoseLeaderItHasLostSightOf() {
+    LeaderSpread spread = new LeaderSpread(1, WAIT);
+    Set<Integer> both = Set.of(1, 2);
+    Led one = new Led("a", 1, both);
+    Led other = new Led("b", 1, both);
+    assertThat(spread.due(List.of(one, other, new Led("c", 2, both)), 0)).isEmpty();
+
+    assertThat(spread.due(List.of(one, other, new Led("c", 0, both)), WAIT)).isEmpty();
+    assertThat(spread.due(List.of(one, other), WAIT)).isEqualTo(Map.of("a", 2));
+  }
+
+  @Test
   void leavesTheGroupThatAnOperatorHasMoved() {
     leaders.putAll(Map.of("a", 2, "b", 1));
     round(Set.of(1, 2), 0);
