@@ -137,13 +137,13 @@ class CommandWindowTest extends WithFakeLink {
   }
 
   @Test
-  void expiresEachWaitingCommandAtItsOwnDeadlineWithOneTimerForThoseInOrder() {
+  void expiresEachWaitingCommandAtItsOwnDeadlineWithOneTimerForAll() {
     exec(WINDOW, MINUTE);
     int timers = clock.timers();
     var first = exec(10, Duration.ofMillis(100));
     var later = exec(10, Duration.ofMillis(200));
     var early = exec(1, Duration.ofMillis(50));
-    assertThat(clock.timers()).isEqualTo(timers + 2);
+    assertThat(clock.timers()).isEqualTo(timers + 1);
 
     for (var due : List.of(early, first, later)) {
       clock.advance(due.equals(later) ? 99 : 49);
