@@ -56,7 +56,7 @@ class LinksTest {
     assertThat(brokenLinks(page)).containsExactly(page + ": ](a.md#other)", page + ": ](b.md)");
   }
 
-  private static List<Path> pages() throws IOException {
+  static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
         Stream<Path> github = Files.walk(ROOT.resolve(".github"));
         Stream<Path> modules = Files.list(ROOT)) {
