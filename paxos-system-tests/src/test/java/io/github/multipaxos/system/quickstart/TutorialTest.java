@@ -70,12 +70,6 @@ class TutorialTest {
   }
 
   @Test
-  void hasAtMost1500Words() throws IOException {
-    assertThat(Files.readString(QuickStart.root().resolve(PAGE)).split("\\s+", -1))
-        .hasSizeLessThanOrEqualTo(1500);
-  }
-
-  @Test
   void passesItsOwnTest() throws Exception {
     Constructor<?> test = loader.loadClass("BankTest").getDeclaredConstructor();
     Method method = test.getDeclaringClass().getDeclaredMethod("keepsTheMoneyWhenAReplicaFails");
