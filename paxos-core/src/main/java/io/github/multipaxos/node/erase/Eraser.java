@@ -15,7 +15,6 @@ import io.github.multipaxos.node.state.erase.Erasures;
 import io.github.multipaxos.protocol.ProtocolCore;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class Eraser {
 
   private static final int TIMEOUTS_TO_AGREE = 10;
-  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
 
   private final NodeId self;
   private final ReplicatedState<?, ?> state;
@@ -36,14 +34,13 @@ public final class Eraser {
   private final ErasureRequests calls;
   private final NoteSender requests;
   private final NoteSender reports;
+  private final WitnessSnapshots witnesses;
   private final @Nullable Duration eraseAfter;
 
   private volatile @Nullable OwnErasure own;
   private volatile boolean isLevelTooLow;
   private long notes;
   private long reportedAtSlot;
-  private CompletableFuture<Long> served = CompletableFuture.completedFuture(0L);
-  private long serveAgainTick;
 
   /**
    * Creates the eraser of a node.
@@ -68,6 +65,7 @@ public final class Eraser {
     this.calls = calls;
     this.requests = new NoteSender(ids, toLeader, electionTicks);
     this.reports = new NoteSender(ids, toLeader, electionTicks);
+    this.witnesses = new WitnessSnapshots(parts);
     this.eraseAfter = settings.attachments().eraseAfter();
   }
 
@@ -88,7 +86,7 @@ public final class Eraser {
       own = null;
     }
     if (known.slot() > 0 && core.role() == Role.LEADER) {
-      serveWitnesses(known, tick);
+      witnesses.onTick(known, own != null, tick);
     }
     calls.answer();
   }
@@ -124,22 +122,6 @@ public final class Eraser {
       reports.send(demand.get(), core.servingLeader(), tick);
     } else if (running.needsSlot() || !running.report().equals(known.reportOf(self))) {
       reports.send(running.report(), core.servingLeader(), tick);
-    }
-  }
-
-  /** Takes the snapshot that a witness waits for, because it can only fetch the leader's. */
-  private void serveWitnesses(Erasures known, long tick) {
-    long above = 0;
-    for (ErasureNote report : known.reports().values()) {
-      above = Math.max(above, report.needsAbove());
-    }
-    boolean isNeeded =
-        above > 0 && above < state.slot() && parts.files().newestSnapshotSlot() <= above;
-    if (isNeeded
-        && served.isDone()
-        && (!served.isCompletedExceptionally() || tick >= serveAgainTick)) {
-      served = parts.files().takeSnapshot(own != null);
-      serveAgainTick = tick + parts.ticks().of(PAUSE_AFTER_FAILURE);
     }
   }
 

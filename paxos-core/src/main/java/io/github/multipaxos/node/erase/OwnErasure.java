@@ -2,19 +2,16 @@ package io.github.multipaxos.node.erase;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.apply.ReplayCheck;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.erase.ErasureNote.Kind;
 import io.github.multipaxos.protocol.ProtocolCore;
-import io.github.multipaxos.protocol.epoch.HashPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -31,9 +28,6 @@ final class OwnErasure {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
   private static final int MAX_DOUBLINGS = 6;
   private static final String NOT_AGREED = "no majority of the replicas has confirmed its state";
-
-  /** Results can be compared again within 64 slots after a release has changed their types. */
-  private static final int MAX_SLOTS_TO_COMPARE = 128;
 
   private enum Step {
     CHECK,
@@ -65,14 +59,9 @@ final class OwnErasure {
   private Step step = Step.CHECK;
   private Kind kind = Kind.WORKING;
   private long tick;
-  private long stepTick;
-  private long stepSlot;
   private long retryTick;
   private int failures;
-  private long sampleAfter;
-  private long sampleTick;
-  private long slotTick;
-  private int repeats;
+  private StateCheck check;
   private boolean needsSlot;
   private long sealedThrough;
   private List<SnapshotId> kept = List.of();
@@ -88,9 +77,7 @@ final class OwnErasure {
     this.state = parts.state;
     this.slot = slot;
     this.deletesSetAside = deletesSetAside;
-    this.stepTick = tick;
-    this.sampleTick = tick;
-    this.stepSlot = state.slot();
+    this.check = new StateCheck(parts, tick);
     LOG.info("begins to erase before_slot={} with_set_aside={}", slot, deletesSetAside);
   }
 
@@ -164,67 +151,22 @@ final class OwnErasure {
       }
       return;
     }
-    // The replay is checked before the hash of its slot is compared.
-    boolean isCompared = core.comparedSlot() >= Math.max(checkedSlot, parts.replay.slot());
     Optional<String> doubt = parts.replay.contradiction().or(state.snapshots()::otherDigest);
     if (doubt.isPresent()) {
       block(Kind.REPLAY_DIFFERS, doubt.get());
-    } else if (isCompared && showsState(core, checkedSlot)) {
-      enter(next);
-    } else if (core.progress().knownThrough() - state.slot() > MAX_SLOTS_TO_COMPARE) {
-      stepTick = tick; // it is compared when it has caught up
-      sampleTick = tick;
-    } else if (state.isDigestSampled()) {
-      awaitSample(checkedSlot);
-    } else if (core.comparedSlot() == state.slot()
-        && state.slot() - stepSlot < MAX_SLOTS_TO_COMPARE) {
-      needsSlot = true;
-    } else if (tick - stepTick >= parts.patienceTicks) {
-      block(Kind.NOT_AGREED, NOT_AGREED);
+      return;
     }
-  }
-
-  /** Returns whether the last comparison covers the state of a slot. */
-  private boolean showsState(ProtocolCore core, long checkedSlot) {
-    Set<HashPart> missing = core.uncompared();
-    StateHash agreed = core.agreed();
-    if (missing.contains(HashPart.DIGEST)) {
-      return false;
-    } else if (state.isDigestSampled()) {
-      return agreed.slot() == core.comparedSlot() && state.sampleSlotIn(agreed) >= checkedSlot;
-    }
-    return HashPart.DIGEST.isIn(agreed) || !missing.contains(HashPart.RESULTS);
-  }
-
-  /**
-   * Asks all replicas for a sample of a large state, and for a slot now and then, in which they can
-   * compare it. A sample that another member has asked for may do. One that is being hashed is
-   * awaited first, because a replica applies nothing while it has two. It asks again after a pause,
-   * because the replicas may have lost the sample in a restart.
-   */
-  private void awaitSample(long checkedSlot) {
-    long waited = tick - sampleTick;
-    boolean isOverdue = waited >= parts.patienceTicks << Math.min(2 + repeats, MAX_DOUBLINGS);
-    if (isOverdue) {
-      repeats++;
-      block(Kind.NOT_AGREED, NOT_AGREED);
-    }
-    if (isOverdue
-        || (sampleAfter == 0 && state.demandedSlot() < checkedSlot && !state.isSampling())) {
-      sampleAfter = state.slot();
-      sampleTick = tick;
-      slotTick = tick;
-    } else if (tick - slotTick >= Math.max(parts.patienceTicks / 20, waited / 8)) {
-      slotTick = tick;
-      needsSlot = true;
+    switch (check.onTick(core, checkedSlot, tick)) {
+      case CONFIRMED -> enter(next);
+      case NEEDS_SLOT -> needsSlot = true;
+      case OVERDUE -> block(Kind.NOT_AGREED, NOT_AGREED);
+      case WAITING -> {}
     }
   }
 
   /** Returns the note that asks for a sample, until the log has it. */
   Optional<ErasureNote> demand() {
-    return sampleAfter > 0 && state.demandedSlot() <= sampleAfter
-        ? Optional.of(new ErasureNote(Kind.SAMPLE, sampleAfter, 0, 0))
-        : Optional.empty();
+    return check.demand();
   }
 
   private void onSealed(long highestSlot) {
@@ -248,11 +190,7 @@ final class OwnErasure {
 
   private void enter(Step next) {
     step = next;
-    stepTick = tick;
-    stepSlot = state.slot();
-    sampleAfter = 0;
-    sampleTick = tick;
-    repeats = 0;
+    check = new StateCheck(parts, tick);
     kind = Kind.WORKING;
     obstacle = null;
   }
