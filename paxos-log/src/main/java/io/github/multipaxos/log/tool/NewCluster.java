@@ -73,10 +73,28 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   /** Returns how to start the first member, with options that never found another cluster. */
   String howToStart() {
     return String.format(
-        "start node %1$s of cluster %2$s with this directory and itself as the only member"
-            + " (--id %1$s --cluster %2$s --members %1$s=HOST:PORT --existing, or the settings of"
-            + " these names, or existing() of the builder, at every start), then add new members with higher ids",
-        node, cluster);
+        "start node %1$s of cluster %2$s with this directory and itself as the only member. Use"
+            + " these settings at every start:%n%3$s"
+            + "then: start each further node on an empty directory, with a higher id, cluster=%2$s,"
+            + " and join-as=HOST:PORT in place of members and existing. Add it with 'paxos members"
+            + " add ID HOST:PORT'%n%4$s",
+        node, cluster, settings(node.value(), cluster.name(), target), notes(cluster.name()));
+  }
+
+  /** Returns the lines of a settings file for the first member of a new cluster. */
+  static String settings(int id, String cluster, Path data) {
+    return String.format(
+        "  id=%1$s%n  cluster=%2$s%n  members=%1$s=HOST:PORT%n  data=%3$s%n  existing=true%n",
+        id, cluster, data.toAbsolutePath().normalize());
+  }
+
+  /** Returns what only some readers of the next steps need, without a final line break. */
+  static String notes(String cluster) {
+    return String.format(
+        "note: certificates with a paxos:// URI must be issued again, as paxos://%s/ID%n"
+            + "note: kv-server and the coordination server take these settings as flags, such as"
+            + " --existing and --join-as",
+        cluster);
   }
 
   /** The source of the snapshot and log entries with which the new cluster begins. */

@@ -148,13 +148,16 @@ record NewHost(CommandSpec spec, int host, String cluster, Path target, boolean 
     NewCluster first = created.get(0);
     String alone =
         String.format(
-            "in a fleet, give host %1$s this directory, the others empty volumes, and all the cluster name %2$s."
-                + " Otherwise start host %1$s of cluster %2$s with this directory and itself as the only member (--id"
-                + " %1$s --cluster %2$s --members %1$s=HOST:PORT --existing, or the settings of these"
-                + " names). Then start new hosts"
-                + " with higher ids and --join-as, and add them. A group that was not"
-                + " written begins empty only with groups.NAME.new-in=%2$s",
-            host, cluster);
+            "start host %1$s of cluster %2$s with this directory and itself as the only member. Use"
+                + " these settings at every start:%n%3$s"
+                + "then: start each further host on an empty directory, with a higher id,"
+                + " cluster=%2$s, and join-as=HOST:PORT in place of members and existing. Add it"
+                + " with 'paxos members --all add ID HOST:PORT'%n%4$s%n"
+                + "note: in a fleet, only give host %1$s this directory, the others empty volumes,"
+                + " and all the cluster name %2$s%n"
+                + "note: a group that was not written begins empty only with"
+                + " groups.NAME.new-in=%2$s",
+            host, cluster, NewCluster.settings(host, cluster, target), NewCluster.notes(cluster));
     String name = first.cluster().name();
     String group = name.equals(cluster) ? HostDirectory.MAIN : name.substring(cluster.length() + 1);
     String beside =

@@ -35,6 +35,15 @@ import picocli.CommandLine.Spec;
           + " data directory of the first member of a new cluster. Add further members to it while"
           + " it runs.",
       ""
+    },
+    footer = {
+      "",
+      "Examples for a Replica, or another host, after 'paxos backup --all monday':",
+      "  paxos restore monday --all",
+      "  paxos restore monday --all --to /var/lib/bank-2 --host 1 --cluster bank-2",
+      "",
+      "Example for a node without a host, such as kv-server with --members:",
+      "  paxos restore shop.backup --to /data/kv-2 --cluster shop-2"
     })
 final class RestoreCommand implements Callable<Integer> {
 

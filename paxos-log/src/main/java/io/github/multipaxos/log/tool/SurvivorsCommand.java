@@ -243,7 +243,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   static String nextSteps(Path target, NewCluster created) {
     return String.format(
         "wrote %s, with this report in %s%n"
-            + "first: %s%nnext: %s. Never start the old members again: together"
+            + "first: %s%nnext: %s%nnote: never start the old members again, because together"
             + " they could serve as the old cluster%n",
         target, NewCluster.ORIGIN, NewCluster.OLD_CLIENTS, created.howToStart());
   }
