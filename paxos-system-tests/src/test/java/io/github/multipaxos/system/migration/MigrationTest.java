@@ -223,8 +223,8 @@ class MigrationTest {
   void theCommandsOfTheManualChangeNothingTheSecondTime() throws IOException {
     List<String> commands =
         Files.readAllLines(Path.of("..", "docs", "operate", "migrating.md")).stream()
-            .filter(it -> it.startsWith("host-a$ paxos "))
-            .map(it -> it.substring("host-a$ paxos ".length()))
+            .filter(it -> it.startsWith("    paxos "))
+            .map(it -> it.substring("    paxos ".length()))
             .toList();
     KvCommand visit = new Update.Add(Blob.utf8("visits"), 1);
 
@@ -244,7 +244,7 @@ class MigrationTest {
 
   /** Replaces a directory of the manual by that of the test. */
   private Object local(String word) {
-    return word.matches("n[0-9]") ? shop.resolve(word) : word.startsWith("/data/") ? target : word;
+    return word.matches("n[0-9]") ? shop.resolve(word) : word.startsWith("/var/") ? target : word;
   }
 
   private static PaxosNode.Builder<SessionCommand<KvCommand>, SessionReply<Reply>> kv(

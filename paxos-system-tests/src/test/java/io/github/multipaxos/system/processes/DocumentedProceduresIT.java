@@ -1,130 +1,379 @@
 package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.multipaxos.system.processes.BankMachines.Machine;
+import io.github.multipaxos.testkit.process.Child;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the commands of every procedure for operators on real processes. It then runs them again on
- * the cluster that they have left, so that leftovers of the first run show.
+ * Follows the procedures of the manual on real processes of the tutorial's bank. The commands and
+ * settings come from the pages. The tests add what the pages say in prose, such as a restart.
  */
 @Tag("full")
+@Timeout(900)
+@DisabledOnOs(OS.WINDOWS)
 class DocumentedProceduresIT {
 
-  private static final List<Path> PAGES =
-      List.of(
-          Path.of("..", "docs", "operate", "members.md"),
-          Path.of("..", "docs", "operate", "backup.md"));
+  private static final String TLS = "operate/tls.md";
+  private static final String MEMBERS = "operate/members.md";
+  private static final String BACKUP = "operate/backup.md";
+  private static final String UPGRADING = "operate/upgrading.md";
+  private static final String DETAILS = "reference/members.md";
 
-  /** The members with which a procedure begins, unless it starts the first one itself. */
-  private static final String FIRST =
-      " --members 1=host-a:7001,2=host-b:7001,3=host-c:7001 --status-port 8081 --status-changes";
+  /** Keeps the servers on the loopback interface, and their files small. */
+  private static final String SMALL = "listen=127.0.0.1:0\nsegment-bytes=1m";
 
-  /** These procedures do not lead from three voters to three voters, so nobody can repeat them. */
-  private static final Set<String> ONLY_ONCE =
-      Set.of(
-          "## Grow from one member to three and five",
-          "## Two data centres and a third place",
-          "## Two data centres and a witness");
+  /** A client of the newest release. It prints the result or the error code of each request. */
+  private static final String PROBE =
+      """
+      class Probe {
+        public static void main(String[] args) throws Exception {
+          var settings = io.github.multipaxos.text.Settings.read(java.nio.file.Path.of(args[0]), "");
+          try (var bank = io.github.multipaxos.client.remote.RemoteClient
+              .builder(new Bank().service()).settings(settings).start()) {
+            for (String name : java.util.List.of(args).subList(1, args.length)) {
+              var result = switch (name) {
+                case "fee" -> bank.query(new Bank.Fee()).thenApply(it -> it.value());
+                case "withdraw" -> bank.exec(new Bank.Withdraw("ann", 5));
+                case "reserve" -> bank.exec(new Bank.Transfer("ann", "eve", 5, 10));
+                case "overdraw" -> bank.exec(new Bank.Transfer("ann", "eve", 5, 1000));
+                default -> bank.exec(new Bank.Transfer("ann", "eve", 5));
+              };
+              try {
+                System.out.println(name + ": " + result.join() + ".");
+              } catch (java.util.concurrent.CompletionException e) {
+                var cause = e.getCause();
+                System.out.println(name + ": " + cause.getClass().getMethod("code").invoke(cause)
+                    + " " + cause.getMessage());
+              }
+            }
+          }
+        }
+      }
+      """;
+
+  @TempDir private static Path releases;
+  private static Path tutorial;
 
   @TempDir private Path directory;
+  private BankMachines machines;
+  private Machine a;
+  private Machine b;
+  private Machine c;
+  private Machine d;
+  private Machine e;
+  private Machine teller;
+  private Machine ca;
 
-  /** Returns the commands of each section that has some. */
-  private static Map<String, List<String>> procedures() throws IOException {
-    Map<String, List<String>> procedures = new LinkedHashMap<>();
-    String heading = "";
-    boolean isBlock = false;
-    boolean isCommand = false;
-    List<String> lines = new ArrayList<>();
-    for (Path page : PAGES) {
-      lines.addAll(Files.readAllLines(page));
+  @BeforeAll
+  static void compile() throws IOException {
+    tutorial = BankReleases.compile(releases.resolve("0"), 0);
+  }
+
+  @BeforeEach
+  void writeTheSettingsOfTheTutorial() throws IOException {
+    machines = new BankMachines(directory);
+    List<String> files = Section.blocks("use/tutorial.md", "properties");
+    a = machines.get("a").set(files.get(0)).set(SMALL);
+    b = machines.get("b").copySettingsOf(a).set("id=2");
+    c = machines.get("c").copySettingsOf(a).set("id=3");
+    d = machines.get("d");
+    e = machines.get("e");
+    ca = machines.get("ca");
+    teller = machines.get("teller").set(files.get(1)).set("client.timeout=90s\nclient.ttl=5m");
+  }
+
+  @AfterEach
+  void stopEverything() {
+    machines.close();
+  }
+
+  @Test
+  void securesARunningBankAndReplacesALostMachine() throws IOException {
+    found();
+    stop(a, b, c);
+    turnTlsOn();
+    requireBob(60);
+
+    try (Section steps = new Section(TLS, "Reach the status port from another machine")) {
+      Machine operator = machines.get("operator");
+      ca.run(steps.next("sh"));
+      operator.installCertificates();
+      a.edit(steps.next("diff"));
+      restart(a, tutorial);
+      assertThat(operator.run(steps.next("sh"))).contains("node 1 of cluster bank is ready");
     }
-    for (String line : lines) {
-      if (line.startsWith("```")) {
-        isBlock = !isBlock;
-        isCommand = isBlock && line.equals("```");
-      } else if (isCommand) {
-        procedures.computeIfAbsent(heading, it -> new ArrayList<>()).add(line);
-      } else if (line.startsWith("#")) {
-        heading = line;
-      }
+
+    c.program().kill();
+    try (Section steps = new Section(MEMBERS, "Replace a lost machine")) {
+      ca.run(steps.next("sh"));
+      d.installCertificates();
+      start(d.copySettingsOf(a).edit(steps.next("diff")));
+      steps.expect(a.run(steps.next("sh")));
+      teller.edit(steps.next("diff"));
     }
-    return procedures;
+    restart(d, tutorial);
+    restart(a, tutorial);
+    b.program().kill();
+    requireBob(90);
   }
 
-  static Set<String> headings() throws IOException {
-    return procedures().keySet();
+  @Test
+  void foundsASecuredBankAndRestoresItsBackup() throws IOException {
+    turnTlsOn();
+    requireBob(30);
+    try (Section steps = new Section(BACKUP, "Take a backup")) {
+      steps.expect(a.run(steps.next("sh")));
+      steps.expect(a.run(steps.next("sh")));
+    }
+    requireBob(60);
+
+    for (String name : List.of("bank-2", "bank-3")) { // leftovers of the first restore must show
+      stop(a, b, c);
+      try (Section steps = new Section(BACKUP, "Restore")) {
+        String hint = a.run(steps.next("sh").replace("bank-2", name));
+        ca.run(steps.next("sh").replace("bank-2", name));
+        installCertificates(a, b, c);
+        String first = steps.next("properties").replace("bank-2", name);
+        requireAgreement(hint, first);
+        start(a.set(first));
+        String further = steps.next("properties").replace("bank-2", name);
+        b.remove("members", "existing").set(further);
+        c.remove("members", "existing").set(further).set("id=3\njoin-as=c:7001");
+        start(b, c);
+        a.awaitReady();
+        steps.expect(a.run(steps.next("sh")));
+      }
+      requireBob(60);
+    }
+    assertThat(a.run("paxos status")).contains("10001", "10002", "10003");
+    restart(b, tutorial);
+    a.program().kill();
+    requireBob(90);
   }
 
-  @ParameterizedTest
-  @MethodSource("headings")
-  void losesNothingInTheProcedure(String heading) throws IOException {
-    List<String> commands = procedures().get(heading);
-    try (PageHosts hosts = new PageHosts(directory)) {
-      if (!commands.get(0).contains("kv-server --id 1 ")) {
-        hosts.execute(
-            List.of(
-                "host-a$ kv-server --id 1 --data /data/kv" + FIRST,
-                "host-b$ kv-server --id 2 --data /data/kv" + FIRST,
-                "host-c$ kv-server --id 3 --data /data/kv" + FIRST));
-        hosts.requireEverything();
-      }
+  @Test
+  void recoversFromTheOnlySurvivor() throws IOException {
+    found();
+    restart(a, tutorial); // so that it has certainly learnt the teller's commands
+    b.program().kill();
+    c.program().kill();
+    stop(a);
 
-      hosts.execute(commands);
+    try (Section steps = new Section(BACKUP, "Recover from a lost majority")) {
+      assertThat(a.run(steps.next("sh"))).contains("may be lost");
+      String hint = a.run(steps.next("sh"));
+      String first = steps.next("properties");
+      requireAgreement(hint, first);
+      start(a.set(first));
+      d.copySettingsOf(a).edit(steps.next("diff"));
+      start(d, e.copySettingsOf(d).set("id=5\njoin-as=e:7001"));
+      a.awaitReady();
+      a.run(steps.next("sh"));
+    }
 
-      hosts.requireEverything();
-      if (!ONLY_ONCE.contains(heading)) {
-        SortedMap<Integer, String> members = hosts.running();
-        assertThat(members).hasSize(3);
+    assertThat(a.directory().resolve("bank/.retired")).isDirectory();
+    a.program().kill();
+    teller.set("servers=a:7101,d:7101,e:7101");
+    requireBob(60);
+  }
 
-        hosts.execute(commands.stream().map(it -> again(it, members)).toList());
+  @Test
+  void movesAllMembersAtOnce() throws IOException {
+    found();
+    start(joining("d", 4), joining("e", 5), joining("f", 6));
 
-        hosts.requireEverything();
-      }
+    try (Section steps = new Section(MEMBERS, "Move to new machines")) {
+      a.run(steps.next("sh"));
+    }
+
+    stop(a, b, c);
+    teller.set("servers=d:7101,e:7101,f:7101");
+    requireBob(60);
+  }
+
+  @Test
+  void growsAndShrinks() throws IOException {
+    found();
+    joining("d", 4);
+    try (Section steps = new Section(DETAILS, "Join with a member list")) {
+      start(d.edit(steps.next("diff")), joining("e", 5));
+    }
+
+    try (Section steps = new Section(MEMBERS, "Add or remove members")) {
+      assertThat(a.run(steps.next("sh"))).contains("3 (voter), 4 (voter), 5 (voter)");
+      assertThat(a.run(steps.next("sh"))).contains("would survive 1 more");
+      assertThat(a.run(steps.next("sh"))).contains("3 (voter)\n");
+    }
+
+    stop(c, d, e);
+    requireBob(60);
+  }
+
+  @Test
+  void addsALearner() throws IOException {
+    found();
+    start(joining("d", 4));
+
+    try (Section steps = new Section(DETAILS, "Learners")) {
+      assertThat(a.run(steps.next("sh"))).contains("4 (learner)");
+    }
+
+    d.awaitReady();
+  }
+
+  @Test
+  void addsAWitnessThatMakesAMajority() throws IOException {
+    found();
+
+    try (Section steps = new Section(DETAILS, "Witnesses")) {
+      Path witness = BankReleases.compile(releases.resolve("witness"), 0, steps.next("java"));
+      d.set(steps.next("properties")).set(SMALL).start(witness, "Witness");
+      assertThat(a.run(steps.next("sh"))).contains("2 (voter), 4 (witness)");
+    }
+
+    stop(b, c);
+    requireBob(60);
+  }
+
+  @Test
+  void deploysEachChangeOfTheBankWhileTheOldTellerWorks() throws IOException {
+    Path reserve = BankReleases.compile(releases.resolve("1"), 1);
+    Path withdraw = BankReleases.compile(releases.resolve("2"), 2);
+    Path fee = BankReleases.compile(releases.resolve("4"), 4, PROBE);
+    String rejected = ": (UNREADABLE_COMMAND|INVALID) ";
+    found();
+    Section finalization = new Section(UPGRADING, "Choose when to finalize");
+    String manual = finalization.next("properties");
+    Stream.of(a, b, c).forEach(it -> it.set(manual));
+
+    restart(c, reserve);
+    try (Section steps = new Section(UPGRADING, "The procedure")) {
+      steps.expect(c.run(steps.next("sh")));
+    }
+    restart(b, reserve);
+    assertThat(teller.call(fee, "Probe", "reserve")).containsPattern("reserve" + rejected);
+    requireBob(60);
+    restart(a, reserve);
+    restart(c, tutorial); // the way back is still open
+    restart(c, reserve);
+    assertThat(teller.call(fee, "Probe", "reserve", "overdraw"))
+        .contains("reserve: 35.", "insufficient funds");
+
+    restart(c, withdraw);
+    restart(b, withdraw);
+    assertThat(teller.call(fee, "Probe", "withdraw")).containsPattern("withdraw" + rejected);
+    restart(a, withdraw);
+    assertThat(teller.call(fee, "Probe", "withdraw")).contains("withdraw: 30.");
+    requireNoWayBack(reserve);
+
+    c.start(fee, "Server");
+    c.awaitReady();
+    restart(b, fee);
+    restart(a, fee);
+    assertThat(teller.call(fee, "Probe", "transfer", "fee"))
+        .contains("transfer: 25.", "fee: INVALID");
+    restart(c, withdraw); // the way back is still open
+    restart(c, fee);
+    a.run(finalization.next("sh"));
+    finalization.close();
+    assertThat(a.run("paxos status")).contains("and command version 2");
+    assertThat(teller.call(fee, "Probe", "transfer", "fee")).contains("transfer: 19.", "fee: 1.");
+    requireNoWayBack(withdraw);
+
+    c.start(fee, "Server");
+    c.awaitReady();
+    stop(a);
+    requireBob(90);
+  }
+
+  private void requireNoWayBack(Path release) throws IOException {
+    stop(c);
+    Child old = c.start(release, "Server");
+    int code = old.awaitExit();
+    assertThat(code).as(old.output()).isOne();
+  }
+
+  /** Leaves a running bank in which Bob has 30, and whose files have the setting existing. */
+  private void found() throws IOException {
+    start(a, b, c);
+    Stream.of(a, b, c).forEach(Machine::awaitReady);
+    requireBob(30);
+    try (Section steps = new Section(MEMBERS, "Found a cluster once")) {
+      String existing = steps.next("properties");
+      Stream.of(a, b, c).forEach(it -> it.set(existing));
     }
   }
 
-  /**
-   * Adapts a line as an operator would for a second run. The present members take the places of 1
-   * to 3, new ones get the next ids and other hosts, and numbered names count up. All other paths
-   * stay the same.
-   */
-  private static String again(String line, SortedMap<Integer, String> members) {
-    List<Integer> ids = List.copyOf(members.keySet());
-    String counted =
-        replace(line, "(?<=(shop|kv)-)[0-9]", it -> String.valueOf(Integer.parseInt(it) + 1));
-    String renumbered =
-        replace(
-            counted,
-            "(?<=[ ,])[0-9](?=[ =]|$)",
-            it -> {
-              int id = Integer.parseInt(it);
-              return String.valueOf(id <= 3 ? ids.get(id - 1) : members.lastKey() + id - 3);
-            });
-    return replace(
-        renumbered,
-        "host-[a-z]",
-        it -> {
-          int place = it.charAt("host-".length()) - 'a';
-          return place < 3 ? members.get(ids.get(place)) : "host-" + (char) ('k' + place);
-        });
+  private void turnTlsOn() throws IOException {
+    assumeTrue(!ca.run("command -v openssl || true").isEmpty(), "openssl is installed");
+    try (Section steps = new Section(TLS, "Certificates")) {
+      ca.run(steps.next("sh"));
+      Files.writeString(ca.directory().resolve("issue.sh"), steps.next("sh"));
+      ca.run(steps.next("sh"));
+    }
+    installCertificates(a, b, c, teller);
+    try (Section steps = new Section(TLS, "Turn TLS on")) {
+      String diff = steps.next("diff");
+      start(a.edit(diff), b.edit(diff), c.edit(diff));
+      Stream.of(a, b, c).forEach(Machine::awaitReady);
+      steps.expect(a.run(steps.next("sh")));
+      teller.edit(steps.next("diff"));
+    }
   }
 
-  private static String replace(String text, String pattern, UnaryOperator<String> replacement) {
-    return Pattern.compile(pattern).matcher(text).replaceAll(it -> replacement.apply(it.group()));
+  /** Gives a machine the settings of steps 1 to 4 of a replacement. */
+  private Machine joining(String name, int id) throws IOException {
+    String diff = Section.blocks(MEMBERS, "diff").get(0);
+    Machine machine = machines.get(name).copySettingsOf(a);
+    return machine.edit(diff.replace("id=4", "id=" + id).replace("=d:", "=" + name + ":"));
+  }
+
+  /** Checks that a command has printed the settings that the page gives, but for the addresses. */
+  private void requireAgreement(String hint, String settings) {
+    String local = settings.replace("a:7001", "HOST:PORT").replace("/var/lib", "" + a.directory());
+    assertThat(hint.lines().map(String::strip)).containsAll(local.lines().toList());
+  }
+
+  /** Runs the tutorial's teller, which gives Bob 30 more. */
+  private void requireBob(int balance) throws IOException {
+    assertThat(teller.call(tutorial, "Teller").lines()).contains("bob has " + balance);
+  }
+
+  private static void installCertificates(Machine... all) throws IOException {
+    for (Machine machine : all) {
+      machine.installCertificates();
+    }
+  }
+
+  private static void start(Machine... servers) throws IOException {
+    for (Machine server : servers) {
+      server.start(tutorial, "Server");
+    }
+  }
+
+  private static void stop(Machine... servers) {
+    Stream.of(servers).forEach(it -> it.program().terminate());
+  }
+
+  private static void restart(Machine server, Path release) throws IOException {
+    stop(server);
+    server.start(release, "Server");
+    server.awaitReady();
   }
 }
