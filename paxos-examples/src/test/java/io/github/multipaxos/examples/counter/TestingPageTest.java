@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the page "Testing your application" shows a test that is run, word for word, except
- * for the package declaration.
+ * Checks that the page on the test kit shows a test that is run, word for word, except for the
+ * package declaration.
  */
 class TestingPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "use", "testing-your-application.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference", "test-kit.md");
   private static final Path SOURCES =
       Path.of("src/test/java/io/github/multipaxos/examples/counter");
   private static final Pattern PRINTED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);

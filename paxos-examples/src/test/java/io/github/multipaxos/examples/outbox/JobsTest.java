@@ -11,11 +11,8 @@ import io.github.multipaxos.examples.outbox.Jobs.Job;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class JobsTest {
@@ -79,26 +76,5 @@ class JobsTest {
       replica.propose(sent).join();
       assertThat(replica.read(Jobs.State::outbox).join().values()).isEmpty();
     }
-  }
-
-  @Test
-  void thePageShowsTheCodeOfTheExample() throws IOException {
-    StringBuilder sources = new StringBuilder();
-    for (String name : List.of("Jobs", "Receiver", "OutboxExample")) {
-      sources.append(
-          Files.readString(
-              Path.of("src/main/java/io/github/multipaxos/examples/outbox", name + ".java")));
-    }
-    String page = Files.readString(Path.of("../docs/use/outbox.md"));
-
-    var blocks =
-        Pattern.compile("(?s)```(?:java|sql)\n(.*?)```")
-            .matcher(page)
-            .results()
-            .map(it -> it.group(1));
-
-    assertThat(blocks.flatMap(Pattern.compile("\n\n")::splitAsStream))
-        .hasSizeGreaterThan(5)
-        .allSatisfy(part -> assertThat(sources.toString()).containsIgnoringWhitespaces(part));
   }
 }

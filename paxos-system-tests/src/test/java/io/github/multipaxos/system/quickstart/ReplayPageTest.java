@@ -53,11 +53,10 @@ class ReplayPageTest {
             bank.propose(new Bank.Transfer("ann", "bob", 50)).get();
             long slot = bank.node().read(io.github.multipaxos.Consistency.LOCAL, at -> at.slot()).get();
             System.out.println(slot);
-            while (io.github.multipaxos.log.tool.StoredData.open(data, null, line -> {})
-                .fact("agreed").flatMap(io.github.multipaxos.node.apply.ReplayCheck::decode)
-                .filter(it -> it.slot() >= slot).isEmpty()) {
-              Thread.sleep(100);
-            }
+            org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(90)).until(() ->
+                io.github.multipaxos.log.tool.StoredData.open(data, null, line -> {})
+                    .fact("agreed").flatMap(io.github.multipaxos.node.apply.ReplayCheck::decode)
+                    .filter(it -> it.slot() >= slot).isPresent());
           }
         }
       }
