@@ -103,6 +103,18 @@ install_etcd() {
   from_conda_forge etcd etcd && PATH=$PATH:$scratch/etcd/bin
 }
 
+# The Gradle of Debian is too old for the tutorial. Even --version writes into Gradle's home.
+has_gradle() {
+  command -v gradle &&
+    GRADLE_USER_HOME=$scratch/gradle-home gradle --version | grep -E '^Gradle ([89]|[1-9][0-9])\.'
+}
+
+# The package would bring a JDK, which the tests do not use. Without it, the directory has no other
+# program, so it can come first in the PATH.
+install_gradle() {
+  from_conda_forge gradle --no-deps 'gradle>=9' && PATH=$scratch/gradle/bin:$PATH
+}
+
 # These programs stay out of the PATH, so that the tests cannot take those of a real cluster.
 kubernetes_bin=${KUBERNETES_BIN:-$scratch/kubernetes/bin}
 

@@ -1,8 +1,10 @@
 package io.github.multipaxos.system.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -77,6 +80,21 @@ class TutorialTest {
     method.setAccessible(true);
 
     method.invoke(test.newInstance());
+  }
+
+  @Test
+  void letsVariablesOverrideTheFileButReplacesNoPlaceholder() throws IOException {
+    String server = QuickStart.block(PAGE, "properties");
+    Path file = Files.writeString(directory.resolve("plain.properties"), server);
+    Path withPlaceholder =
+        Files.writeString(
+            directory.resolve("placeholder.properties"), server.replace("/var/lib", "${HOME}"));
+
+    Settings settings = Settings.of(Map.of("PAXOS_ID", "2"), "paxos").or(Settings.read(file, ""));
+
+    assertThat(settings.get("id", String::valueOf)).contains("2");
+    assertThat(settings.isOn("status.changes")).isTrue();
+    assertThatThrownBy(() -> Settings.read(withPlaceholder, "")).hasMessageContaining("HOME");
   }
 
   @Test
@@ -147,7 +165,7 @@ class TutorialTest {
     return file;
   }
 
-  private static boolean isReady(String status, List<Future<?>> servers) throws Exception {
+  static boolean isReady(String status, List<Future<?>> servers) throws Exception {
     for (Future<?> server : servers) {
       if (server.isDone()) {
         throw new AssertionError("a server has ended: " + server.get());
