@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RulesTest {
 
-  private static final Path DOCUMENT = Path.of("..", "docs", "internals", "protocol.md");
+  private static final Path[] DOCUMENTS =
+      Stream.of("protocol.md", "comparing-states.md", "names.md", "hosts.md")
+          .map(Path.of("..", "docs", "internals")::resolve)
+          .toArray(Path[]::new);
+
+  private static final Path HOST = Path.of("..", "paxos-host", "src", "main", "java");
 
   /** A rule is headed by its number in bold, at the beginning of a line. */
   private static final Pattern HEADING = Pattern.compile("(?m)^\\*\\*([A-Z]\\d+)\\*\\*");
@@ -33,17 +39,19 @@ class RulesTest {
   /** A citation may be broken over two lines of a comment. */
   private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\R\\s*(?:\\*|//)?\\s*");
 
-  private static SortedSet<String> rules(Path document) {
-    if (!Files.exists(document)) {
-      throw new AssertionError(
-          document.toAbsolutePath().normalize()
-              + " is missing: the rules that the code cites are numbered there");
-    }
+  private static SortedSet<String> rules(Path... documents) {
     SortedSet<String> rules = new TreeSet<>();
-    Matcher matcher = HEADING.matcher(Sources.read(document));
-    while (matcher.find()) {
-      if (!rules.add(matcher.group(1))) {
-        throw new AssertionError("rule " + matcher.group(1) + " is defined twice in " + document);
+    for (Path document : documents) {
+      if (!Files.exists(document)) {
+        throw new AssertionError(
+            document.toAbsolutePath().normalize()
+                + " is missing: the rules that the code cites are numbered there");
+      }
+      Matcher matcher = HEADING.matcher(Sources.read(document));
+      while (matcher.find()) {
+        if (!rules.add(matcher.group(1))) {
+          throw new AssertionError("rule " + matcher.group(1) + " is defined twice in " + document);
+        }
       }
     }
     return rules;
@@ -69,9 +77,9 @@ class RulesTest {
 
   @Test
   void existForEveryCitation() {
-    SortedSet<String> rules = rules(DOCUMENT);
+    SortedSet<String> rules = rules(DOCUMENTS);
 
-    for (Path file : Sources.of(Sources.MAIN)) {
+    for (Path file : Sources.ofAllModules(Sources.MAIN)) {
       assertThat(rules).as("cited in %s", file).containsAll(citations(Sources.read(file)));
     }
   }
@@ -80,9 +88,9 @@ class RulesTest {
   void areAllCited() {
     SortedSet<String> cited = citations(Sources.of(Sources.MAIN));
     cited.addAll(citations(Sources.of(Sources.TEST)));
-    cited.addAll(citations(Sources.of(Path.of("..", "paxos-host", "src", "main", "java"))));
+    cited.addAll(citations(Sources.of(HOST)));
 
-    assertThat(rules(DOCUMENT)).isNotEmpty().allMatch(cited::contains);
+    assertThat(rules(DOCUMENTS)).isNotEmpty().allMatch(cited::contains);
   }
 
   @Test

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The table of states of docs/internals/protocol.md, as a function. In each round a host asks the
+ * The table of states of docs/internals/hosts.md, as a function. In each round a host asks the
  * {@link #hostsToAsk}, and then does what {@link #decide} returns. Neither has an effect, so a test
  * can explore all orders of rounds and faults.
  */
