@@ -75,7 +75,7 @@ class ScenariosTest {
 
     assertThat(Path.of("../docs/contribute/scenarios.md"))
         .content()
-        .contains("```\n" + shown + "```");
+        .contains("```text\n" + shown + "```");
   }
 
   @Test

@@ -229,4 +229,17 @@ class LinearizabilityCommandTest {
     assertThat(HistoryModel.values())
         .allSatisfy(check -> assertThat(page).contains("| `" + check.modelName() + "` |"));
   }
+
+  @Test
+  void findsTheViolationWithTheCommandOfItsPage() throws IOException {
+    String page = Files.readString(Path.of("../docs/contribute/histories.md"));
+    Matcher command =
+        Pattern.compile("java -jar paxos-testkit/target/linearizability.jar (.*)").matcher(page);
+    assertThat(command.find()).isTrue();
+
+    int exit = run(command.group(1).replace("paxos-testkit/", "").split(" "));
+
+    assertThat(exit).isOne();
+    assertThat(out.toString()).contains("read x (line 5)");
+  }
 }
