@@ -2,7 +2,6 @@ package io.github.multipaxos.system.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,17 +23,12 @@ class TutorialMavenIT {
     try (TutorialProject bank = new TutorialProject(directory, PAGE)) {
       bank.installLibrary();
       bank.save("pom.xml", QuickStart.block(PAGE, "xml"));
-      Files.copy(
-          QuickStart.root().resolve("paxos-operations/target/paxos.jar"), bank.file("paxos.jar"));
 
       assertThat(bank.runFromPage("mvn test"))
           .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0", "BankTest");
 
       bank.runFromPage("mvn package dependency:copy-dependencies");
       bank.serveTheTeller("target/classes:target/dependency/*");
-
-      assertThat(bank.runFromPage("java -jar paxos.jar status")).contains("bank", "members");
-      bank.run("java -jar paxos.jar snapshot"); // fails without status.changes
     }
   }
 }

@@ -117,7 +117,7 @@ final class TutorialProject implements AutoCloseable {
     return Files.readString(output);
   }
 
-  /** Runs a cluster of one server and the teller, with this class path and on free ports. */
+  /** Runs one server on free ports, and calls it with the teller and the command paxos. */
   void serveTheTeller(String classPath) throws Exception {
     List<String> settings = QuickStart.blocks(PAGE, "properties");
     String clientAddress = "127.0.0.1:" + Loopback.freePort();
@@ -144,6 +144,12 @@ final class TutorialProject implements AutoCloseable {
 
     assertThat(runFromPage("java -cp '" + classPath + "' Teller teller.properties"))
         .contains("bob has 30");
+
+    Files.copy(QuickStart.root().resolve("paxos-operations/target/paxos.jar"), file("paxos.jar"));
+    String ready = "node 1 of cluster bank is ready";
+    assertThat(runFromPage("java -jar paxos.jar status")).contains(ready);
+    assertThat(page).contains(ready);
+    run("java -jar paxos.jar snapshot"); // This fails without the setting status.changes.
   }
 
   private Process start(String command, Path output) throws IOException {
