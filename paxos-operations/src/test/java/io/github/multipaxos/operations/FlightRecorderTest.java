@@ -119,7 +119,7 @@ class FlightRecorderTest {
             .filter(it -> it.getName().startsWith(PREFIX))
             .toList();
 
-    String page = Files.readString(Path.of("../docs/operate/operations.md"));
+    String page = Files.readString(Path.of("../docs/reference/metrics.md"));
     assertThat(events)
         .isNotEmpty()
         .allSatisfy(it -> assertThat(page).contains("`" + it.getName().substring(PREFIX.length())));

@@ -244,7 +244,7 @@ class NodeMetricsTest {
 
       assertThat(registry.getMeters()).isEmpty();
       assertThat(names).isNotEmpty();
-      assertThat(Files.readString(Path.of("../docs/operate/operations.md"))).contains(names);
+      assertThat(Files.readString(Path.of("../docs/reference/metrics.md"))).contains(names);
     }
   }
 

@@ -3,8 +3,11 @@ package io.github.multipaxos.benchmarks.zones;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.benchmarks.Benchmarks;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +24,16 @@ class ZonesCommandTest {
 
     assertThat(code).isEqualTo(2);
     assertThat(err.toString()).contains(option + " must be", "was " + value);
+  }
+
+  @Test
+  void acceptsTheCommandOfItsPage() throws IOException {
+    String page = Files.readString(Path.of("../docs/operate/zones.md"));
+    String[] words = page.replaceFirst("(?s).*\nbench ([^\n]+)\n.*", "$1").split(" ", -1);
+
+    var parsed = Benchmarks.commandLine().parseArgs(words);
+
+    assertThat(parsed.subcommand().hasMatchedOption("--round-trips")).isTrue();
   }
 
   @Test

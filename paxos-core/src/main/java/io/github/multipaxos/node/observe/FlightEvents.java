@@ -18,7 +18,7 @@ import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a node in the JDK Flight Recorder; docs/operate/operations.md lists them. Frequent
+ * The events of a node in the JDK Flight Recorder; docs/reference/metrics.md lists them. Frequent
  * event types have a duration threshold, so that only slow operations are recorded.
  *
  * <p>These classes need the module {@code jdk.jfr}. Create events through {@link FlightRecording},

@@ -140,9 +140,11 @@ class InstallationFilesTest {
     assertThat("" + parsed.matchedOptionValue("--data", null)).startsWith("/var/lib/kv-server/");
   }
 
-  /** Returns the example of an options file on the page about operations. */
+  /** Returns the example of an options file on the page about installing the server. */
   private static String exampleOptions() {
-    return read("operate/operations.md").replaceFirst("(?s).*\n```\n(--id[^`]+)\n```\n.*", "$1");
+    return read("operate/kv-server.md")
+        .replaceFirst("(?s).*```properties\n([^`]+)\n *```.*", "$1")
+        .stripIndent();
   }
 
   @Test

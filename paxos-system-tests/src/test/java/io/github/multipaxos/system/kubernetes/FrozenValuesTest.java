@@ -61,7 +61,7 @@ class FrozenValuesTest {
   }
 
   /** Knows only those words of JSON Schema that restrict a single value in the chart's schema. */
-  private static void assertFits(String path, Object value, Map<?, ?> schema) {
+  static void assertFits(String path, Object value, Map<?, ?> schema) {
     String what = path + ": " + FrozenValues.ADVICE;
     Object type = schema.get("type");
     if (type != null) {

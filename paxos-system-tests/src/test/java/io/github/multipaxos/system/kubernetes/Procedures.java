@@ -70,12 +70,14 @@ abstract class Procedures extends OnControlPlane {
     }
   }
 
-  /** Runs the commands of the page, with the directory of the program and a new name. */
+  /** Runs the commands of the page, for the release kv with its directory and a new name. */
   private void recoverFromTheLastPod(String data, String values, String name) throws IOException {
     String recipe =
         Files.readString(Programs.OPERATIONS.resolve("../operate/deploying.md"))
-            .replaceFirst("(?s).*\n## Recover\n.*?```\n(.*?)```.*", "$1")
-            .replace("/data/kv", data)
+            .replaceFirst("(?s).*\n## Recover\n.*?```sh\n(.*?)```.*", "$1")
+            .replace(" --values bank.yaml", "")
+            .replace("bank", "kv")
+            .replace("/data/paxos", data)
             .replace("kv-second", name);
     for (String line : recipe.lines().toList()) {
       if (line.equals("helm uninstall kv")) {

@@ -338,7 +338,7 @@ class BadCommandIT {
 
   private static String inRunbook(String pattern) throws IOException {
     String runbook = Files.readString(Path.of("..", "docs", "operate", "runbook.md"));
-    return find(find(runbook, "(?s)### The application failed on a command(.*?)###"), pattern);
+    return find(find(runbook, "(?s)### The application failed on a command(.*?)\n### "), pattern);
   }
 
   private static String find(String text, String pattern) {
