@@ -11,10 +11,17 @@ import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.FutureTask;
+import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -34,6 +41,28 @@ class PostgresTest extends TwoDatabases {
 
   static boolean isInstalled() {
     return PostgresProcess.programs().isPresent();
+  }
+
+  @Test
+  void theQueryOfTheManualShowsTheIdOfAPreparedBranch() throws Exception {
+    String page = Files.readString(Path.of("../docs/use/commit.md"));
+    String query = page.split("```sql", -1)[1].split("```", -1)[0];
+    BranchId branch = BranchId.of("0123456789ab-1-2", "manual:60").orElseThrow();
+    XAConnection own = databases.first().source().getXAConnection();
+    XAResource resource = own.getXAResource();
+    resource.start(branch, XAResource.TMNOFLAGS);
+    resource.end(branch, XAResource.TMSUCCESS);
+    resource.prepare(branch);
+
+    try (Connection connection = databases.first().connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      assertThat(rows.next()).isTrue();
+      assertThat(rows.getString("id")).isEqualTo("0123456789ab-1-2");
+    } finally {
+      resource.rollback(branch);
+      own.close();
+    }
   }
 
   @Test
