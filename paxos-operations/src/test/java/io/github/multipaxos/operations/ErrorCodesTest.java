@@ -61,16 +61,19 @@ class ErrorCodesTest {
     return Stream.of(reasons).map(Enum::name).toList();
   }
 
-  /** Returns the cells of the rows for one class of exception: class, code, reason and so on. */
-  private static List<String[]> rows(String exception) throws Exception {
-    return Files.readAllLines(Path.of("..", "docs", "use", "embedding.md")).stream()
-        .filter(it -> it.matches("\\| `(" + exception + ")` .*"))
+  /** Returns the cells of the rows below a heading: code, cause, advice and reason. */
+  private static List<String[]> rows(String heading) throws Exception {
+    String page = Files.readString(Path.of("..", "docs", "use", "errors.md"));
+    return Stream.of(page.split("\n## ", -1))
+        .filter(it -> it.matches("(?s)(" + heading + ")\\R.*"))
+        .flatMap(String::lines)
+        .filter(it -> it.startsWith("| `"))
         .map(it -> it.substring(1).split("\\|", -1))
         .toList();
   }
 
-  private static List<String> codes(String exception) throws Exception {
-    return rows(exception).stream().flatMap(it -> words(it[1]).stream()).toList();
+  private static List<String> codes(String heading) throws Exception {
+    return rows(heading).stream().flatMap(it -> words(it[0]).stream()).toList();
   }
 
   @Test
@@ -85,19 +88,20 @@ class ErrorCodesTest {
       }
     }
 
-    assertThat(codes("Rejected|OutcomeUnknown|Refused|NotHeld")).hasSameElementsAs(all);
+    assertThat(codes("Rejected operations|Unknown outcomes|Refused requests"))
+        .hasSameElementsAs(all);
   }
 
   @Test
   void theManualGivesEachCodeAReasonOfItsException() throws Exception {
-    assertReasons("Rejected", names(RejectionReason.values()));
-    assertReasons("OutcomeUnknown", names(UnknownOutcomeReason.values()));
+    assertReasons("Rejected operations", names(RejectionReason.values()));
+    assertReasons("Unknown outcomes", names(UnknownOutcomeReason.values()));
   }
 
-  private static void assertReasons(String exception, List<String> reasons) throws Exception {
-    assertThat(codes(exception)).containsAll(reasons).doesNotHaveDuplicates();
-    for (String[] row : rows(exception)) {
-      assertThat(words(row[2].isBlank() ? row[1] : row[2])).isNotEmpty().isSubsetOf(reasons);
+  private static void assertReasons(String heading, List<String> reasons) throws Exception {
+    assertThat(codes(heading)).containsAll(reasons).doesNotHaveDuplicates();
+    for (String[] row : rows(heading)) {
+      assertThat(words(row[3].isBlank() ? row[0] : row[3])).isNotEmpty().isSubsetOf(reasons);
     }
   }
 
