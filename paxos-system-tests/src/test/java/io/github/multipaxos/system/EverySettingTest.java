@@ -108,11 +108,13 @@ class EverySettingTest {
 
   @Test
   void everyKeyIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "use", "configuration.md"));
+    String page =
+        Files.readString(Path.of("..", "docs", "use", "configuration.md"))
+            + Files.readString(Path.of("..", "docs", "reference", "clients.md"));
 
     for (String key : Settings.keys()) {
-      String stem = key.replaceAll("(?<=password)-file|-per-connection|serve\\.(?=tls)", "");
-      assertThat(page.replace("-", "")).containsIgnoringCase("`" + stem.replace("-", "") + "`");
+      String stem = key.replaceAll("(?<=password)-file|serve\\.(?=tls)", "");
+      assertThat(page).contains("`" + stem + "`");
     }
   }
 

@@ -28,7 +28,7 @@ class NamedSettingsTest {
   /** The pages for users, and the code of what the servers and the starter contain. */
   private static final List<String> FOLDERS =
       Stream.concat(
-              Stream.of("docs/use", "docs/operate"),
+              Stream.of("docs/use", "docs/operate", "docs/reference"),
               Stream.of(
                       "core",
                       "log",
@@ -57,12 +57,13 @@ class NamedSettingsTest {
           """,
           Pattern.COMMENTS);
 
-  /** Names of methods and fields. */
+  /** Names of methods and fields, and the prefix of several keys. */
   private static final Set<String> NO_SETTINGS =
       Set.of(
           "backlogBytes",
           "clientAddresses",
           "orTimeout",
+          "serve.tls",
           "storedBytes",
           "toBytes",
           "withLockDelay");

@@ -62,7 +62,10 @@ class ConfigurationPageTest {
 
     for (RecordComponent setting : settings.getClass().getRecordComponents()) {
       String value = text(setting.getName(), setting.getAccessor().invoke(settings));
-      assertThat(documented.get(setting.getName())).as(setting.getName()).isEqualTo(value);
+      String key = setting.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+      if (!key.equals("tls")) { // it has several keys, which EverySettingTest looks for
+        assertThat(documented.get(key)).as(key).isEqualTo(value);
+      }
     }
   }
 
@@ -70,7 +73,7 @@ class ConfigurationPageTest {
     if (name.equals("leaseDuration")) {
       return "0, no leases";
     } else if (value.equals(Optional.empty())) {
-      return name.equals("tls") ? "none" : "all interfaces";
+      return "all interfaces";
     } else if (value instanceof Duration time) {
       long millis = time.toMillis();
       return millis == 0 ? "0" : millis < 1000 ? millis + " ms" : millis / 1000 + " s";

@@ -1,0 +1,223 @@
+package io.github.multipaxos.system.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Compiles the snippets that continue the tutorial's bank, and reads their settings. Runs those of
+ * the page on clients, with one member on the loopback interface.
+ */
+class UsingPagesTest {
+
+  private static final String CLIENTS = "docs/use/clients.md";
+  private static final List<String> PAGES =
+      List.of(
+          CLIENTS,
+          "docs/use/configuration.md",
+          "docs/use/embedding.md",
+          "docs/use/errors.md",
+          "docs/use/groups.md",
+          "docs/use/node.md",
+          "docs/reference/groups.md");
+
+  private static final String IMPORTS =
+      Stream.concat(
+              Stream.of("java.nio.file", "java.time", "java.util", "java.util.concurrent"),
+              Stream.of(
+                      "",
+                      ".client",
+                      ".client.member",
+                      ".client.remote",
+                      ".coordination",
+                      ".host",
+                      ".log",
+                      ".replica",
+                      ".text",
+                      ".transport.netty")
+                  .map(it -> "io.github.multipaxos" + it))
+          .map(it -> "import " + it + ".*;\n")
+          .collect(Collectors.joining());
+
+  /** Declares what the text around the snippets introduces. */
+  private static final String SNIPPET =
+      """
+      class Snippet%d {
+        Replica<Bank.State, Bank.Request, Long> bank;
+        ServiceMachine<Long, Long, Long> machine;
+        Settings settings;
+        Executor executor;
+        ClientServer port;
+        void sendReceipt(String account, long balance) {}
+        %s
+      }
+      """;
+
+  private static final String STATEMENTS =
+      "ClientServer run(Replica<Bank.State, Bank.Request, Long> given) throws Exception {"
+          + " bank = given; %s%n return port; }";
+
+  private static final List<String> snippets = new ArrayList<>();
+
+  @TempDir private static Path directory;
+  private static URLClassLoader loader;
+
+  private final String address = "127.0.0.1:" + Loopback.freePort();
+
+  @BeforeAll
+  static void compile() throws Exception {
+    StringBuilder source = new StringBuilder(IMPORTS);
+    for (String page : PAGES) {
+      for (String block : QuickStart.blocks(page, "java")) {
+        String code = block.strip().replace("Path.of(\"", "Path.of(\"" + folder());
+        String member = code.matches("(?s)(public )?static .*") ? code : STATEMENTS.formatted(code);
+        source.append(
+            code.startsWith("class ") ? code : SNIPPET.formatted(snippets.size(), member));
+        snippets.add(code);
+      }
+    }
+    Files.writeString(directory.resolve("Snippets.java"), source);
+    Files.writeString(
+        directory.resolve("Bank.java"), QuickStart.block("docs/use/tutorial.md", "java"));
+    QuickStart.compile(directory, "Bank.java", "Snippets.java");
+    loader = new URLClassLoader(new URL[] {directory.toUri().toURL()});
+
+    X509Bundle authority =
+        new CertificateBuilder().subject("CN=ca").setIsCertificateAuthority(true).buildSelfSigned();
+    Files.writeString(directory.resolve("clients-ca.crt"), authority.getCertificatePEM());
+    Files.writeString(directory.resolve("password"), "open sesame\n");
+    for (String name : List.of("serve", "teller", "auditor")) {
+      X509Bundle issued =
+          new CertificateBuilder()
+              .subject("CN=" + name)
+              .addSanIpAddress("127.0.0.1")
+              .buildIssuedBy(authority);
+      Files.writeString(directory.resolve(name + ".crt"), issued.getCertificatePEM());
+      Files.writeString(directory.resolve(name + ".key"), issued.getPrivateKeyPEM());
+    }
+  }
+
+  @AfterAll
+  static void closeLoader() throws IOException {
+    loader.close();
+  }
+
+  private static String folder() {
+    return directory.toString().replace('\\', '/') + "/";
+  }
+
+  @Test
+  void theLibraryKnowsEveryKey() throws IOException {
+    for (String page : PAGES) {
+      for (String block : QuickStart.blocks(page, "properties")) {
+        assertThat(save("any.properties", block).givenKeys())
+            .hasSameSizeAs(block.strip().lines().toList());
+      }
+    }
+  }
+
+  /**
+   * The page has the server's and the teller's settings for no TLS, a password and certificates.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 4})
+  @Tag("full")
+  void theTellerReachesTheBank(int firstBlock, @TempDir Path data) throws Exception {
+    try (var bank = start(data, save("server.properties", settings(firstBlock)))) {
+      callTheBank(bank, settings(firstBlock + 1));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void theAuthorizerLetsOnlyTheTellerSendCommands(@TempDir Path data) throws Exception {
+    save("port.properties", settings(4));
+    try (var bank = start(data, Settings.of(Map.of()));
+        var unused = run("new Permissions()", bank)) {
+      callTheBank(bank, settings(5));
+
+      assertThatThrownBy(() -> callTheBank(bank, settings(5).replace("teller.", "auditor.")))
+          .rootCause()
+          .isInstanceOfSatisfying(
+              RefusedException.class, it -> assertThat(it.code()).isEqualTo("DENIED"));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void theTellerSelectsAGroup(@TempDir Path data) throws Exception {
+    save("port.properties", settings(0));
+    try (var bank = start(data, Settings.of(Map.of()));
+        var unused = run("savings.endpoint()", bank)) {
+      callTheBank(bank, settings(1) + "client.group=savings");
+
+      assertThat(bank.read(Object::toString).join()).doesNotContain("ann");
+    }
+  }
+
+  private String settings(int block) throws IOException {
+    return QuickStart.blocks(CLIENTS, "properties")
+        .get(block)
+        .replace("/clients.", block % 2 == 0 ? "/serve." : "/teller.") // each machine has its own
+        .replace("/etc/bank/", folder())
+        .replace("0.0.0.0:7101", address)
+        .replace("a:7101,b:7101,c:7101", address);
+  }
+
+  private static Settings save(String file, String text) throws IOException {
+    return Settings.read(Files.writeString(directory.resolve(file), text), "");
+  }
+
+  private static Replica<?, ?, ?> start(Path data, Settings more) throws Exception {
+    var member =
+        Map.of("id", 1, "members", Loopback.members(1), "data", data, "operation-timeout", "90s");
+    return Replica.start((TableMachine<?, ?, ?>) create("Bank"), more.or(Settings.of(member)));
+  }
+
+  /** Lengthens the timeouts, so that the speed of the machine does not matter. */
+  private static void callTheBank(Replica<?, ?, ?> bank, String settings) throws Exception {
+    save("teller.properties", settings + "\nclient.timeout=90s\nclient.ttl=5m\n");
+    run("RemoteClient.builder", bank);
+  }
+
+  /** Runs the first snippet that contains a text, and returns the port that it has opened. */
+  private static AutoCloseable run(String text, Replica<?, ?, ?> bank) throws Exception {
+    String code = snippets.stream().filter(it -> it.contains(text)).findFirst().orElseThrow();
+    Object snippet = create("Snippet" + snippets.indexOf(code));
+    Method run = snippet.getClass().getDeclaredMethod("run", Replica.class);
+    run.setAccessible(true);
+    return (AutoCloseable) run.invoke(snippet, bank);
+  }
+
+  private static Object create(String name) throws ReflectiveOperationException {
+    Constructor<?> constructor = loader.loadClass(name).getDeclaredConstructor();
+    constructor.setAccessible(true);
+    return constructor.newInstance();
+  }
+}
