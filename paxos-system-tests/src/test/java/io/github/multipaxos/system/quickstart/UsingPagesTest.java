@@ -158,14 +158,16 @@ class UsingPagesTest {
   @Tag("full")
   void theAuthorizerLetsOnlyTheTellerSendCommands(@TempDir Path data) throws Exception {
     save("port.properties", settings(4));
-    try (var bank = start(data, Settings.of(Map.of()));
-        var unused = run("new Permissions()", bank)) {
-      callTheBank(bank, settings(5));
+    try (var bank = start(data, Settings.of(Map.of()))) {
+      AutoCloseable port = run("new Permissions()", bank);
+      try (port) {
+        callTheBank(bank, settings(5));
 
-      assertThatThrownBy(() -> callTheBank(bank, settings(5).replace("teller.", "auditor.")))
-          .rootCause()
-          .isInstanceOfSatisfying(
-              RefusedException.class, it -> assertThat(it.code()).isEqualTo("DENIED"));
+        assertThatThrownBy(() -> callTheBank(bank, settings(5).replace("teller.", "auditor.")))
+            .rootCause()
+            .isInstanceOfSatisfying(
+                RefusedException.class, it -> assertThat(it.code()).isEqualTo("DENIED"));
+      }
     }
   }
 
@@ -173,11 +175,13 @@ class UsingPagesTest {
   @Tag("full")
   void theTellerSelectsAGroup(@TempDir Path data) throws Exception {
     save("port.properties", settings(0));
-    try (var bank = start(data, Settings.of(Map.of()));
-        var unused = run("savings.endpoint()", bank)) {
-      callTheBank(bank, settings(1) + "client.group=savings");
+    try (var bank = start(data, Settings.of(Map.of()))) {
+      AutoCloseable port = run("savings.endpoint()", bank);
+      try (port) {
+        callTheBank(bank, settings(1) + "client.group=savings");
 
-      assertThat(bank.read(Object::toString).join()).doesNotContain("ann");
+        assertThat(bank.read(Object::toString).join()).doesNotContain("ann");
+      }
     }
   }
 
