@@ -75,6 +75,14 @@ install_chromium() {
   }
 }
 
+has_node() {
+  command -v npm && node --version | grep -E '^v[2-9][0-9]\.'
+}
+
+install_node() {
+  from_conda_forge node 'nodejs>=20' && PATH=$scratch/node/bin:$PATH
+}
+
 has_promtool() {
   command -v promtool
 }
