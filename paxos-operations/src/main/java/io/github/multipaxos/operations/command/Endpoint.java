@@ -240,8 +240,8 @@ final class Endpoint {
             + place()
             + ": "
             + reason
-            + ". Check that the process of this node runs and serves the page there (kv-server:"
-            + " --status-port), or name another node with --endpoint"
+            + ". Check that the process of this node runs and serves the page there (the setting"
+            + " status.listen; for kv-server --status-port), or name another node with --endpoint"
             + (tls.isEncrypted() ? "" : ". If the page uses TLS, add the --tls-... options"));
   }
 

@@ -43,7 +43,7 @@ final class QuickStart implements AutoCloseable {
     return root;
   }
 
-  /** Returns the first block of the README in this language, which may be empty. */
+  /** Returns the first block of the README in this language. */
   static String block(String language) throws IOException {
     return block("README.md", language);
   }

@@ -18,7 +18,7 @@ class ThreeTerminalsIT {
 
   @Test
   void theFirstNodeWaitsForTheOthers(@TempDir Path directory) throws IOException {
-    String[] words = QuickStart.block("").strip().split(" ", -1);
+    String[] words = QuickStart.blocks("README.md", "sh").get(1).strip().split(" ", -1);
     assertThat(words).hasSize(5).startsWith("java").endsWith("1");
     String[] arguments = {words[1], QuickStart.root().resolve(words[2]).toString(), words[3]};
 
