@@ -123,9 +123,11 @@ class BadCommandsTest
     assertThat(warning.message())
         .containsSubsequence(
             "15 seconds",
-            "cannot be known",
             "only slow",
             isInDecode ? "7 bytes" : "endless",
+            "fix the code that hangs",
+            "cannot be known",
+            "irreversible",
             "skip-commands=",
             "BadCommandsTest.hang");
     assertThat(applied).isEmpty();

@@ -292,6 +292,7 @@ class SkippedCommandsTest {
 
   private static String nameIn(String error) {
     assertThat(error).doesNotContain("skip-commands=");
+    assertThat(error).containsSubsequence("then restart the node", "irreversible", "its name, ");
     Matcher name = Pattern.compile("its name, (\\S+),").matcher(error);
     assertThat(name.find()).as(error).isTrue();
     return name.group(1);
@@ -472,6 +473,18 @@ class SkippedCommandsTest {
     assertThat(cluster.failure(1)).contains("/ by zero").doesNotContain("skip-commands=");
   }
 
+  @ParameterizedTest
+  @CsvSource({"!, First fix the state machine", "?, First change decode()"})
+  void areAdvisedAfterTheFixAndCalledIrreversible(String bad, String fix) {
+    cluster.found();
+
+    String error = cluster.stopWith(List.of(bad));
+
+    assertThat(error).containsSubsequence(fix, "last resort", "irreversible", "skip-commands=");
+    assertThat(error.substring(0, error.indexOf(fix))).doesNotContain("skip", "release");
+    assertThat(error.substring(error.indexOf("last resort"))).doesNotContain("restart the node");
+  }
+
   @Test
   void areOfferedAfterAWarningIfTheMarkIsLost() {
     corrected.addAll(List.of(1, 2, 3));
@@ -485,7 +498,8 @@ class SkippedCommandsTest {
 
       assertThat(cluster.failure(1))
           .containsSubsequence(
-              "/ by zero. It cannot be known whether this node before its restart",
+              "/ by zero",
+              "It cannot be known whether this node before its restart",
               "previous release",
               "skip-commands=");
     }
@@ -497,7 +511,8 @@ class SkippedCommandsTest {
 
     cluster.restart(settingIn(error), 3);
 
-    assertThat(error).contains("/ by zero. It cannot be known whether another member");
+    assertThat(error)
+        .containsSubsequence("/ by zero", "It cannot be known whether another member", "skip");
     assertThat(nameIn(cluster.failure(3))).isEqualTo(settingIn(error));
     assertThat(cluster.node(3).status().snapshotSlot()).isZero();
     corrected.add(3);
@@ -777,7 +792,7 @@ class SkippedCommandsTest {
         .contains("sequence 1 of session", "!login:***", "/ by zero")
         .doesNotContain("hunter2");
     assertThat(cluster.stopWith(List.of("!\r\n skip-commands=1-" + "0".repeat(100_000))))
-        .hasSizeLessThan(1300)
+        .hasSizeLessThan(1400)
         .containsSubsequence("rolled back, run the newer release", "skip-commands=")
         .containsOnlyOnce("skip-commands=")
         .doesNotContain("\n", "\r");

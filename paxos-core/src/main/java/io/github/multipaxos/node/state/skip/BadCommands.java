@@ -286,11 +286,8 @@ public final class BadCommands<C> {
       }
       note.replace(note.length() - 2, note.length(), all.size() > MAX_SHOWN + 1 ? "; … " : ". ");
     }
-    String steps = steps(first.advice, note.toString(), namesOf(all));
-    return new StateMachineFailure(
-        first.summary,
-        ". " + first.advice.knowledge() + steps + " Otherwise " + first.repair,
-        first.thrown);
+    String advice = textOf(first.advice, first.repair, note.toString(), namesOf(all));
+    return new StateMachineFailure(first.summary, ". " + advice, first.thrown);
   }
 
   private static List<CommandName> namesOf(List<Failure> failures) {
@@ -301,9 +298,9 @@ public final class BadCommands<C> {
     return new SkipAdvice(mark.pastOf(command.place()), hasPeers, suspect, description, name);
   }
 
-  String steps(SkipAdvice advice, String note, List<CommandName> names) {
+  String textOf(SkipAdvice advice, String repair, String note, List<CommandName> names) {
     String mistake = setting.isMistaken(skips) ? "The present setting does not name it. " : "";
-    return advice.steps(mistake + note, setting.with(names, skips));
+    return advice.text(repair, mistake + note, setting.with(names, skips));
   }
 
   /** Returns whether the node has failed on a command, and would recommend to skip it. */

@@ -103,9 +103,8 @@ final class HangWatch<C> {
     CommandName name = command.decoded() == null ? command.name().undecoded() : command.name();
     SkipAdvice advice =
         bad.adviceOn(command, bad.suspectOf(command, cursor.polls()), bad.describe(command), name);
-    return advice.knowledge()
-        + "If the stack shows that it is only slow, wait: a skip loses the command. "
-        + bad.steps(advice, "", List.of(name));
+    return "If the stack shows that it is only slow, wait. "
+        + bad.textOf(advice, "fix the code that hangs, then restart the node", "", List.of(name));
   }
 
   private static boolean isInUpkeep(StackTraceElement[] frames) {

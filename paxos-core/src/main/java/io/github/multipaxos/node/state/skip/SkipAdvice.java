@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 record SkipAdvice(Past past, boolean hasPeers, Suspect suspect, String command, CommandName name) {
 
   private static final int MAX_CHARS = 500;
+  private static final String LAST_RESORT =
+      "The last resort is to skip the command, which is irreversible. ";
 
   /** A possible cause of the failure, other than the command. */
   enum Suspect {
@@ -51,8 +53,8 @@ record SkipAdvice(Past past, boolean hasPeers, Suspect suspect, String command, 
     return past == Past.APPLIED || past == Past.PASSED_BY_PEER;
   }
 
-  /** Says who may have applied the command. This comes first, because all else depends on it. */
-  String knowledge() {
+  /** Says who may have applied the command. */
+  private String knowledge() {
     String peers = hasPeers ? ", or another member," : "";
     return switch (past) {
       case APPLIED ->
@@ -65,7 +67,7 @@ record SkipAdvice(Past past, boolean hasPeers, Suspect suspect, String command, 
           "It cannot be known whether this node before its restart"
               + peers
               + " has applied and acknowledged this command. If the release has changed, try the"
-              + " previous release first. ";
+              + " previous release. ";
       case NOT_APPLIED_HERE ->
           hasPeers
               ? "It cannot be known whether another member has applied and acknowledged this"
@@ -75,36 +77,47 @@ record SkipAdvice(Past past, boolean hasPeers, Suspect suspect, String command, 
   }
 
   /**
-   * Says how to skip the command.
+   * Returns the advice. What loses nothing comes first, and the skip comes last.
    *
+   * @param repair says how to correct the code, and begins in lower case
    * @param note precedes the setting
    * @param setting all names that the members need
    */
-  String steps(String note, List<CommandName> setting) {
+  String text(String repair, String note, List<CommandName> setting) {
     String start = "The command: " + command + ". " + suspect.text;
     if (isPassed()) {
       return start
+          + knowledge()
           + (past == Past.PASSED_BY_PEER
               ? "If the peer's status shows it as skipped, give this node the peer's setting. "
               : "")
-          + "A skip would lose its effect, and is refused unless you accept that: append "
+          + "Otherwise "
+          + repair
+          + ". "
+          + LAST_RESORT
+          + "It would lose the effect of the command, and is refused unless you accept that: append "
           + CommandName.ACCEPT_LOSS
           + " to its name, "
           + name
           + ", add that to skip-commands, and restart all members.";
-    } else if (suspect != Suspect.NONE && suspect != Suspect.EARLIER_TIMER) {
+    }
+    start += (suspect == Suspect.NONE ? "First " : "Otherwise ") + repair + ". " + knowledge();
+    if (suspect != Suspect.NONE && suspect != Suspect.EARLIER_TIMER) {
       return start
+          + LAST_RESORT
           + "Only if the command itself proves to be the cause, on every member, add its name, "
           + name
           + ", to skip-commands, and restart them all.";
     }
     return start
+        + "If this node has been rolled back, run the newer release again. "
+        + LAST_RESORT
         + note
-        + "If this node has been rolled back, run the newer release again. If no member has ever got past this"
-        + " command, restart all, also witnesses, with the setting skip-commands="
+        + "Only if no member has ever got past this command, restart all members, also witnesses,"
+        + " with the setting skip-commands="
         + setting.stream().map(CommandName::toString).collect(Collectors.joining(","))
-        + " (after --set for a server, PAXOS_SKIP_COMMANDS in the environment, paxos.skip-commands"
-        + " in Spring, skipCommands(…) of the builder).";
+        + " (in the settings file, PAXOS_SKIP_COMMANDS in the environment, paxos.skip-commands in"
+        + " Spring, after --set for a server, skipCommands(…) of the builder).";
   }
 
   /** A client chooses the text, and must not be able to forge lines of the log. */

@@ -86,11 +86,11 @@ final class BadCommands {
   private void checkAdviceOnAcknowledged(Machine machine, String why) {
     boolean isAppliedHere =
         lastApplied.getOrDefault(machine, -1) >= rejected.getOrDefault(machine, 0);
-    String doubt =
-        STRICTER + ". It cannot be known whether " + (isAppliedHere ? "this node before" : "");
+    String doubt = ". It cannot be known whether " + (isAppliedHere ? "this node before" : "");
     if (!SETTING.matcher(why).find()) {
       site.count(machine, "skip not offered");
-    } else if (!why.contains(doubt) && !machine.isDamaged()) {
+    } else if (!why.substring(0, why.indexOf("skip-commands=")).contains(doubt)
+        && !machine.isDamaged()) {
       site.fail("I35", machine + " offers to skip an acknowledged command: " + why);
     }
   }
