@@ -119,6 +119,9 @@ public final class AsyncLogger extends LegacyAbstractLogger {
     if (group.isEmpty()) {
       queue.add(() -> write(level, message, cause));
     } else if (cause != null || level.toInt() < Level.INFO.toInt() || GROUPS.get() < 2) {
+      if (hasHadGroups && level.toInt() >= Level.INFO.toInt()) {
+        Summary.ALL.writeLinesOf(group); // or "is ready" could follow "closed"
+      }
       queue.add(() -> write(level, message + " group=" + group, cause));
     } else {
       if (target.isDebugEnabled()) { // the summary has the details of one group only

@@ -1,18 +1,17 @@
 package io.github.multipaxos.logging;
 
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Makes one line of the similar lines of many groups, such as those of the elections after a lost
- * peer. Lines are similar if they differ only in a reason, or in numbers that name no member.
- * Thread-safe.
+ * peer. Lines are similar if they differ only in a reason, or in numbers that name no member. The
+ * lines of one group keep their order. Thread-safe.
  */
 final class LogSummary {
 
@@ -27,11 +26,12 @@ final class LogSummary {
       Pattern.compile("(\\b(?:(?:member|peer|host|by|to|from)=|node )\\d+)|reason=\".*\"|\\d+");
 
   private final Map<String, Similar> kinds = new LinkedHashMap<>();
+  private long taken; // counts the lines
 
   private static final class Similar {
     final Consumer<String> log;
     final long firstNanos;
-    final Set<String> groups = new LinkedHashSet<>();
+    final Map<String, Long> groups = new LinkedHashMap<>(); // each with the number of its line
     String message = ""; // of the first of the groups
     String written = ""; // the group whose line did not wait
     long lastNanos;
@@ -41,9 +41,16 @@ final class LogSummary {
       this.firstNanos = nanos;
     }
 
+    /** Returns whether one of the groups has logged this line before the other one. */
+    boolean precedes(Similar other) {
+      return other.groups.entrySet().stream()
+          .anyMatch(it -> groups.getOrDefault(it.getKey(), Long.MAX_VALUE) < it.getValue());
+    }
+
     void write() {
       if (!groups.isEmpty()) {
-        String named = groups.stream().limit(NAMED_GROUPS).collect(Collectors.joining(","));
+        String named =
+            groups.keySet().stream().limit(NAMED_GROUPS).collect(Collectors.joining(","));
         String rest = groups.size() > NAMED_GROUPS ? ",..." : "";
         String count = groups.size() > 1 ? " groups=" + groups.size() : "";
         log.accept(message + " group=" + named + rest + count);
@@ -67,9 +74,8 @@ final class LogSummary {
       long nanos) {
     String kind = source + DETAILS.matcher(message).replaceAll("$1");
     Similar similar = kinds.get(kind);
-    if (similar != null && (similar.groups.contains(group) || similar.written.equals(group))) {
-      kinds.remove(kind);
-      similar.write();
+    if (similar != null && (similar.groups.containsKey(group) || similar.written.equals(group))) {
+      write(kind);
       similar = null;
     }
     boolean isFirst = similar == null;
@@ -83,26 +89,43 @@ final class LogSummary {
     similar.lastNanos = nanos;
     if (isFirst && isUrgent) {
       similar.written = group;
+      writeLinesOf(group);
       log.accept(message + " group=" + group);
     } else {
       similar.message = similar.groups.isEmpty() ? message : similar.message;
-      similar.groups.add(group);
+      similar.groups.put(group, taken++);
     }
   }
 
   /** Writes the lines that have waited long enough. */
   synchronized void writeDue(long nanos) {
-    for (Iterator<Similar> all = kinds.values().iterator(); all.hasNext(); ) {
-      Similar next = all.next();
-      if (nanos - next.lastNanos >= QUIET_NANOS || nanos - next.firstNanos >= MAX_DELAY_NANOS) {
-        all.remove();
-        next.write();
-      }
-    }
+    writeIf(it -> nanos - it.lastNanos >= QUIET_NANOS || nanos - it.firstNanos >= MAX_DELAY_NANOS);
+  }
+
+  /** Writes the waiting lines of a group, because its next line does not wait. */
+  synchronized void writeLinesOf(String group) {
+    writeIf(it -> it.groups.containsKey(group));
   }
 
   synchronized void writeAll() {
-    kinds.values().forEach(Similar::write);
-    kinds.clear();
+    writeIf(it -> true);
+  }
+
+  private void writeIf(Predicate<Similar> isDue) {
+    List<String> due =
+        kinds.entrySet().stream()
+            .filter(it -> isDue.test(it.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    due.forEach(this::write);
+  }
+
+  /** Writes a line that still waits, after those that its groups have logged before it. */
+  private void write(String kind) {
+    Similar line = kinds.remove(kind);
+    if (line != null) {
+      writeIf(it -> it.precedes(line));
+      line.write();
+    }
   }
 }

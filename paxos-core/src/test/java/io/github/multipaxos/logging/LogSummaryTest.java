@@ -75,6 +75,41 @@ class LogSummaryTest {
   }
 
   @Test
+  void aGroupIsNotReadyAfterItHasClosed() {
+    log("a", "closed", 0);
+    log("b", "is ready", 0);
+    log("b", "closed", 0);
+    log("c", "is ready", QUIET_NANOS - 1);
+
+    summary.writeDue(QUIET_NANOS);
+
+    assertThat(lines).containsExactly("is ready group=b,c groups=2", "closed group=a,b groups=2");
+  }
+
+  @Test
+  void aLineThatDoesNotWaitFollowsTheEarlierLinesOfItsGroupOnly() {
+    log("a", "is ready", 0);
+    log("b", "node 2 leads", 0);
+
+    summary.add("ERROR", "stopped", "a", true, lines::add, 0);
+
+    assertThat(lines).containsExactly("is ready group=a", "stopped group=a");
+  }
+
+  @Test
+  void groupsThatLogInOppositeOrdersLoseNoLine() {
+    log("a", "connected", 0);
+    log("b", "is ready", 0);
+    log("a", "is ready", 0);
+    log("b", "connected", 0);
+
+    summary.writeAll();
+
+    assertThat(lines)
+        .containsExactlyInAnyOrder("connected group=a,b groups=2", "is ready group=b,a groups=2");
+  }
+
+  @Test
   void theFirstWarningDoesNotWait() {
     List.of("a", "b", "c").forEach(it -> summary.add("WARN", "no leader", it, true, lines::add, 0));
     assertThat(lines).containsExactly("no leader group=a");

@@ -544,6 +544,7 @@ public final class Group<C, R> {
   public void refuseOperations(String why) {
     limiter.close(why);
     terms.close();
+    readinessLog.onStopping();
   }
 
   /** Returns whether no operation is in flight, and no leadership is left to hand over. */

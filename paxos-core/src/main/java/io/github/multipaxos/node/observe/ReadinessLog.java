@@ -12,7 +12,7 @@ public final class ReadinessLog {
   private final NodeId self;
   private final BooleanSupplier isReady;
   private NodeId leader = NodeId.NOBODY;
-  private volatile boolean wasReady;
+  private volatile boolean isOver; // the node has been ready, or has begun to stop
 
   public ReadinessLog(Logger log, NodeId self, BooleanSupplier isReady) {
     this.log = log;
@@ -34,10 +34,21 @@ public final class ReadinessLog {
 
   /** Says once that the node is ready, if it is. Called periodically by one thread. */
   public void check() {
-    if (!wasReady && log.isInfoEnabled() && isReady.getAsBoolean()) {
-      wasReady = true;
+    if (!isOver && log.isInfoEnabled() && isReady.getAsBoolean()) {
+      sayReady();
+    }
+  }
+
+  private synchronized void sayReady() {
+    if (!isOver) {
+      isOver = true;
       log.info("{} is ready", nameOf(self));
     }
+  }
+
+  /** Notes that the node has begun to stop, so that it is not called ready any more. */
+  public synchronized void onStopping() {
+    isOver = true;
   }
 
   private String nameOf(NodeId node) {

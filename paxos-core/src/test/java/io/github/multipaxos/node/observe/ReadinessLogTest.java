@@ -19,11 +19,15 @@ class ReadinessLogTest {
 
   private final Queue<SubstituteLoggingEvent> events = new ArrayDeque<>();
   private boolean isReady;
+  private Runnable whileAsked = () -> {};
   private final ReadinessLog log =
       new ReadinessLog(
           new EventRecordingLogger(new SubstituteLogger("test", events, false), events),
           NodeId.of(1),
-          () -> isReady);
+          () -> {
+            whileAsked.run();
+            return isReady;
+          });
 
   private List<String> lines() {
     return events.stream()
@@ -45,6 +49,16 @@ class ReadinessLogTest {
 
     assertThat(lines())
         .containsExactly("node 2 leads", "no longer follows node 2", "this node (1) leads");
+  }
+
+  @Test
+  void doesNotCallANodeReadyThatStopsWhileItIsAsked() {
+    whileAsked = log::onStopping;
+    isReady = true;
+
+    log.check();
+
+    assertThat(lines()).isEmpty();
   }
 
   @Test
