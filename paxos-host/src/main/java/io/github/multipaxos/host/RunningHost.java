@@ -88,6 +88,8 @@ final class RunningHost implements HostedGroup.Host {
     this.clock = clock;
     this.inquiries =
         new Inquiries(options, directory, replicas, stored, founders, starts, platform, clock);
+    // A main group that has failed stays taken, and has logged an error of its own.
+    platform.expectMainWhile(() -> isClosing || replicas.isTaken(PaxosHost.MAIN));
     platform.repeat(upkeep.period(), this::tend);
   }
 

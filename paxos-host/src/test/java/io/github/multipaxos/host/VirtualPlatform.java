@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** One process of a host, all of whose work the driver does. */
 final class VirtualPlatform implements Platform {
@@ -44,6 +45,7 @@ final class VirtualPlatform implements Platform {
   private Optional<Stop> fatal = Optional.empty();
   private BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer;
   private boolean isOver;
+  BooleanSupplier isMainExpected;
 
   VirtualPlatform(VirtualHosts hosts, HostOptions options, Runnable onFatal) {
     this.hosts = hosts;
@@ -93,6 +95,11 @@ final class VirtualPlatform implements Platform {
         };
     Class<?>[] type = {Transport.class};
     return (Transport) Proxy.newProxyInstance(type[0].getClassLoader(), type, forward);
+  }
+
+  @Override
+  public void expectMainWhile(BooleanSupplier condition) {
+    isMainExpected = condition;
   }
 
   @Override

@@ -53,6 +53,11 @@ public final class Replicas {
     return taken.containsKey(group);
   }
 
+  /** Returns whether the start of a group is under way, which takes long if its log is long. */
+  public synchronized boolean isStarting() {
+    return taken.size() > nodes.size();
+  }
+
   public synchronized void reserve(String group) {
     requireFree(group);
     taken.put(group, group);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs the work of one host, and connects its replicas to disk and network. With the {@link
@@ -41,6 +42,9 @@ public interface Platform extends AutoCloseable {
 
   /** Begins to answer such questions. The answerer gets the id of the host, and never blocks. */
   void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer);
+
+  /** Says when calls for a main group that takes none show no mistake. The test never blocks. */
+  void expectMainWhile(BooleanSupplier condition);
 
   /** Fails all nodes together. */
   void fail(Stop why);

@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** The threads, the port and the writers of logs that the replicas of a host share. */
 public final class ThreadedPlatform implements Platform {
@@ -110,6 +111,11 @@ public final class ThreadedPlatform implements Platform {
   @Override
   public void answerWith(BiFunction<Integer, byte[], CompletableFuture<byte[]>> answerer) {
     port.answerWith(answerer);
+  }
+
+  @Override
+  public void expectMainWhile(BooleanSupplier condition) {
+    port.expectMainWhile(condition);
   }
 
   @Override

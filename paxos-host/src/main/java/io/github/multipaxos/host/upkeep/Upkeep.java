@@ -202,7 +202,11 @@ public final class Upkeep {
 
   private void report(List<HostWarning> warnings) {
     warned.keySet().retainAll(warnings);
+    boolean isStarting = replicas.isStarting();
     for (HostWarning warning : warnings) {
+      if (isStarting && !warning.isWait()) {
+        continue; // it may be about that group, or about one that the application starts next
+      }
       int rounds = warned.merge(warning, 1, Integer::sum);
       if (rounds == (warning.isWait() ? LONG_PATIENCE : PATIENCE)) {
         LOG.warn("{}", warning.text());

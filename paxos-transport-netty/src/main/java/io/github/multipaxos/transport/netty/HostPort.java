@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,9 @@ final class HostPort implements SharedPort {
   private final List<EventLoops> loops = new ArrayList<>();
   private final List<Integer> replicasOnLoop = new ArrayList<>();
   private final Resolver resolver;
-  private final RateLimitedLog log = Network.newLog();
+  private final RateLimitedLog log;
   private final Turns turns = new Turns();
-  private final HostLinks links = new HostLinks(log);
+  private final HostLinks links;
   private final HostNames names;
   private final Reception reception;
   private final InquiryDesk desk;
@@ -53,11 +54,18 @@ final class HostPort implements SharedPort {
   private final Map<String, Seat> seats = new HashMap<>(); // by the name in lower case
   private int revision = ThreadLocalRandom.current().nextInt(); // differs after a restart
   private boolean closed;
+  private volatile BooleanSupplier isMainExpected = () -> false;
   private @Nullable TlsSockets tls;
   private @Nullable Channel server;
 
   /** Called by {@link SharedPort#open}. */
   HostPort(ClusterId cluster, Member self, NettyOptions options, boolean isFleet)
+      throws IOException {
+    this(cluster, self, options, isFleet, Network.newLog());
+  }
+
+  HostPort(
+      ClusterId cluster, Member self, NettyOptions options, boolean isFleet, RateLimitedLog log)
       throws IOException {
     if (self.id().value() >= HOST_IDS) {
       throw new IllegalArgumentException(
@@ -69,6 +77,8 @@ final class HostPort implements SharedPort {
     }
     this.cluster = cluster;
     this.options = options;
+    this.log = log;
+    this.links = new HostLinks(log);
     this.threads = "paxos-" + cluster + "-" + self.id() + "-net-";
     this.resolver = new Resolver(threads + "resolve", InetAddress::getAllByName);
     this.names = new HostNames(cluster, self, isFleet, options);
@@ -148,6 +158,19 @@ final class HostPort implements SharedPort {
   @Override
   public void locateWith(IntFunction<Optional<String>> addressOfHost) {
     names.locateWith(addressOfHost);
+  }
+
+  @Override
+  public void expectMainWhile(BooleanSupplier condition) {
+    isMainExpected = condition;
+  }
+
+  /**
+   * Returns whether a call for a main group without a seat shows no mistake. The hosts of a fleet
+   * wait for their replicas, and say so themselves.
+   */
+  boolean expectsMain() {
+    return names.isFleet() || isClosed() || isMainExpected.getAsBoolean();
   }
 
   @Override
@@ -241,6 +264,9 @@ final class HostPort implements SharedPort {
               + " than letter case");
     }
     revision++;
+    if (seat.group() == null) {
+      reception.onMainStarted();
+    }
   }
 
   synchronized void remove(Seat seat) {

@@ -33,6 +33,9 @@ final class Reception {
   /** Reading is paused while a socket moves, but Netty reads all that a closing peer has sent. */
   private static final int MAX_UNREAD_BYTES = 64 << 10;
 
+  /** The kind of the log line about calls for a main group that the host lacks. */
+  private static final String NO_MAIN = "no main";
+
   private final HostPort port;
   private final long timeoutMillis;
   private final RateLimitedLog log;
@@ -70,6 +73,11 @@ final class Reception {
   /** Stops counting a socket, because its handshake has succeeded or it is closed. */
   synchronized void identified(Channel socket) {
     unidentified.remove(socket);
+  }
+
+  /** Forgets the calls that came before the main group ran. Called by any thread. */
+  void onMainStarted() {
+    log.reset(NO_MAIN);
   }
 
   private void close(Channel socket, CloseReason.Kind kind, String reason) {
@@ -152,19 +160,18 @@ final class Reception {
         move(context, main);
         return;
       }
-      if (port.names().isFleet()) { // whose hosts wait for their replicas, and say so themselves
-        context.close();
-        return;
+      if (port.expectsMain()) {
+        log.reset(NO_MAIN);
+      } else if (!log.isRepeated(NO_MAIN)) {
+        log.postpone(NO_MAIN); // the application may be about to start it, or to close the host
+      } else {
+        log.warn(
+            NO_MAIN,
+            "closes a connection peer=unknown remote="
+                + context.channel().remoteAddress()
+                + " reason=\"it is for the main group, which does not run on this host\"; start"
+                + " that group on all hosts or on none");
       }
-      log.infoThenWarn(
-          "no main",
-          log.isRepeated("no main")
-              ? "closes a connection peer=unknown remote="
-                  + context.channel().remoteAddress()
-                  + " reason=\"it is for the main group, which does not run on this host\"; start"
-                  + " that group on all hosts or on none"
-              : "a peer waits for the main group, which does not run here remote="
-                  + context.channel().remoteAddress());
       context.close();
     }
 

@@ -4,6 +4,8 @@ import static io.github.multipaxos.transport.netty.TestHosts.problem;
 import static io.github.multipaxos.transport.netty.TestHosts.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.transport.netty.shared.SharedPort;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Hello;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,9 @@ class ReceptionTest {
   private static final NettyOptions IMPATIENT =
       NettyOptions.builder().handshakeTimeout(Duration.ofMillis(20)).build();
 
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+
+  private final AtomicLong nanos = new AtomicLong();
   private final List<Socket> sockets = new ArrayList<>();
   private TestHosts hosts;
   private LogCapture log;
@@ -126,7 +132,60 @@ class ReceptionTest {
     awaitEnd(dial(HELLO));
 
     assertThat(answer.kind()).isEqualTo(Preface.UNKNOWN_VERSION);
-    assertThat(log.lines("the main group, which does not run")).hasSize(1);
+    assertThat(log.lines("the main group")).isEmpty();
+  }
+
+  private HostPort openWithClock() throws IOException {
+    RateLimitedLog limited =
+        new RateLimitedLog(AsyncLogger.of(NettyTransport.class), LOG_INTERVAL, nanos::get);
+    return new HostPort(
+        new ClusterId(TestNode.CLUSTER), hosts.host(1), TestHosts.OPTIONS, false, limited);
+  }
+
+  /** Calls the main group, and then lets as much time pass as a warning needs. */
+  private void callMain() throws IOException {
+    awaitEnd(dial(HELLO));
+    nanos.addAndGet(LOG_INTERVAL.toNanos());
+  }
+
+  @Test
+  void warnsIfPeersGoOnCallingAMainGroupThatTheHostDoesNotStart() throws Exception {
+    try (HostPort port = openWithClock()) {
+      hosts.group(port, "locks", hosts.replicas(1), 1);
+
+      callMain();
+      callMain();
+
+      assertThat(log.lines("the main group, which does not run"))
+          .singleElement()
+          .asString()
+          .startsWith("WARN");
+    }
+  }
+
+  @Test
+  void doesNotWarnHoweverLongTheMainGroupIsExpected() throws Exception {
+    try (HostPort port = openWithClock()) {
+      callMain();
+      port.expectMainWhile(() -> true);
+
+      callMain();
+      callMain();
+
+      assertThat(log.lines("the main group")).isEmpty();
+    }
+  }
+
+  @Test
+  void doesNotAddACallAfterTheMainGroupHasClosedToOneBeforeItStarted() throws Exception {
+    try (HostPort port = openWithClock()) {
+      callMain();
+      hosts.main(port, hosts.replicas(1), 1).close();
+
+      callMain();
+
+      assertThat(log.lines("the main group")).isEmpty();
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -103,6 +104,14 @@ public interface SharedPort extends AutoCloseable {
    *     from the template of a fleet. Is called by the loops, and must not block
    */
   void locateWith(IntFunction<Optional<String>> addressOfHost);
+
+  /**
+   * Says when peers may call the main group in vain without a mistake, such as while it reads its
+   * log. At other times, the port warns if such calls go on.
+   *
+   * @param condition is called by a loop, and must not block
+   */
+  void expectMainWhile(BooleanSupplier condition);
 
   /** Returns the time until the certificate of the host expires; empty without TLS. */
   Optional<Duration> certificateValidity();
