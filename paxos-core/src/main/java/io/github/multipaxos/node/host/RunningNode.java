@@ -26,6 +26,7 @@ import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.observe.EventLogger;
 import io.github.multipaxos.node.observe.FlightJournal;
 import io.github.multipaxos.node.observe.FlightRecording;
+import io.github.multipaxos.node.observe.NoticeLevels;
 import io.github.multipaxos.node.storage.BackupTask;
 import io.github.multipaxos.protocol.step.Notice;
 import java.io.IOException;
@@ -105,6 +106,7 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
       UnaryOperator<StepObserver> around)
       throws IOException {
     FlightJournal journal = new FlightJournal(new FlightRecording(settings));
+    NoticeLevels levels = new NoticeLevels();
     Consumer<NodeEvent> events =
         event -> { // on the protocol thread or a thread of the transport
           if (tenancy == null) {
@@ -113,12 +115,13 @@ public abstract class RunningNode<C, R> implements AutoCloseable {
             Level level = scheduler.isShared() ? Level.DEBUG : Level.INFO;
             LogContext.run(tenancy.group(), () -> EventLogger.write(event, level));
           }
+          levels.observe(event);
           publisher.publish(event);
           journal.observe(event);
         };
     Consumer<Notice> notices =
         notice -> {
-          EventLogger.write(notice);
+          EventLogger.write(notice, levels.next(notice));
           journal.observe(notice);
         };
     StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);

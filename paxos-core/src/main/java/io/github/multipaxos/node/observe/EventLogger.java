@@ -23,8 +23,8 @@ public final class EventLogger {
 
   private EventLogger() {}
 
-  public static void write(Notice notice) {
-    Level level = levelOf(notice);
+  /** Logs a notice at the level that {@link NoticeLevels} has given it. */
+  public static void write(Notice notice, Level level) {
     if (level == Level.INFO) {
       LOG.debug("{}", notice);
       LOG.atInfo().log(() -> plainText(notice));
