@@ -159,9 +159,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
 
   private void connectAgain() {
     connect();
-    if (!hasWarned
-        && System.nanoTime() - sinceNanos >= WARN_NANOS
-        && routes.all().stream().anyMatch(it -> it.failure != null)) {
+    if (!hasWarned && System.nanoTime() - sinceNanos >= WARN_NANOS && routes.haveAllFailed()) {
       hasWarned = true;
       LOG.warn("reaches no member, and keeps trying addresses=\"{}\"", routes);
     }

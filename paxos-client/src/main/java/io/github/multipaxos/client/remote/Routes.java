@@ -125,6 +125,11 @@ final class Routes {
     return others;
   }
 
+  /** Returns false while an address is untried, or its first attempt goes on. */
+  boolean haveAllFailed() {
+    return all().stream().allMatch(it -> it.failure != null);
+  }
+
   boolean isAnyBusy() {
     return all().stream().anyMatch(Route::isBusy);
   }
