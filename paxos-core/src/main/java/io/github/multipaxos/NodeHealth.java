@@ -1,5 +1,6 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.time.Duration;
@@ -183,12 +184,23 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
 
   /**
    * Filters {@code nodes} to those that the operator may need to start. Omits a node if either side
-   * has refused the connection, because that node is already running, or would be refused again.
+   * has refused the connection, because that node is already running, or would be refused again. It
+   * also omits a member at this node's own address, which this node is about to replace.
    */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()
         .filter(node -> !status.peers().containsKey(node) || !status.peers().get(node).isRefused())
+        .filter(node -> !hasOwnAddress(node, status))
         .toList();
+  }
+
+  private static boolean hasOwnAddress(NodeId node, NodeStatus status) {
+    ConfiguredMember self = status.members().members().get(status.identity().node());
+    PeerStatus peer = status.peers().get(node);
+    return self != null
+        && peer != null
+        && !peer.address().isEmpty()
+        && peer.address().equals(self.address());
   }
 
   /**

@@ -241,6 +241,36 @@ class FleetTest {
     assertThat(fleet.reasons(1)).isEmpty();
   }
 
+  @Test
+  void doesNotAskToStartTheMemberThatAHostReplaces() throws IOException {
+    found(3, "main");
+    fleet.detach(1);
+    fleet.startAll();
+    fleet.driver.await(() -> fleet.node(1, "main").status().members().members().size() == 4);
+
+    fleet.stop(2);
+    fleet.stop(3);
+    fleet.until(() -> fleet.reasons(1).contains("no quorum: 3 of 3"));
+
+    assertThat(fleet.reasons(1)).contains("Start node 2 (kv-1:7001) and node 3 (kv-2:7001),");
+  }
+
+  @Test
+  void stopsSayingThatNoLeaderAnswersWhenOneCalls() throws IOException {
+    found(3, "main");
+    fleet.detach(1);
+    fleet.stop(2);
+    fleet.pass(ofSeconds(5));
+    fleet.startPod(1, fleet.groups);
+    fleet.until(() -> fleet.reasons(1).contains("no leader answers"));
+
+    fleet.startPod(2, fleet.groups);
+    fleet.driver.await(() -> fleet.reasons(1).contains("a leader has just called"));
+
+    assertThat(fleet.reasons(1)).doesNotContain("no leader");
+    assertIntact();
+  }
+
   private List<Integer> unadmitted() {
     return fleet.pods().stream()
         .filter(

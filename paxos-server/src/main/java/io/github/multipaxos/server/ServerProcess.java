@@ -2,6 +2,7 @@ package io.github.multipaxos.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.jvm.NameCache;
 import io.github.multipaxos.text.OptionFiles;
@@ -150,6 +151,11 @@ public final class ServerProcess {
       running = started;
       Optional<OperationsOptions> status = options.status();
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
+      // Scripts wait for the line below, which therefore keeps its word.
+      AsyncLogger.of(ServerProcess.class)
+          .info(
+              "accepts connections, and serves them once the cluster has a leader; a new cluster"
+                  + " first waits for all its members");
       commandLine
           .getOut()
           .println("ready id=" + options.self().id() + " port=" + started.port() + page);

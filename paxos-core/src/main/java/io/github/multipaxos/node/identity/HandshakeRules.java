@@ -318,8 +318,8 @@ public final class HandshakeRules {
         + " than the one at this address (incarnation "
         + Long.toHexString(self.incarnation())
         + "); if this is another cluster with the same name, check the addresses in the member"
-        + " lists, otherwise start node "
+        + " lists, otherwise node "
         + self.node()
-        + " with its own data directory. If that is lost, replace the member by one with a new id";
+        + " runs on the wrong data directory, and needs its own. If that is lost, replace the member by one with a new id";
   }
 }

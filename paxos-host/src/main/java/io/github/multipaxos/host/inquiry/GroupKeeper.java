@@ -70,6 +70,8 @@ final class GroupKeeper {
   private CompletableFuture<?> read = CompletableFuture.completedFuture(null);
   private volatile GroupState state;
   private volatile boolean isQuiet;
+  private boolean isLed; // whether the latest round has found a leader
+  private volatile boolean isLeaderNews;
 
   /**
    * Creates the keeper of a node that has just started.
@@ -153,7 +155,18 @@ final class GroupKeeper {
     if (theirs.led().isPresent() || theirs.ticket() != 0 || theirs.rival().isPresent()) {
       callers.put(host, theirs);
       isQuiet = false;
+      if (!isLed && theirs.led().isPresent()) {
+        isLeaderNews = true;
+      }
     }
+  }
+
+  /**
+   * Returns whether a leader has called that the latest round has missed, so that the reason in the
+   * state is out of date. Called by any thread.
+   */
+  boolean isLeaderNews() {
+    return isLeaderNews;
   }
 
   /**
@@ -248,6 +261,8 @@ final class GroupKeeper {
         mayBeRemoved && !HostedGroup.isEmpty(status) && answers.led().isPresent()
             ? answers.withOwn(StoredReplica.in(options.directoryOf(group), true))
             : answers;
+    isLed = answers.led().isPresent();
+    isLeaderNews = !isLed && callers.values().stream().anyMatch(it -> it.led().isPresent());
     GroupRules.Decision decision =
         GroupRules.decide(state, situation(status, veto, findings, mayJoin), all, now);
     enter(act(decision.action(), decision.next(), status.identity()));

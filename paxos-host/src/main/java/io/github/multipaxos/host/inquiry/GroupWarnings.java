@@ -32,7 +32,8 @@ final class GroupWarnings {
     } else if (state instanceof Blank blank) {
       return Optional.of(waitsTo(Kind.FOUNDING, group, blank.why()));
     } else if (state instanceof Outside outside) {
-      return Optional.of(waitsTo(Kind.JOINING, group, outside.why()));
+      String why = keeper.isLeaderNews() ? "a leader has just called" : outside.why();
+      return Optional.of(waitsTo(Kind.JOINING, group, why));
     } else if (state instanceof Founding founding) {
       return founding.why().map(it -> waitsTo(Kind.FOUNDING, group, it));
     } else if (state instanceof Vacating vacating) {

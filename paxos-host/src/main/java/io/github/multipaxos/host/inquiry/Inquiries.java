@@ -520,6 +520,9 @@ public final class Inquiries {
               });
       if (!news.equals(lastHeard.put(host, news))) {
         isDue = true;
+        if (fleet != null) {
+          checkJoined(); // it repeats the reason of a group, which the news may have changed
+        }
       }
       return reportOf(entries, false);
     } catch (IOException e) {

@@ -163,7 +163,19 @@ public record Answers(
         ? Optional.empty()
         : hostsWith(it -> it.state().isHistory(), "have run it before")
             .or(this::missing)
-            .or(() -> Optional.of("the hosts " + awaited + " have yet to meet all others"));
+            .or(() -> Optional.of(unmet(awaited)));
+  }
+
+  /** Says which first hosts are not admitted. The reader needs to know if this host is one. */
+  private String unmet(List<Integer> awaited) {
+    List<Integer> rest = awaited.stream().filter(it -> it != self).toList();
+    if (rest.isEmpty()) {
+      return "this host has yet to meet all others";
+    }
+    return (awaited.contains(self) ? "this host and " : "")
+        + "the hosts "
+        + rest
+        + " have yet to meet all others";
   }
 
   /** Returns whether a host has a log with content, and has met this host's directory. */

@@ -120,6 +120,16 @@ class AnswersTest {
     assertThat(answers(BLANK, BLANK, own).obstacleToVoting()).isPresent();
   }
 
+  @Test
+  void doesNotNameTheAskingHostLikeAnother() {
+    Entry own = founder(3, false);
+
+    assertThat(answers(founder(1, true), founder(2, true), own).obstacleToVoting())
+        .hasValue("this host has yet to meet all others");
+    assertThat(answers(founder(1, false), founder(2, true), own).obstacleToVoting())
+        .hasValue("this host and the hosts [1] have yet to meet all others");
+  }
+
   /** Returns a replica of a founding by these hosts. */
   private static StoredReplica first(int id, boolean isEmpty, Integer... hosts) {
     var ids = new TreeSet<>(Stream.of(hosts).map(NodeId::of).toList());
