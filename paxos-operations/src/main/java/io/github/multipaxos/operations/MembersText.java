@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Formats the members of a cluster, and changes of them, as text for terminals. */
 final class MembersText {
 
-  private static final String ROW = "%-5s %-9s%-13s%7s%10s  %s\n";
+  private static final String ROW = "%s%-9s%-13s%7s%10s  %s\n";
 
   private MembersText() {}
 
@@ -31,7 +31,7 @@ final class MembersText {
     if (!joining.isEmpty()) {
       text.append(waiting(joining, status)).append('\n');
     }
-    add(text, "NODE", "KIND", "CONNECTION", "VOTES", "PRIORITY", "ADDRESS");
+    add(text, idCell("NODE", status), "KIND", "CONNECTION", "VOTES", "PRIORITY", "ADDRESS");
     status
         .members()
         .members()
@@ -41,7 +41,7 @@ final class MembersText {
               boolean votes = member.kind().votes();
               add(
                   text,
-                  node,
+                  idCell(node, status),
                   kind(member),
                   peer == null ? "this node" : connection(node, peer, details),
                   votes ? member.settings().weight() : "-",
@@ -52,6 +52,15 @@ final class MembersText {
     text.append(problems.isEmpty() ? "" : "\n");
     problems.forEach(it -> text.append(it).append('\n'));
     return text.toString();
+  }
+
+  /** Returns a cell of the first column, which is as wide as the longest id needs. */
+  static String idCell(Object id, NodeStatus status) {
+    int width = "NODE".length();
+    for (NodeId member : status.members().members().keySet()) {
+      width = Math.max(width, member.toString().length());
+    }
+    return String.format(Locale.ROOT, "%-" + width + "s  ", id);
   }
 
   /** Returns the kind of a member in one word. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusText {
 
   private static final int EVENTS = 10;
-  private static final String ROW = "%-5s %-9s%-13s%8s%12s%11s  %s\n";
+  private static final String ROW = "%s%-9s%-13s%8s%12s%11s  %s\n";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -42,7 +42,7 @@ final class StatusText {
     add(
         text,
         "\n" + ROW,
-        "NODE",
+        MembersText.idCell("NODE", status),
         "ROLE",
         "CONNECTION",
         "BEHIND",
@@ -96,6 +96,7 @@ final class StatusText {
   private static void addMember(
       StringBuilder text, NodeId node, ConfiguredMember member, NodeDetails details) {
     NodeStatus status = details.status();
+    String id = MembersText.idCell(node, status);
     boolean isLeader = status.leader().equals(Optional.of(node));
     String role = isLeader ? "leader" : MembersText.kind(member);
     PeerStatus peer = status.peers().get(node);
@@ -103,11 +104,11 @@ final class StatusText {
     String toQuorum = millis(details.quorumDelays().get(node));
     if (peer == null) {
       String behind = String.valueOf(status.knownSlot() - status.appliedSlot());
-      add(text, ROW, node, role, "this node", behind, roundTrip, toQuorum, "-");
+      add(text, ROW, id, role, "this node", behind, roundTrip, toQuorum, "-");
     } else {
       String connection = MembersText.connection(node, peer, details);
       String behind = peer.behind().isPresent() ? "" + peer.behind().getAsLong() : "-";
-      add(text, ROW, node, role, connection, behind, roundTrip, toQuorum, peer.address());
+      add(text, ROW, id, role, connection, behind, roundTrip, toQuorum, peer.address());
     }
   }
 
