@@ -127,8 +127,8 @@ validation:
 extra:
   generator: false
   # Names that are never linked to the Javadoc by themselves, because the pages also use them for
-  # something else. A qualified name, such as Service.of, is still linked.
-  ambiguous_names: []
+  # something else. A qualified name, such as Settings.get, is still linked.
+  ambiguous_names: [Verdict, Watch, get, join, put, remove, run, size]
 
 theme:
   name: material

@@ -82,7 +82,7 @@ class Repository:
         block = f"{fence}{lexer.aliases[0] if lexer else 'text'}\n{text.rstrip()}\n{fence}"
         name = name_of(path) + ".md"
         copy = self.files.get_file_from_path(path.removeprefix("docs/"))
-        if path.startswith("docs/") and copy:
+        if path.startswith("docs/") and copy and not copy.inclusion.is_excluded():
             address = get_relative_url(copy.url, name)
             block = f'<p><a href="{address}" download>Download this file</a></p>\n\n{block}'
         return self.add_view(path, name, "blob", block)
