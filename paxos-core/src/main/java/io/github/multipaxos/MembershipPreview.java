@@ -34,7 +34,9 @@ public record MembershipPreview(
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
     if (!present.containsKey(status.identity().node())) { // its member list may be out of date
       throw new IllegalArgumentException(
-          "node " + status.identity().node() + " is not a member; preview the change on a member");
+          "node "
+              + status.identity().node()
+              + " is not a member; request or preview the change on a member");
     }
     WantedMembers wanted = MembershipEdit.wanted(status.members(), change);
     CommandId noRequest = ClusterConfiguration.NO_REQUEST;

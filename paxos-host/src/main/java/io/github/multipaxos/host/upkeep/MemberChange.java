@@ -46,7 +46,7 @@ public final class MemberChange {
   private static final int AT_ONCE = 4;
 
   private static final String NOT_STARTED =
-      "it has a directory on this host, but does not run; start it, or remove the group";
+      "it has data on this or another host, but does not run here; start it, or remove the group";
 
   private static final String STARTED_LATE = "it was started during the change";
   private static final String REMOVED =

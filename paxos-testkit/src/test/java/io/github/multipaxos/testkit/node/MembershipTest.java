@@ -241,7 +241,7 @@ class MembershipTest {
         .hasMessageContaining("node 4 does not lead, and knows no leader");
     assertThatThrownBy(() -> cluster.node(4).previewMembers(to -> to.add(4, cluster.addressOf(4))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("node 4 is not a member; preview the change on a member");
+        .hasMessage("node 4 is not a member; request or preview the change on a member");
   }
 
   /** A snapshot does not say where its epoch began, and no command follows it. */
