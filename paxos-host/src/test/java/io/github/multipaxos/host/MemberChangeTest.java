@@ -49,7 +49,7 @@ class MemberChangeTest {
       assertThat(hosts.plus(4, "b", 1)).isEqualTo(8);
       hosts.node(1, "c").close();
       assertThatThrownBy(hosts.host(1).changeMembers(edit)::join)
-          .hasMessageContaining("[c]: it has a directory");
+          .hasMessageContaining("[c]: it has data on this or another host");
       assertThatIllegalArgumentException()
           .isThrownBy(() -> hosts.host(1).changeMembers(to -> to.remove(9)).join())
           .withMessageContaining("node 9 is not a member");
