@@ -6,12 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
-import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import java.io.File;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 
 /**
  * The machines of the manual. Each has a directory, three ports on the loopback interface, a
@@ -34,6 +29,8 @@ final class BankMachines implements AutoCloseable {
   private static final List<String> NAMES =
       List.of("a", "b", "c", "d", "e", "f", "teller", "operator", "ca");
   private static final List<String> PORTS = List.of("7001", "7101", "8081");
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Pattern READY = Pattern.compile("this node \\(\\d+\\) is ready");
   private static final Pattern ADDRESS =
       Pattern.compile("\\b([a-f]|0\\.0\\.0\\.0|127\\.0\\.0\\.1):(7001|7101|8081)");
 
@@ -134,10 +131,10 @@ final class BankMachines implements AutoCloseable {
     Child start(Path release, String program, String... arguments) throws IOException {
       String text = settings.entrySet().stream().map(it -> local(it + "\n")).collect(joining());
       Path file = Files.writeString(directory.resolve("settings.properties"), text);
-      ProcessBuilder builder = jvm().add(program, file).addAll(List.of(arguments)).builder();
-      String libraries = System.getProperty("java.class.path");
-      builder.environment().put("CLASSPATH", release + File.pathSeparator + libraries);
-      programs.add(launch(builder));
+      // That jar has the whole library, and an archive of its classes shortens each start.
+      Jvm jvm = jvm().addAll(ClassArchive.optionsFor(KvProcess.JAR));
+      jvm.add("-cp", KvProcess.JAR + File.pathSeparator + release, program, file);
+      programs.add(launch(jvm.addAll(List.of(arguments)).builder()));
       return program();
     }
 
@@ -151,28 +148,12 @@ final class BankMachines implements AutoCloseable {
       return programs.get(programs.size() - 1);
     }
 
+    /** Reads the log, because probes would cost the server a TLS handshake each. */
     void awaitReady() {
-      await().atMost(Duration.ofMinutes(2)).until(() -> !program().isAlive() || isReady());
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !program().isAlive() || READY.matcher(program().output()).find());
       assertThat(program().isAlive()).as(program().output()).isTrue();
-    }
-
-    private boolean isReady() throws IOException {
-      String scheme = settings.containsKey("status.tls") ? "https" : "http";
-      URI ready = URI.create(local(scheme + "://127.0.0.1:8081/ready"));
-      var probe = (HttpURLConnection) ready.toURL().openConnection();
-      if (probe instanceof HttpsURLConnection secure) {
-        Path authority = directory.resolve("etc/members-ca.crt");
-        secure.setSSLSocketFactory(
-            ClientContexts.trusting(authority, Secret.EMPTY).getSocketFactory());
-        secure.setHostnameVerifier((host, session) -> true); // the certificate names an id
-      }
-      try {
-        return probe.getResponseCode() == 200;
-      } catch (IOException notListeningYet) {
-        return false;
-      } finally {
-        probe.disconnect();
-      }
     }
 
     private Child launch(ProcessBuilder builder) throws IOException {
@@ -188,6 +169,7 @@ final class BankMachines implements AutoCloseable {
     }
 
     private String outputOf(Child child) {
+      await().atMost(PATIENCE).until(() -> !child.isAlive());
       int code = child.awaitExit();
       assertThat(code).as(child.output()).isZero();
       return child.output();

@@ -35,8 +35,18 @@ class DocumentedProceduresIT {
   private static final String UPGRADING = "operate/upgrading.md";
   private static final String DETAILS = "reference/members.md";
 
-  /** Keeps the servers on the loopback interface, and their files small. */
-  private static final String SMALL = "listen=127.0.0.1:0\nsegment-bytes=1m";
+  /** Keeps the servers on the loopback interface, and makes the machine's speed irrelevant. */
+  private static final String LOCAL =
+      """
+      listen=127.0.0.1:0
+      segment-bytes=1m
+      tick=100ms
+      heartbeat=500ms
+      election-timeout=3s
+      operation-timeout=1m
+      handshake-timeout=1m
+      silence-timeout=1m
+      """;
 
   /** A client of the newest release. It prints the result or the error code of each request. */
   private static final String PROBE =
@@ -89,7 +99,7 @@ class DocumentedProceduresIT {
   void writeTheSettingsOfTheTutorial() throws IOException {
     machines = new BankMachines(directory);
     List<String> files = Section.blocks("use/tutorial.md", "properties");
-    a = machines.get("a").set(files.get(0)).set(SMALL);
+    a = machines.get("a").set(files.get(0)).set(LOCAL);
     b = machines.get("b").copySettingsOf(a).set("id=2");
     c = machines.get("c").copySettingsOf(a).set("id=3");
     d = machines.get("d");
@@ -243,7 +253,7 @@ class DocumentedProceduresIT {
 
     try (Section steps = new Section(DETAILS, "Witnesses")) {
       Path witness = BankReleases.compile(releases.resolve("witness"), 0, steps.next("java"));
-      d.set(steps.next("properties")).set(SMALL).start(witness, "Witness");
+      d.set(steps.next("properties")).set(LOCAL).start(witness, "Witness");
       assertThat(a.run(steps.next("sh"))).contains("2 (voter), 4 (witness)");
     }
 
