@@ -108,7 +108,7 @@ async function checkSearch(tab) {
 }
 
 async function checkJavadoc(tab) {
-  await tab.goto(`${server.address}use/tutorial.html`);
+  await tab.goto(`${server.address}use/replica.html`);
   await tab.locator("a.api", { hasText: /^TableMachine$/ }).first().click();
   await tab.waitForURL(/\/TableMachine\.html$/);
   await tab.locator("#search-input").pressSequentially("Replica.start");
@@ -145,7 +145,10 @@ const browser = await chromium.launch({
 });
 try {
   const tab = await openTab(browser);
-  for (const name of pages) await check(name, () => checkPage(tab, name));
+  for (const [index, name] of pages.entries()) {
+    if (index % 20 === 0) console.log(`page ${index + 1} of ${pages.length}: ${name}`);
+    await check(name, () => checkPage(tab, name));
+  }
   await tab.setViewportSize(DESKTOP);
   await check("the search", () => checkSearch(tab));
   await check("the Javadoc", () => checkJavadoc(tab));
