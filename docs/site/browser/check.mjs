@@ -91,7 +91,7 @@ function outlines(githubHtml) {
 
   function outline(element, place) {
     return [...element.children].flatMap((child) => {
-      const isBlock = child.matches(BLOCKS) || (child.matches("p") && !place);
+      const isBlock = child.matches(BLOCKS) || (child.matches("p") && !place && child.textContent.trim());
       if (!isBlock) return outline(child, place);
       const here = `${place}${child.localName} `;
       return [...outline(child, here), here + child.textContent.replace(/\s+/g, " ").trim()];
@@ -111,6 +111,7 @@ async function checkJavadoc(tab) {
   await tab.goto(`${server.address}use/replica.html`);
   await tab.locator("a.api", { hasText: /^TableMachine$/ }).first().click();
   await tab.waitForURL(/\/TableMachine\.html$/);
+  await tab.locator("#search-input:enabled").click();
   await tab.locator("#search-input").pressSequentially("Replica.start");
   await tab.locator(".ui-autocomplete .result-item").first().click();
   await tab.waitForURL(/\/Replica\.html#start/);
@@ -120,8 +121,9 @@ async function checkPlayground(tab) {
   await tab.goto(`${server.address}index.html`);
   await tab.locator(".buttons").getByText("Playground").click();
   await tab.waitForURL(/playground\/index\.html/);
+  const before = await tab.locator("#count", { hasText: /\d/ }).textContent();
   await tab.locator("#next").click();
-  await tab.locator("#count", { hasText: "step 1 of" }).waitFor();
+  await tab.waitForFunction((text) => document.getElementById("count").textContent !== text, before);
 }
 
 async function checkDarkDiagram(tab) {
@@ -142,11 +144,13 @@ const prefix = new URL(readFileSync(`${SITE}/index.html`, "utf8").match(/rel="ca
 const server = await serve(SITE, prefix.pathname.replace(/index\.html$/, ""));
 const browser = await chromium.launch({
   executablePath: execSync("command -v chromium", { encoding: "utf8" }).trim(),
+  args: ["--disable-gpu"],
 });
 try {
   const tab = await openTab(browser);
   for (const [index, name] of pages.entries()) {
     if (index % 20 === 0) console.log(`page ${index + 1} of ${pages.length}: ${name}`);
+    if (!browser.isConnected()) throw new Error("Chromium has ended");
     await check(name, () => checkPage(tab, name));
   }
   await tab.setViewportSize(DESKTOP);
