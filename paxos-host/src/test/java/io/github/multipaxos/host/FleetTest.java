@@ -416,7 +416,8 @@ class FleetTest {
     fleet.pass(ofMinutes(1));
 
     assertThat(fleet.pods()).noneMatch(it -> hasReplica(it, "main"));
-    assertThat(fleet.reasons(1)).contains("the group has had data", "main.* on every host");
+    assertThat(fleet.reasons(1))
+        .contains("the group has had data", "main{.group,.elsewhere,.anew} on every host");
   }
 
   @Test

@@ -258,9 +258,13 @@ public final class HostDirectory implements Closeable {
     }
   }
 
-  /** Returns a pattern for all notes of a group, for messages. */
+  /**
+   * Returns a pattern for all notes of a group, for messages. It has no wildcard, which would also
+   * match the notes of a group whose name continues with a dot.
+   */
   public String notesOf(String group) {
-    return directory + directory.getFileSystem().getSeparator() + group + ".*";
+    String suffixes = "{" + String.join(",", SUFFIX, ELSEWHERE, EXCHANGE) + "}";
+    return directory + directory.getFileSystem().getSeparator() + group + suffixes;
   }
 
   public Path elsewhereFileOf(String group) {
