@@ -91,7 +91,7 @@ public final class HandshakeRules {
     if (claims.from() == self.node().value()) {
       return refuse(RefusalReason.OWN_ID, ownId());
     }
-    if (claims.to() > self.node().value() && claims.to() % HOSTS == self.node().value()) {
+    if (isForLaterReplica(claims)) {
       reportIfMistaken(claims); // a host without its volume forgets that it was restored
     }
     if (claims.to() != self.node().value() || (target != null && target.value() != claims.from())) {
@@ -288,13 +288,20 @@ public final class HandshakeRules {
         + " address in the member list leads to this node";
   }
 
+  private boolean isForLaterReplica(Claims claims) {
+    return claims.to() > self.node().value() && claims.to() % HOSTS == self.node().value();
+  }
+
   private String wrongTarget(Claims claims, @Nullable NodeId target) {
     return target == null
         ? "this is node "
             + self.node()
             + ", but the connection was meant for node "
             + Integer.toUnsignedString(claims.to())
-            + "; check the ids and the addresses in the member list of node "
+            + (isForLaterReplica(claims)
+                ? "; a host that is being added takes that id by itself. If this goes on,"
+                : ";")
+            + " check the ids and the addresses in the member list of node "
             + Integer.toUnsignedString(claims.from())
         : "the connection was meant for node "
             + target
