@@ -95,6 +95,25 @@ class FleetGuardsTest {
   }
 
   @Test
+  void keepsSuchALogOnAHostWithAListOfMembersToo() throws IOException {
+    try (TestHosts hosts = new VirtualHosts(root, 1).found("main")) {
+      hosts.plus(1, "main", 7);
+      Identity replica = hosts.node(1, "main").status().identity();
+      hosts.stop(1);
+      Files.writeString(
+          hosts.data(1).resolve("host/main.anew"),
+          "format=1\nremoved=1\nstate=0\nnext=0\ndirectory="
+              + new Exchange(replica, true, false, Optional.empty()).directory()
+              + "\n");
+
+      hosts.start(1, "main");
+
+      assertThat(hosts.data(1).resolve(".retired")).doesNotExist();
+      assertThat(hosts.plus(1, "main", 0)).isEqualTo(7);
+    }
+  }
+
+  @Test
   void restartsOnlyWhenItsOtherGroupsHaveASpareVoter() throws IOException {
     try (VirtualFleet fleet = found(5, "main", "orders")) {
       fleet.site.isolated().add(NodeId.of(3));

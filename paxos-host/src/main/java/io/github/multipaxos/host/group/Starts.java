@@ -103,7 +103,9 @@ public final class Starts {
       Identity old = StoredReplica.in(path, false).identity();
       if (exchange.isOf(old) && !exchange.isRemoved()) {
         var unused = discardIfEmpty(group);
-      } else if (exchange.isOf(old) && options.fleet().isEmpty()) {
+      } else if (exchange.isOf(old)
+          && options.fleet().isEmpty()
+          && (exchange.hadState() || StoredReplica.clusterIdIn(path).isEmpty())) {
         Volumes.retire(path, old);
       }
     }
