@@ -35,7 +35,7 @@
 {{- end -}}
 {{- /* A cluster answers with a list even if it has no pods. Without a cluster, lookup returns nothing. */ -}}
 {{- if not (or (and .Values.tlsSecret .Values.passwordsSecret) (lookup "v1" "Pod" .Release.Namespace "")) -}}
-  {{- fail "without access to the cluster, as with helm template and Argo CD, each rendering would create another authority and other passwords. Create both secrets yourself, as docs/operate/deploying.md says, and name them in tlsSecret and passwordsSecret. To preview an installation by Helm, use --dry-run=server" -}}
+  {{- fail "without access to the cluster, as with helm template and Argo CD, each rendering would create another authority and other passwords. Create both secrets yourself, as docs/reference/chart.md says, and name them in tlsSecret and passwordsSecret. To preview an installation by Helm, use --dry-run=server" -}}
 {{- end -}}
 {{- end }}
 
@@ -95,7 +95,7 @@ No message may advise helm rollback: it renders nothing, so nothing checks it.
     {{- $root := first $ -}}
     {{- $address := $had.PAXOS_FLEET_ADDRESS | default "" | replace "$(FLEET_NAMESPACE)" $root.Release.Namespace -}}
     {{- if not $address -}}
-      {{- $reasons = append $reasons "These pods are no fleet yet. First apply the present kubernetes.yml, as docs/operate/deploying.md says." -}}
+      {{- $reasons = append $reasons "These pods are no fleet yet. First apply the present kubernetes.yml, as docs/reference/chart.md says." -}}
     {{- else if or (ne (toString $had.PAXOS_CLUSTER) (include "multipaxos.cluster" $root)) (ne $address (include "multipaxos.address" $root)) -}}
       {{- $reasons = append $reasons (printf "The data belongs to cluster=%v and address=%s. Set these values, or add --reuse-values." $had.PAXOS_CLUSTER $address) -}}
     {{- end -}}

@@ -49,7 +49,7 @@ public record Flag(
           of(
               "--witness",
               "witness",
-              "Join a cluster that exists as a witness, which votes but stores no state and never leads. The node votes after 'paxos members witness'."),
+              "Join a cluster that exists as a witness, which votes and stores the log and the snapshots, but applies no command and never leads. The node votes after 'paxos members witness'."),
           of(
               "--existing",
               "existing",
