@@ -156,7 +156,7 @@ class RecoverInPlaceTest {
     succeed(ALL + WRITE);
     List<Path> files = allFiles();
 
-    assertThat(succeed(ALL + WRITE)).contains("is complete", "--id 1 --cluster new");
+    assertThat(succeed(ALL + WRITE)).contains("is complete", "id=1", "cluster=new");
     assertThat(succeed(ALL + WRITE + " --json")).contains("orders={created=", "new.orders");
 
     assertThat(allFiles()).isEqualTo(files);
