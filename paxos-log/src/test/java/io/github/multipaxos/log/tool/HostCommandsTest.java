@@ -92,7 +92,7 @@ class HostCommandsTest {
     assertThat(owner("new")).isEqualTo("new 20001");
     assertThat(owner("new/groups/orders")).isEqualTo("new.orders 20001");
     assertThat(output.toString())
-        .contains("--id 1 --cluster new", "in a fleet")
+        .contains("id=1", "cluster=new", "in a fleet")
         .doesNotContain("generation");
   }
 
