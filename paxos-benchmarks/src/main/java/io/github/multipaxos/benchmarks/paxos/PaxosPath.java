@@ -8,15 +8,11 @@ import io.github.multipaxos.benchmarks.system.Workload;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Role;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** A way for an application's records into this library, to be compared with that of bytes. */
 abstract class PaxosPath extends Paxos {
-
-  private static final int CUSTOMERS = 10_000;
 
   @Override
   public boolean isComparedWithPaxos() {
@@ -41,9 +37,8 @@ abstract class PaxosPath extends Paxos {
   }
 
   static Driver driver(Workload workload, Function<Order, CompletableFuture<?>> write) {
-    List<Order> orders = Order.ofCustomers(CUSTOMERS, workload.payloadBytes());
-    return Driver.ofWrites(
-        workload, () -> write.apply(orders.get(ThreadLocalRandom.current().nextInt(CUSTOMERS))));
+    Order order = Order.ofSize(workload.payloadBytes());
+    return Driver.ofWrites(workload, () -> write.apply(order));
   }
 
   static ReplicaAdapter adapter(
