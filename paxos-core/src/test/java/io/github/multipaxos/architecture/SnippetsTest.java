@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,12 @@ class SnippetsTest {
           "(?ms)(?:<!-- (from|run by): (\\S+) -->\\s*)?^ *```(\\w*)[^\\n]*\\n(.*?)^ *```");
   private static final Pattern OMISSION = Pattern.compile("(?m)^ *(//|#|--) (\\.\\.\\.|…).*$");
 
-  private final List<Path> tests = Sources.ofAllModules(Sources.TEST);
+  private final List<Path> tests =
+      Stream.of(
+              Sources.ofAllModules(Sources.TEST),
+              Sources.of(ROOT.resolve("paxos-system-tests/frameworks/transactions/src")))
+          .flatMap(List::stream)
+          .toList();
 
   @Test
   void everySnippetIsCompiledOrRun() throws IOException {
