@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.spring.PaxosAutoConfiguration;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -104,7 +105,10 @@ class TransactionalPageIT {
             "--spring.config.location=" + yaml.toUri(),
             "--ORDERS_PASSWORD=a",
             "--STOCK_PASSWORD=b",
-            "--paxos.test-member=true",
+            "--paxos.id=1",
+            "--paxos.members=1=127.0.0.1:" + Loopback.freePort(),
+            "--paxos.data=" + directory.resolve("node").toUri().getPath(),
+            "--paxos.segment-bytes=1m",
             "--paxos.client.ttl=1m",
             "--paxos.client.timeout=1m",
             "--paxos.operation-timeout=1m");
