@@ -73,7 +73,7 @@ final class HttpAnswers {
       String detail =
           unknown.reason() == UnknownOutcomeReason.RESULT_LOST
               ? "A command of the request was applied, but its result is lost. Do not repeat it unchecked."
-              : "The request may or may not have taken effect. Check before you repeat it.";
+              : "The request may have taken effect, or may still do so. Repeat it only if it is idempotent.";
       return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
     } else if (failure instanceof RefusedException refused
         && refused.code().equals(ErrorCodes.CODEC_FAILED)) {
