@@ -188,6 +188,8 @@ class ChartRefusalsIT extends OnControlPlane {
     release.apply(5, "hollow:1").orFail();
     release.awaitPods(5);
     release.apply(3, "hollow:1").assertRefused("less than three minutes ago");
+    pretendToHaveAppliedBefore(60);
+    release.apply(3, "hollow:1").assertRefused("less than three minutes ago");
     pretendToHaveAppliedBefore(180);
     release.apply(3, "hollow:1", "--dry-run=server").orFail();
     release.apply(5, "missing:1").orFail();
@@ -228,9 +230,14 @@ class ChartRefusalsIT extends OnControlPlane {
     for (Object manager : managers) {
       if (manager instanceof JSONObject it && it.has("time")) {
         it.put("time", before(seconds).toString());
+        // Kubernetes ignores a patch that changes only these times. The policy reads no names.
+        if (it.optString("subresource").equals("status")) {
+          it.put("manager", it.getString("manager") + "-earlier");
+        }
       }
     }
     String patch = "{\"metadata\": {\"managedFields\": " + managers + "}}";
-    release.run("kubectl patch statefulset/kv --type=merge -p", patch).orFail();
+    assertThat(release.run("kubectl patch statefulset/kv --type=merge -p", patch).orFail())
+        .doesNotContain("no change");
   }
 }
