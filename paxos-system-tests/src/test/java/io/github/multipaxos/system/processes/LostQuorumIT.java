@@ -37,7 +37,8 @@ class LostQuorumIT {
               "--cluster",
               "default-2",
               "--accept-data-loss");
-      assertThat(written).last().asString().contains("start node 4 of cluster default-2");
+      assertThat(written).anyMatch(it -> it.startsWith("next: start node 4 of cluster default-2"));
+      assertThat(written).last().asString().contains("never start the old members again");
 
       KvProcess alone = cluster.continueAs(survivor, 4, "default-2");
       List<KvProcess> added = cluster.join(5, 6);
