@@ -108,6 +108,16 @@ class MemoryBudgetTest {
   @Test
   void aFullSessionTableUsesAtMostItsLimit() {
     SessionLimits limits = SessionLimits.defaults().withMaxBytes(16 << 20);
+
+    long[] sizes = {bytesOfFullTable(limits), bytesOfFullTable(limits), bytesOfFullTable(limits)};
+
+    // What earlier tests left may be freed during a measurement, which lowers its result. The
+    // largest result is therefore the most exact one.
+    assertThat(Arrays.stream(sizes).max().orElseThrow())
+        .isBetween(limits.maxBytes() / 2, limits.maxBytes());
+  }
+
+  private static long bytesOfFullTable(SessionLimits limits) {
     Codec<byte[]> answers = Codec.of(bytes -> bytes, ByteBuffer::array);
     SessionMachine<Long, byte[]> machine = new SessionMachine<>(new LongAnswers(), answers, limits);
     long before = usedBytes();
@@ -121,8 +131,9 @@ class MemoryBudgetTest {
       }
     }
 
-    assertThat(usedBytes() - before).isBetween(limits.maxBytes() / 2, limits.maxBytes());
+    long bytes = usedBytes() - before;
     assertThat(machine.sessions()).isPositive(); // also keeps the table reachable until here
+    return bytes;
   }
 
   /**
