@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.mutants;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ final class Mutants {
 
   /** Most hunts end within this many seeds, before the optimising compiler would pay for itself. */
   private static final int FEW_SEEDS = 40;
+
+  /** This much error output is enough for a stack trace with its causes. */
+  private static final int ERROR_CHARACTERS = 4000;
 
   private final Path root;
   private final long first = Long.parseLong(setting("first", "1"));
@@ -178,13 +182,29 @@ final class Mutants {
               String.valueOf(limit - (int) came.seconds),
               expected,
               mutant.profile());
-      came = add(came, lastLineOf(jvm));
+      came = add(came, verdictOf(jvm));
     } while (!came.isCaught && came.seeds < most && came.seconds < limit);
     return came;
   }
 
-  private static String lastLineOf(ProcessBuilder jvm) throws IOException, InterruptedException {
-    Process hunt = jvm.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  /** Returns the last line of a hunt, or throws with its error output if that is no verdict. */
+  private static String verdictOf(ProcessBuilder jvm) throws IOException, InterruptedException {
+    Path errors = Files.createTempFile("hunt", ".log");
+    try {
+      String line = lastLineOf(jvm.redirectError(errors.toFile()).start());
+      if (!line.startsWith("found ") && !line.startsWith("nothing ")) {
+        String text = new String(Files.readAllBytes(errors), UTF_8);
+        throw new IOException(
+            "the hunt ended without a verdict. The end of its error output is:\n"
+                + text.substring(Math.max(0, text.length() - ERROR_CHARACTERS)));
+      }
+      return line;
+    } finally {
+      Files.delete(errors);
+    }
+  }
+
+  private static String lastLineOf(Process hunt) throws IOException, InterruptedException {
     try {
       String output = new String(hunt.getInputStream().readAllBytes(), UTF_8).strip();
       hunt.waitFor(1, TimeUnit.MINUTES);
@@ -194,11 +214,8 @@ final class Mutants {
     }
   }
 
-  private static Catch add(Catch before, String line) throws IOException {
+  private static Catch add(Catch before, String line) {
     String[] words = line.split(" ", 4);
-    if (words.length < 3 || !Set.of("found", "nothing").contains(words[0])) {
-      throw new IOException("the hunt ended without a verdict");
-    }
     return new Catch(
         words[0].equals("found"),
         before.seeds + Integer.parseInt(words[1]),
