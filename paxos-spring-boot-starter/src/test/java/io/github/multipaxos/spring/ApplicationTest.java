@@ -211,6 +211,8 @@ class ApplicationTest {
     }
     assertThat(get(path + "against").body()).contains("\"code\":\"VOTED_AGAINST\"");
     assertThat(get(path + "applied").body()).contains("was applied");
+    assertThat(get(path + "unknown").body())
+        .contains("may still do so", "only if it is idempotent");
     assertThat(get(path + "invalid").body()).contains("no such seat");
   }
 
