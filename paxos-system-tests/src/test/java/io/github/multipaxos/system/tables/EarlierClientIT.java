@@ -24,8 +24,10 @@ class EarlierClientIT {
       """
       import io.github.multipaxos.Coded;
       import io.github.multipaxos.Moment;
+      import io.github.multipaxos.client.ClientOptions;
       import io.github.multipaxos.client.remote.RemoteClient;
       import io.github.multipaxos.replica.RecordMachine;
+      import java.time.Duration;
       import java.util.concurrent.CompletionException;
 
       public class Client extends RecordMachine<Client.State, Long, Long> {
@@ -41,7 +43,11 @@ class EarlierClientIT {
         }
 
         public static void main(String[] args) {
-          try (var client = RemoteClient.builder(new Client().service()).seeds(args[0]).start()) {
+          // A new JVM on a busy machine can need more than the default timeout to connect.
+          Duration minute = Duration.ofMinutes(1);
+          var patient = ClientOptions.defaults().withTimeout(minute).withTtl(minute);
+          var builder = RemoteClient.builder(new Client().service()).options(patient);
+          try (var client = builder.seeds(args[0]).start()) {
             client.exec(1L).join();
             try {
               client.exec(Long.MAX_VALUE).join();
