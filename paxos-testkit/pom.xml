@@ -190,8 +190,8 @@
         <skipUnitTests>false</skipUnitTests>
         <groups>spec</groups>
         <excludedGroups />
-        <tests.timeout>10 m</tests.timeout>
-        <tests.forkSeconds>3600</tests.forkSeconds>
+        <!-- The largest models take about nine minutes each on two slow cores. -->
+        <tests.timeout>20 m</tests.timeout>
       </properties>
       <dependencies>
         <!-- The tests run it in a process of its own and compare its checksum first. -->
