@@ -403,6 +403,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- .ci/deep adds a listener to the tests of every module. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>

@@ -14,6 +14,7 @@ log=$scratch/build.log
 : >"$log"
 : >"$scratch/cpu"
 failures=()
+has_leftovers=false
 
 # What is marked with this in its environment was started by the build. Not PAXOS_…, which
 # the starter would take for a setting.
@@ -69,6 +70,8 @@ step() {
 expect_to_have_run() {
   local class
   for class in "$@"; do
+    # A resumed part of .ci/deep leaves out the classes and models that have passed.
+    [[ -n ${DEEP_RUN:-} ]] && grep -qF ".$class"$'\t' "$DEEP_RUN/kept" && continue
     awk -F '[:,] ' -v class="$class" '
       $0 ~ "Tests run: .* in .*[.]" class "$" && $2 + 0 > $8 + 0 { found = 1 }
       END { exit !found }
@@ -101,6 +104,7 @@ expect_nothing() {
   local what=$1 found=$2
   if [[ -n $found ]]; then
     failures+=("$what")
+    has_leftovers=true
     printf '%s:\n%s\n' "$what" "$found"
   fi
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.multipaxos.testkit.deep.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -89,11 +91,12 @@ final class Mutants {
       List<Future<Boolean>> hunts = new ArrayList<>();
       Map<String, Mutant> kinds = new TreeMap<>();
       mutants.forEach(it -> kinds.putIfAbsent(it.kindOfRun(), it));
-      kinds
-          .values()
-          .forEach(example -> hunts.add(hunters.submit(() -> showControl(example, mutants))));
+      for (Mutant example : kinds.values()) {
+        String name = "none, " + example.kindOfRun();
+        hunts.add(hunters.submit(noted(name, () -> showControl(name, example, mutants))));
+      }
       for (Mutant mutant : mutants) {
-        hunts.add(hunters.submit(() -> show(mutant)));
+        hunts.add(hunters.submit(noted(mutant.name(), () -> show(mutant))));
       }
       boolean isGood = true;
       for (Future<Boolean> hunt : hunts) {
@@ -106,12 +109,16 @@ final class Mutants {
     }
   }
 
+  private static Callable<Boolean> noted(String name, Callable<Boolean> hunt) {
+    return () -> Journal.check(Mutants.class, name, hunt);
+  }
+
   /** In the product as it is, the runs that look for this mutant find nothing. */
-  private boolean showControl(Mutant example, List<Mutant> all) throws InterruptedException {
+  private boolean showControl(String name, Mutant example, List<Mutant> all)
+      throws InterruptedException {
     List<String> tests =
         all.stream().filter(Mutant::namesTest).map(Mutant::expected).distinct().toList();
     String expected = example.namesTest() ? String.join(",", tests) : "-";
-    String name = "none, " + example.kindOfRun();
     try {
       Catch came = hunt(example, expected, seconds, System.getProperty("java.class.path"));
       row(name, came.isCaught ? "FOUND" : "good", came, "");

@@ -1,0 +1,67 @@
+package io.github.multipaxos.testkit.deep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The files whose change can affect one piece. docs/contribute/testing.md states the rules. */
+final class Inputs {
+
+  private static final Pattern BUILD =
+      Pattern.compile(
+          "pom\\.xml|\\.gitattributes|\\.mvn/.*\\.config"
+              + "|\\.ci/(deep|steps\\.sh|programs\\.sh|upgrade-from)");
+
+  private static final String PATCHES = "paxos-testkit/src/test/mutants/";
+
+  /** The runner of the mutants has the tests of these modules on its class path. */
+  private static final Set<String> HUNTERS =
+      Set.of("paxos-testkit", "paxos-coordination", "paxos-host", "paxos-replica");
+
+  private final Checkout checkout;
+  private final Set<String> modules;
+  private final Set<String> sources;
+  private final boolean isControl;
+  private final boolean isSpec;
+  private final boolean readsOtherFiles;
+
+  Inputs(Checkout checkout, Piece piece) {
+    this.checkout = checkout;
+    // Only the runner of the mutants works in the root of the checkout.
+    boolean isMutant = piece.module().isEmpty();
+    modules = isMutant ? HUNTERS : Set.of(piece.module());
+    List<String> own = new ArrayList<>(checkout.testSources(piece.simpleName(), modules));
+    if (isMutant) {
+      own.add(PATCHES + piece.item() + ".patch");
+    }
+    sources = checkout.usedBy(own, modules);
+    isControl = isMutant && piece.item().startsWith("none, ");
+    isSpec = piece.className().contains(".testkit.spec.");
+    readsOtherFiles = !isMutant && !isSpec && sources.stream().anyMatch(checkout::leavesModule);
+  }
+
+  boolean include(String file) {
+    // A class that its module takes from another directory may depend on anything.
+    if (sources.isEmpty() || sources.contains(file) || BUILD.matcher(file).matches()) {
+      return true;
+    }
+    String module = checkout.moduleOf(file);
+    boolean isOwn = modules.contains(module);
+    if (isOwn && Checkout.isTestSource(file)) {
+      // A run without a mutant has the tests that any of the patches names.
+      return isControl || !checkout.hasKnownUsers(file);
+    }
+    if (readsOtherFiles) {
+      return true;
+    }
+    if (file.startsWith(PATCHES)) {
+      return isControl;
+    }
+    if (module.isEmpty()) {
+      return isSpec && file.startsWith("docs/spec/");
+    }
+    boolean isBelow = modules.stream().anyMatch(it -> checkout.neededBy(it).contains(module));
+    return isOwn || (isBelow && !file.startsWith(module + "/src/test/"));
+  }
+}
