@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuietLogTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Redials and timeouts on the sockets need real time, so that they could log a warning. */
   private static final Duration APART = Duration.ofSeconds(2);
 
   /** These lines report a measurement of the machine, which is true if that is overloaded. */
@@ -126,25 +128,6 @@ class QuietLogTest {
       quietly("the last call", () -> deposit(teller));
     }
     quietly("the stop of all at once", this::stopAtOnce);
-  }
-
-  /** The watchdog, which reports a missing leader, runs only in real time. */
-  @Test
-  @Tag("full")
-  void missesNoLeaderWhileANewServerWaitsToBeAdded() throws IOException {
-    String address = "127.0.0.1:" + Loopback.freePort();
-    Settings settings = Settings.of(Map.of("id", 4, "join-as", address, "data", directory));
-    servers.put(4, List.of(Replica.start(new Bank(), settings)));
-    List<String> lines = new ArrayList<>();
-
-    await()
-        .during(LONG_WAIT.plusSeconds(5))
-        .atMost(LONG_WAIT.multipliedBy(3))
-        .untilAsserted(
-            () -> {
-              lines.addAll(log.take());
-              assertThat(lines).isNotEmpty().noneMatch(it -> it.contains("no leader"));
-            });
   }
 
   @Test

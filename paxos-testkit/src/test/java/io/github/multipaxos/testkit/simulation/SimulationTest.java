@@ -123,14 +123,17 @@ class SimulationTest {
         .contains("flat list stored command by command", "flat list sent command by command");
   }
 
-  /** A run fails if the simulator mistakes the cause for which a node stops or does not start. */
+  /**
+   * A run fails if the simulator mistakes the cause for which a node stops or does not start. Each
+   * search begins with a seed that is known to hit, and goes on only if a change has moved the hit.
+   */
   @ParameterizedTest
-  @CsvSource({"UPGRADE, older release refused", "LOG_ROT, corrupt log refused"})
-  void knowsWhyANodeRefusesToRun(Fault fault, String mark) {
+  @CsvSource({"UPGRADE, older release refused, 1", "LOG_ROT, corrupt log refused, 19"})
+  void knowsWhyANodeRefusesToRun(Fault fault, String mark, long first) {
     Faults faults = Faults.none().with(fault, 1).with(Fault.ROLLING_RESTART, 1);
 
     assertThat(
-            LongStream.rangeClosed(1, 20)
+            LongStream.range(first, first + 60)
                 .mapToObj(
                     it -> counters(3).seed(it).tier(Tier.FULL).duration(SHORT).faults(faults).run())
                 .anyMatch(it -> it.coverage().counts().containsKey(mark)))

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 /** Rule N10 in the simulator. */
 class EmptyMountsTest {
 
-  /** Each run must pass. Not every run lets a peer reach the empty directory in time. */
+  /**
+   * Each run must pass. Not every run lets a peer reach the empty directory in time, but seed 1
+   * does.
+   */
   @Test
   void aVoterIsRefusedOnAnEmptyMountPointAndReturnsWithItsOwnDisk() {
     boolean wasRefused =
