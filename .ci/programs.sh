@@ -55,13 +55,19 @@ has_mariadb() {
   PATH=$PATH:/usr/sbin command -v mariadbd
 }
 
-# The core of mariadb-server has the program, and no service that could start. It would remove an
-# installed MySQL, which --no-remove prevents.
+# Only unpacks the package, because it conflicts with an installed MySQL, such as that of GitHub's
+# runners. Of its dependencies, only the libraries are installed: mariadb-common would replace my.cnf.
 install_mariadb() {
-  command -v apt-get && {
-    apt_as_root update || true
-    apt_as_root install --yes --no-install-recommends --no-remove mariadb-server-core
-  }
+  local libraries directory=$scratch/mariadb
+  command -v apt-get && mkdir -p "$directory" || return
+  apt_as_root update || true
+  (cd "$directory" && timeout 300 apt-get -qq download mariadb-server-core) &&
+    dpkg-deb --extract "$directory"/*.deb "$directory" &&
+    libraries=$(dpkg-deb --field "$directory"/*.deb Depends | tr , '\n' | grep -v mariadb | paste -sd, -) ||
+    return
+  "$directory/usr/sbin/mariadbd" --no-defaults --version ||
+    apt_as_root satisfy --yes --no-install-recommends --no-remove "$libraries" || return
+  PATH=$PATH:$directory/usr/sbin
 }
 
 has_chromium() {

@@ -50,6 +50,6 @@ body:
     id: surroundings
     attributes:
       label: Versions and surroundings
-      description: Library version, `java -version`, operating system, file system, number of members, settings that are not the defaults.
+      description: Library version and commit (`paxos --version`), `java -version`, operating system, file system, number of members, settings that are not the defaults.
     validations:
       required: true

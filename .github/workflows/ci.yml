@@ -16,8 +16,8 @@ concurrency:
 jobs:
   verify:
     name: verify on JDK ${{ matrix.java }}
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -31,6 +31,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: let Chromium create its sandbox, which Ubuntu's AppArmor forbids
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
       - name: keep the reports of a failure
         if: failure()
@@ -46,20 +48,23 @@ jobs:
 
   parts:
     name: list the deep checks
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
       - id: list
-        run: echo "names=$(.ci/deep --status | cut -d' ' -f1 | jq -cRn '[inputs]')" >> "$GITHUB_OUTPUT"
+        shell: bash # with pipefail
+        run: |
+          names=$(.ci/deep --status | cut -d' ' -f1 | jq -cRn '[inputs]')
+          echo "names=$names" >> "$GITHUB_OUTPUT"
 
   deep:
     name: deep ${{ matrix.part }}
     needs: parts
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -74,6 +79,8 @@ jobs:
           java-version: '17'
           cache: maven
       - uses: mamba-org/setup-micromamba@v2 # some parts install their programs with it
+      - name: let Chromium create its sandbox, which Ubuntu's AppArmor forbids
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/deep --here ${{ matrix.part }}
       - name: keep the reports of a failure
         if: failure()
@@ -88,9 +95,13 @@ jobs:
           retention-days: 14
 
   demo:
-    name: demo
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
+    name: demo on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, windows-2025, macos-15]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
@@ -98,4 +109,4 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress -Pdemo
+      - run: ./mvnw${{ runner.os == 'Windows' && '.cmd' || '' }} --batch-mode --no-transfer-progress -Pdemo

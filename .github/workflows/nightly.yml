@@ -12,7 +12,7 @@ permissions:
 jobs:
   simulate:
     name: simulate the ${{ matrix.profile }} profile
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
@@ -29,7 +29,7 @@ jobs:
 
   mutants:
     name: all mutants, with a minute for each that need not be caught
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7

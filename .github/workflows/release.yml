@@ -13,8 +13,8 @@ permissions:
 
 jobs:
   release:
-    runs-on: ubuntu-latest
-    timeout-minutes: 330
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360 # the most that GitHub allows
     environment: release
     steps:
       - uses: actions/checkout@v7
@@ -33,6 +33,8 @@ jobs:
         if: github.event_name != 'push'
         run: gpg --batch --pinentry-mode loopback --passphrase rehearsal --quick-generate-key rehearsal@example.org ed25519 sign 1d
       - uses: mamba-org/setup-micromamba@v2 # .ci/deep installs programs with it
+      - name: let Chromium create its sandbox, which Ubuntu's AppArmor forbids
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --all
       - name: build, compare, sign and pack
         env:
