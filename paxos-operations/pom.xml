@@ -99,6 +99,42 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Sets source.commit. Only paxos.jar gets it: in the module's own jar, it would
+                 make Maven compile the dependent modules again after each commit. -->
+            <id>source-commit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source><![CDATA[
+                import org.codehaus.plexus.util.*;
+
+                File root = project.getBasedir().getParentFile();
+                // "git archive" writes the commit into this file.
+                String commit = FileUtils.fileRead(new File(root, ".mvn/commit.txt")).trim();
+                // Without a .git of its own, git would answer for a repository around the sources.
+                if (new File(root, ".git").exists()) {
+                  try {
+                    String[] command = "git describe --always --dirty --abbrev=64 --exclude=*".split(" ");
+                    commit = IOUtil.toString(new ProcessBuilder(command).directory(root)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD).start().getInputStream()).trim();
+                  } catch (IOException e) {
+                    log.info("paxos.jar will not know its commit: " + e.getMessage());
+                  }
+                }
+                project.getProperties().setProperty("source.commit",
+                    commit.matches("[0-9a-f]+(-dirty)?") ? commit : "unknown");
+              ]]></source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -132,6 +168,7 @@
                   <manifestEntries>
                     <!-- Netty loads a native library; JDK 24 and later ask for permission. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <Paxos-Commit>${source.commit}</Paxos-Commit>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "paxos",
     mixinStandardHelpOptions = true,
-    version = "paxos 0.1.0",
     description = "Operates a cluster.",
     footer = {
       "",
@@ -124,7 +123,9 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new ConfigCommand())
             .addSubcommand(new InDoubtCommand())
             .addSubcommand(new GenerateCompletion());
-    return FileCommands.addTo(paxos, Json::of, new KnownCodecs());
+    FileCommands.addTo(paxos, Json::of, new KnownCodecs());
+    VersionOption.addTo(paxos);
+    return paxos;
   }
 
   @Override

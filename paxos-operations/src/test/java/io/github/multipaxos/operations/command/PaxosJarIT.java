@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -17,6 +18,7 @@ import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,26 @@ class PaxosJarIT {
     assertThat(process.errors().lines()).containsExactly(output + "/nowhere does not exist");
     assertThat(run("status", "--endpoint", "127.0.0.1:1")).isEqualTo(69);
     assertThat(process.errors().lines()).hasSize(1);
+  }
+
+  @Test
+  void printsItsVersionLevelAndCommit() throws IOException {
+    Attributes manifest;
+    try (JarFile jar = new JarFile("target/paxos.jar")) {
+      manifest = jar.getManifest().getMainAttributes();
+    }
+    String commit = manifest.getValue("Paxos-Commit");
+    boolean isClone = Files.exists(Path.of("../.git"));
+    assertThat(commit).matches(isClone ? "[0-9a-f]{40}(-dirty)?" : "[0-9a-f]{40}|unknown");
+
+    for (String line : List.of("--version", "log verify --version")) {
+      assertThat(run(line.split(" ", -1))).isZero();
+      assertThat(process.output().lines())
+          .containsExactly(
+              "paxos " + manifest.getValue("Implementation-Version"),
+              "level " + Versions.NEWEST_LEVEL,
+              "commit " + commit);
+    }
   }
 
   /** Prints what the command has set, when it exits. */
