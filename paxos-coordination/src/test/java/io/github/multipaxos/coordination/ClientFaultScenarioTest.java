@@ -62,6 +62,7 @@ class ClientFaultScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void anAcquisitionThatIsGivenUpAtAnyStepLeavesNoPermit(Mode mode) throws Exception {
     try (Site site = Site.start(mode)) {
       Coordination client = site.client(1);

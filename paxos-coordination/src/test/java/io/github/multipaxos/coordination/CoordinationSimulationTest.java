@@ -64,6 +64,7 @@ class CoordinationSimulationTest {
   }
 
   @Test
+  @Tag("full")
   void repeatsARunFromItsSeed() {
     assertThat(CoordinationSimulation.of(2).attempt().report().traceHash())
         .isEqualTo(CoordinationSimulation.of(2).attempt().report().traceHash());

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ class RecipeScenarioTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void threadsOfSeveralClientsTakeTurnsWithRisingTokens(Mode mode) throws Exception {
     try (Site site = Site.start(mode)) {
       List<Long> tokens = new CopyOnWriteArrayList<>();

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class FleetGuardsTest {
   }
 
   @Test
+  @Tag("full")
   void takesALogThatItCannotReadForAHistory() throws IOException {
     try (VirtualFleet fleet = found(3, "main", "orders")) {
       fleet.detach(2);
@@ -114,6 +116,7 @@ class FleetGuardsTest {
   }
 
   @Test
+  @Tag("full")
   void restartsOnlyWhenItsOtherGroupsHaveASpareVoter() throws IOException {
     try (VirtualFleet fleet = found(5, "main", "orders")) {
       fleet.site.isolated().add(NodeId.of(3));

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -476,6 +477,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void withdrawsAReplicaThatHoldsUpAnother() throws IOException {
     found(5, "main");
     loseAndKillWhileJoining();
@@ -581,6 +583,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void removesNoVoterForSilenceAloneOrForTheSizeAloneOrBelowThree() throws IOException {
     found(5, "main");
     fleet.stop(5);
@@ -646,6 +649,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void stopsAskingAfterThreeRetirementsWithoutAVote() throws IOException {
     found(3, "main");
     fleet.detach(3);

@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,6 +174,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void refusesWhenItGrowsToOldVolumesThatHaveAQuorum() throws IOException {
     leaveVolumes(7, 3, "main");
     foundAgain(3);
@@ -215,6 +217,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void servesOnWhenItGrowsToOldVolumesWithoutAQuorum() throws IOException {
     leaveVolumes(5, 3, "main");
     foundAgain(3);
@@ -229,6 +232,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void votesInNoFoundingWhileAStaleHostAboveTheSizeCalls() throws IOException {
     leaveVolumes(5, 3, "main");
     fleet.scale(3);

@@ -10,9 +10,11 @@ import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import io.github.multipaxos.testkit.simulation.engine.Tally;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class VirtualHostsTest {
 
   @Test

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -197,6 +198,7 @@ class RecordsPageTest {
 
   @ParameterizedTest
   @MethodSource("safeReleases")
+  @Tag("full")
   void aSafeChangeKeepsEveryRowAndStopsNoMember(Supplier<Release<?, ?>> next) {
     try (var cluster = new Replicas(3, id -> new First())) {
       int rows = (int) cluster.propose(new First().deposit());

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -378,6 +379,7 @@ class ReplicaTest {
   }
 
   @Test
+  @Tag("full")
   void replicasWithDifferentSamplesOfALargeStateGoOn() {
     found();
     propose(new Shop.Fill(40_000)); // a period of eight seconds

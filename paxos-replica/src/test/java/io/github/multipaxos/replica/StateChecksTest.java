@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +136,7 @@ class StateChecksTest {
 
   /** The periodic sample is older than the last command, and the results are the same. */
   @Test
+  @Tag("full")
   void anErasureWaitsForASampleThatHasTheLastCommand() {
     try (var cluster =
         new Replicas(

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,7 @@ class TableReleasesTest {
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("full")
   void otherTypesAreDeployedAndRolledBackWithoutAnAlarm(Supplier<RecordMachine<?, ?, ?>> next) {
     try (var cluster = new Replicas(3, id -> new First())) {
       cluster.propose("ann");

@@ -228,6 +228,7 @@ class TransactionsTest {
   }
 
   @Test
+  @Tag("full")
   void manyFailuresAreCountedAndNotKept() {
     Ledger machine = new Ledger();
     var served = new ServedMachine<>(machine, MachineTypes.of(machine));

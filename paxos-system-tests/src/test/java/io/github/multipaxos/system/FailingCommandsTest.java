@@ -18,10 +18,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** A flood of commands that throw must not become a flood of log lines. */
+@Tag("full")
 class FailingCommandsTest {
 
   record Divide(long by) {}

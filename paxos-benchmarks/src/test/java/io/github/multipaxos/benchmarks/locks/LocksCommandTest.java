@@ -49,6 +49,7 @@ class LocksCommandTest {
   }
 
   @Test
+  @Tag("full")
   void measuresBothWaysToLockAndLeavesNoFiles() {
     int code = run("locks --systems=paxos --warmup=0 --seconds=0.05 --repeat=1");
 

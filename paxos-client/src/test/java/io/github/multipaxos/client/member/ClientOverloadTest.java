@@ -172,6 +172,7 @@ class ClientOverloadTest {
 
   @ParameterizedTest
   @CsvSource({"1, 2, false", "64, 10, false", "16, 2, true"})
+  @Tag("full")
   void keepsTheCapacityAndIsNormalSoonAfterwards(int count, int times, boolean isQuery) {
     var clients = clients(count, 2);
     clients(1, 2);

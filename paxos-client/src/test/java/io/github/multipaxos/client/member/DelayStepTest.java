@@ -104,6 +104,7 @@ class DelayStepTest {
     "PROPOSE, 23, true, 2, 2, 600",
     "EXEC, 1, false, 2, 150, 900"
   })
+  @Tag("full")
   void servesItsCapacityAfterAStepUnderOverload(
       Way way, String at, boolean isOnLinks, int trip, int nextTrip, int slowest)
       throws IOException {

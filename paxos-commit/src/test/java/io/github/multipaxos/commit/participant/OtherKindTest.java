@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -202,6 +203,7 @@ class OtherKindTest {
 
   @ParameterizedTest
   @MethodSource("pairs")
+  @Tag("full")
   void refusesANewMemberBeforeItProposes(Kind data, Kind started, String place) {
     write(data, place);
     start(3, started);

@@ -31,6 +31,7 @@ import javax.transaction.xa.Xid;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -270,6 +271,7 @@ class ParticipantMachineTest {
   }
 
   @Test
+  @Tag("full")
   void theStateIsBounded() throws Exception {
     endOthers(Branches.REMEMBERED);
     ids = 100_000;

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -202,6 +203,7 @@ class CoordinationMachineTest {
   }
 
   @Test
+  @Tag("full")
   void aMillionReleasedNamesLeaveNothingInTheSnapshot() throws IOException {
     int empty = replica.snapshot().length;
     int oneIn = Integer.getInteger("tests.oneIn", 1);

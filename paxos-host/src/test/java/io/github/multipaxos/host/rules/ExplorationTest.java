@@ -52,12 +52,14 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("full")
   void aFoundingLosesNoVoterToAChangeOfTheSize() {
     assertThat(new Exploration(true, 3, 0, new Faults(0, 0, 1)).run().seen())
         .contains("Vacating", "whole");
   }
 
   @Test
+  @Tag("full")
   void listedHostsLoseNoVoterToAChangeOfTheMembers() {
     assertThat(new Exploration(false, 3, 0, new Faults(0, 0, 1)).run().seen())
         .contains("Vacating", "whole");

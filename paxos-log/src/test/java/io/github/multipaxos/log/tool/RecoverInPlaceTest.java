@@ -131,6 +131,7 @@ class RecoverInPlaceTest {
   }
 
   @Test
+  @Tag("full")
   void keepsWhatCameAfterEachEarlierRecoveryAndEveryOldLog() throws IOException {
     Files.writeString(path("lone/notes.txt"), "of the operator");
 
@@ -174,6 +175,7 @@ class RecoverInPlaceTest {
     "host, ' --all --host 1', host, host/groups/orders, shop.orders",
     "host, ' --group orders --host 1', host/groups/orders, host/groups/orders, shop.orders"
   })
+  @Tag("full")
   void refusesARepeatThatDiffersAndSaysHowToRecoverAgain(
       String root, String options, String retiredIn, String group, String cluster)
       throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class WrongInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"restore", "recover", "migrate", "log verify", "log dump", "log stat"})
+  @Tag("full")
   void aWrongPathIsNoInternalError(String command) throws IOException {
     Path file = Files.writeString(scratch.resolve("file"), "text");
     for (Object wrong :

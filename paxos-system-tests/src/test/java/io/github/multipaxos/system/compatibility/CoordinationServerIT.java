@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Guards what scripts see of a coordination server: its exit codes, variables, tables and metrics,
  * and the subcommands of paxos that are its clients.
  */
+@Tag("full")
 class CoordinationServerIT {
 
   static final String JAR = "paxos-server/target/coordination-server.jar";

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -77,6 +78,7 @@ class ShippedJarsIT {
   }
 
   @Test
+  @Tag("full")
   void keepTheirExitCodesVariablesAndCommands() throws Exception {
     Map<String, String> passwords =
         Map.of("KV_PASSWORD", PASSWORD, "PAXOS_STATUS_PASSWORD", PASSWORD);

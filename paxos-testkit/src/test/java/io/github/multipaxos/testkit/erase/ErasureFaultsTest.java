@@ -65,6 +65,7 @@ class ErasureFaultsTest {
   @Tag("search")
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("full")
   void keepsEveryAnswerTrueUnderRandomFaults(long seed) {
     RandomSource random = new RandomSource(seed);
     boolean hasWitness = random.chance(0.3);

@@ -126,6 +126,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void findsPromisesWithoutVotes() {
     FaultInjection silent =
         FaultInjection.NONE.replacing(

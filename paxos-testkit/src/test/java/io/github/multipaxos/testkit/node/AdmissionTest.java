@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,7 @@ class AdmissionTest {
 
   @ParameterizedTest
   @CsvSource({"2,5000,1,1", "10,5000,1,1", "2,5000,2,2", "10,5000,1,3", "2,1000,1,1", "10,200,2,2"})
+  @Tag("full")
   void servesItsCapacityAndIsNormalSoonAfterwards(int load, int millis, int first, int origins) {
     var ballot = cluster.node(1).status().ballot();
     IntFunction<CompletableFuture<?>> command = i -> propose(first + i % origins, ofMillis(millis));

@@ -205,6 +205,7 @@ class PartialConnectivityTest {
   }
 
   @Test
+  @Tag("full")
   void servesWhoeverIsConnectedWithAMajorityOfFive() {
     List<Topology> topologies = all(5, 10, false);
 
@@ -253,6 +254,7 @@ class PartialConnectivityTest {
   }
 
   @Test
+  @Tag("full")
   @Tag("full")
   void servesWhoeverIsConnectedWithAMajorityOfFiveWhereLinksBreakOneWay() {
     List<Integer> shapes = shapesOfFive();

@@ -198,6 +198,7 @@ class SimulationTest {
 
   /** The replicas must agree on the slot from which on the cluster uses the second version. */
   @Test
+  @Tag("full")
   void upgradesTheCommandsOfTheStateMachine() {
     highestVersion = 1;
 

@@ -69,6 +69,7 @@ class IdentitySearchTest {
   }
 
   @Test
+  @Tag("full")
   void aSeedDeterminesItsRun() {
     IdentitySearch.Outcome first = IdentitySearch.run(FIRST);
     IdentitySearch.Outcome second = IdentitySearch.run(FIRST);

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * cut. The data directory is a mount point. The checks of a start that this test uses are those
  * that earlier releases make too.
  */
+@Tag("full")
 class InPlaceRecoveryCrashTest {
 
   private static final FileLogOptions SMALL =

@@ -92,6 +92,7 @@ class SampledSeedsTest {
   }
 
   @Test
+  @Tag("full")
   void changeTheMembersInEachRunOfThatProfile() {
     for (long number = 1; number <= 8; number++) {
       SeedLine line = Suite.members(number).withDuration(Duration.ofSeconds(1));
