@@ -131,7 +131,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>e21705e9</api.baseline>
+    <api.baseline>414d053a</api.baseline>
 
     <!-- When the linters run; only -Dlint runs them. -->
     <lint.phase>none</lint.phase>
@@ -816,8 +816,6 @@
               <!-- Only protoc implements these. Its message classes, which are compared, have their methods. -->
               <excludes>
                 <exclude>io.github.multipaxos.coordination.proto.*OrBuilder</exclude>
-                <!-- It was nested in an interface that is not public, so no program could name it. -->
-                <exclude>io.github.multipaxos.host.Platform$Factory</exclude>
               </excludes>
               <includeExclusively>true</includeExclusively>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
