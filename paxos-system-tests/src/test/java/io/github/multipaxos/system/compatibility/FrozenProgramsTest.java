@@ -36,7 +36,10 @@ class FrozenProgramsTest {
     "0b0a6a96, JakartaTransfer",
     "e21705e9, readme/QuickStart",
     "e21705e9, tutorial/Tutorial",
-    "e21705e9, fleet/FleetSettings"
+    "e21705e9, fleet/FleetSettings",
+    "414d053a, readme/QuickStart",
+    "414d053a, tutorial/Tutorial",
+    "414d053a, holds/TimersAndOutbox"
   })
   void runs(String release, String program, @TempDir Path classes, @TempDir Path data)
       throws Exception {

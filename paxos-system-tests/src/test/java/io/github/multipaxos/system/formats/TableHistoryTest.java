@@ -1,0 +1,110 @@
+package io.github.multipaxos.system.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.system.compatibility.FrozenPrograms;
+import io.github.multipaxos.wrapper.Adapters;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Repeats the frozen {@code TableHistory}, and expects the answers, digests and snapshot bytes of
+ * commit 414d053a. It names no class of the store: the simulator's adapter makes the transactions.
+ */
+class TableHistoryTest {
+
+  private static final int ROUNDS = 4;
+
+  private static Map<String, byte[]> stored;
+  private static URLClassLoader loader;
+
+  private StateMachine<?, ?> history;
+  private StateMachine<?, ?> served;
+
+  @BeforeAll
+  static void compile(@TempDir Path classes) throws IOException {
+    stored = Sample.at("414d053a/histories/tables.zip").entries();
+    String classPath = System.getProperty("java.class.path");
+    loader =
+        FrozenPrograms.compile("414d053a", classPath, classes, "history/TableHistory")
+            .onThisRelease();
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    loader.close();
+  }
+
+  @BeforeEach
+  void create() throws ReflectiveOperationException {
+    history =
+        loader
+            .loadClass("TableHistory")
+            .asSubclass(StateMachine.class)
+            .getConstructor()
+            .newInstance();
+    served = Adapters.around(history);
+  }
+
+  @Test
+  void repeatsTheWholeHistory() throws Exception {
+    List<Snapshot> snapshots = new ArrayList<>();
+    for (int round = 1; round <= ROUNDS; round++) {
+      assertAnswers(round);
+      snapshots.add(served.snapshot());
+    }
+
+    // They are written only now, because later commands must not change them.
+    for (int round = 1; round <= ROUNDS; round++) {
+      assertBytes(round, snapshots.get(round - 1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void continuesFromAStoredSnapshot(int round) throws Exception {
+    served.restore(new ByteArrayInputStream(stored.get(round + ".snapshot")));
+
+    assertBytes(round, served.snapshot());
+    assertAnswers(round + 1);
+    assertBytes(round + 1, served.snapshot());
+  }
+
+  private void assertAnswers(int round) throws ReflectiveOperationException {
+    Method run = history.getClass().getMethod("run", int.class, ServiceMachine.class);
+    List<?> lines = (List<?>) run.invoke(history, round, served);
+
+    List<String> expected = new String(stored.get(round + ".txt"), UTF_8).lines().toList();
+    for (int i = 0; i < Math.min(lines.size(), expected.size()); i++) {
+      assertThat(lines.get(i)).as("line %d of %d.txt", i + 1, round).isEqualTo(expected.get(i));
+    }
+    assertThat(lines).hasSameSizeAs(expected);
+  }
+
+  private static void assertBytes(int round, Snapshot snapshot) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    snapshot.writeTo(out);
+    assertThat(Arrays.mismatch(out.toByteArray(), stored.get(round + ".snapshot")))
+        .as("the first byte that differs from %d.snapshot", round)
+        .isEqualTo(-1);
+  }
+}
