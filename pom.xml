@@ -155,6 +155,9 @@
     <tests.forkSeconds>5400</tests.forkSeconds>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
+    <!-- The manual prints these slow tests whole, so they cannot have the tag "full". The first
+         pattern is Surefire's default. -->
+    <surefire.excludes>**/*$*,**/BankSimulationTest.java,**/CounterSimulationTest.java</surefire.excludes>
     <!-- Fuzzers, sweeps and searches run one case in so many. A prime is out of step with sectors. -->
     <tests.oneIn>7</tests.oneIn>
     <!-- True gives the searches of the simulator the size that they have in .ci/deep. -->
@@ -1224,6 +1227,7 @@
       </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
+        <surefire.excludes>**/*$*</surefire.excludes>
         <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
         <playground.phase>process-classes</playground.phase>
         <repeats.phase>test</repeats.phase>

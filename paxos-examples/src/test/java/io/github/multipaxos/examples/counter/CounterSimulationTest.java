@@ -2,11 +2,9 @@ package io.github.multipaxos.examples.counter;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.testkit.simulation.Simulation;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
 class CounterSimulationTest {
 
   @ParameterizedTest

@@ -2,11 +2,9 @@ package io.github.multipaxos.replica.manual;
 
 import io.github.multipaxos.testkit.simulation.Simulation;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
 class BankSimulationTest {
   private static final List<Bank.Request> COMMANDS =
       List.of(

@@ -11,7 +11,7 @@ final class Inputs {
   private static final Pattern BUILD =
       Pattern.compile(
           "pom\\.xml|\\.gitattributes|\\.mvn/.*\\.config"
-              + "|\\.ci/(deep|steps\\.sh|programs\\.sh|upgrade-from)");
+              + "|\\.ci/(deep|notes\\.sh|steps\\.sh|programs\\.sh|upgrade-from)");
 
   private static final String PATCHES = "paxos-testkit/src/test/mutants/";
 

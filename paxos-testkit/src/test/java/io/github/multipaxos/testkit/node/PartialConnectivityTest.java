@@ -255,7 +255,6 @@ class PartialConnectivityTest {
 
   @Test
   @Tag("full")
-  @Tag("full")
   void servesWhoeverIsConnectedWithAMajorityOfFiveWhereLinksBreakOneWay() {
     List<Integer> shapes = shapesOfFive();
     List<Topology> topologies = new ArrayList<>();
