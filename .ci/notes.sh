@@ -31,6 +31,8 @@ build_listener() {
 # Finds the results that still hold, and makes the following calls of Maven leave out those pieces.
 begin_notes() {
   local runs=$notes/$part.runs listener=$scratch/listener
+  # A working tree can pass because of stale files in its target directories, which a copy lacks.
+  [[ $here == copy ]] || runs=$notes/$part.runs-here
   build_listener "$listener" || return
   [[ $fresh == false ]] || rm -rf "$runs"
   mkdir -p "$runs" &&
@@ -45,15 +47,16 @@ begin_notes() {
   options+=("${resuming[@]}")
   maven+=("${resuming[@]}")
   note_part unfinished
+  echo
   if [[ -s $DEEP_RUN/kept ]]; then
     echo "==> $part leaves out $(($(wc -l <"$DEEP_RUN/kept"))) pieces that have passed; --fresh runs them too"
   fi
   echo "==> $part notes its results in $DEEP_RUN"
 }
 
-# Makes the pieces that passed in this run count as not run.
+# withdraw_passes [PATTERN]: makes the pieces that passed in this run count as not run.
 withdraw_passes() {
-  sed 's/^passed/withdrawn/' "$DEEP_RUN/results" >"$DEEP_RUN/results.new" &&
+  sed "/${1:-.}/s/^passed/withdrawn/" "$DEEP_RUN/results" >"$DEEP_RUN/results.new" &&
     mv "$DEEP_RUN/results.new" "$DEEP_RUN/results"
 }
 

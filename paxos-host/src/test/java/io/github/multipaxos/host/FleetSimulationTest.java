@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fleet must heal once an operator has taken those volumes away.
  */
 @Tag("search")
-@Tag("full")
 class FleetSimulationTest {
 
   private static final int ACTIONS = 55; // a long has a bit for each write

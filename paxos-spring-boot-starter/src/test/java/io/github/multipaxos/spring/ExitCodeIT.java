@@ -27,7 +27,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** The exit code of an application that runs as a process of its own. */
-@Tag("full")
 class ExitCodeIT {
 
   private static final String CLOSED = "the beans are destroyed";

@@ -18,13 +18,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** A flood of commands that throw must not become a flood of log lines. */
-@Tag("full")
 class FailingCommandsTest {
+
+  private static final int ROUNDS = 1000 / Integer.getInteger("tests.oneIn", 1);
 
   record Divide(long by) {}
 
@@ -58,7 +58,7 @@ class FailingCommandsTest {
     long began = System.nanoTime();
     try (var replica = Replica.start(new Dividing(), ClusterFixture::alone)) {
       replica.whenReady().join();
-      for (int round = 0; round < 1000; round++) {
+      for (int round = 0; round < ROUNDS; round++) {
         Stream.generate(() -> replica.propose(new Divide(0), Duration.ofMinutes(1)))
             .limit(100)
             .map(it -> it.exceptionally(failure -> 0L))
@@ -67,7 +67,8 @@ class FailingCommandsTest {
       }
 
       assertThat(replica.propose(new Divide(5)).join()).isEqualTo(12);
-      assertThat(replica.node().details().warnings().toString()).contains("started: 100000.");
+      assertThat(replica.node().details().warnings().toString())
+          .contains("started: " + 100 * ROUNDS + ".");
       await().until(() -> !lines.isEmpty());
     } finally {
       log.detachAppender(appender);

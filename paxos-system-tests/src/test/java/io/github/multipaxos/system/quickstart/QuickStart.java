@@ -36,7 +36,7 @@ final class QuickStart implements AutoCloseable {
   }
 
   static Path root() {
-    Path root = Path.of("").toAbsolutePath();
+    Path root = Path.of("..").toAbsolutePath().normalize();
     while (!Files.exists(root.resolve("mvnw"))) {
       root = root.getParent();
     }

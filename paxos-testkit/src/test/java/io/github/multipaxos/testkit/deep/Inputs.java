@@ -11,7 +11,8 @@ final class Inputs {
   private static final Pattern BUILD =
       Pattern.compile(
           "pom\\.xml|\\.gitattributes|\\.mvn/.*\\.config"
-              + "|\\.ci/(deep|notes\\.sh|steps\\.sh|programs\\.sh|upgrade-from)");
+              + "|\\.ci/(deep|notes\\.sh|steps\\.sh|programs\\.sh|upgrade-from)"
+              + "|.*/testkit/deep/\\w+(?<!Test)\\.java");
 
   private static final String PATCHES = "paxos-testkit/src/test/mutants/";
 
@@ -25,6 +26,7 @@ final class Inputs {
   private final boolean isControl;
   private final boolean isSpec;
   private final boolean readsOtherFiles;
+  private final boolean readsEverything;
 
   Inputs(Checkout checkout, Piece piece) {
     this.checkout = checkout;
@@ -39,11 +41,12 @@ final class Inputs {
     isControl = isMutant && piece.item().startsWith("none, ");
     isSpec = piece.className().contains(".testkit.spec.");
     readsOtherFiles = !isMutant && !isSpec && sources.stream().anyMatch(checkout::leavesModule);
+    // A class has no known sources if its module takes it from another directory.
+    readsEverything = sources.isEmpty() || piece.className().contains(".architecture.");
   }
 
   boolean include(String file) {
-    // A class that its module takes from another directory may depend on anything.
-    if (sources.isEmpty() || sources.contains(file) || BUILD.matcher(file).matches()) {
+    if (readsEverything || sources.contains(file) || BUILD.matcher(file).matches()) {
       return true;
     }
     String module = checkout.moduleOf(file);
@@ -62,6 +65,6 @@ final class Inputs {
       return isSpec && file.startsWith("docs/spec/");
     }
     boolean isBelow = modules.stream().anyMatch(it -> checkout.neededBy(it).contains(module));
-    return isOwn || (isBelow && !file.startsWith(module + "/src/test/"));
+    return isOwn || (isBelow && !Checkout.isTestSource(file));
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.deep;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -32,6 +33,8 @@ public final class Resumption
 
   /** Whether all has passed so far. A piece has no entry until a test in it passes or fails. */
   private final Map<Piece, Boolean> verdicts = new ConcurrentHashMap<>();
+
+  private final Set<Piece> ended = ConcurrentHashMap.newKeySet();
 
   /** Creates one that does nothing unless {@code .ci/deep} has named a journal. */
   public Resumption() {
@@ -77,6 +80,10 @@ public final class Resumption
       count(own, hasPassed);
     }
     own.ifPresent(this::note);
+    if (test.getParentId().isEmpty() && result.getStatus() == Status.FAILED) {
+      // The engine has failed outside of all classes, and any of them may be the cause.
+      ended.forEach(it -> journal.orElseThrow().ended(it, false));
+    }
   }
 
   private void count(Optional<Piece> piece, boolean hasPassed) {
@@ -84,6 +91,7 @@ public final class Resumption
   }
 
   private void note(Piece piece) {
+    ended.add(piece);
     Boolean hasPassed = verdicts.remove(piece);
     if (hasPassed == null) {
       journal.orElseThrow().skipped(piece);
