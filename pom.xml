@@ -140,8 +140,8 @@
     <build.directory.name>target</build.directory.name>
 
     <!-- One collector thread, because several JVMs share two cores. Tests measure the heap, where
-         three of four full collections would leave dead space. -->
-    <argLine>-Xmx1536m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+         three of four full collections would leave dead space. Loading classes causes none. -->
+    <argLine>-Xmx1536m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
     <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- What -Pfull uses instead. Modules whose long tests compute set the optimizing compiler. -->

@@ -28,6 +28,7 @@ class FleetGuardsTest {
   }
 
   @Test
+  @Tag("full")
   void learnsOfAGroupThatNoHostHasStarted() throws IOException {
     try (VirtualFleet fleet = found(3, "main", "orders")) {
       fleet.detach(3);

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fleet must heal once an operator has taken those volumes away.
  */
 @Tag("search")
+@Tag("full")
 class FleetSimulationTest {
 
   private static final int ACTIONS = 55; // a long has a bit for each write
@@ -135,7 +136,7 @@ class FleetSimulationTest {
         assertThat(directoriesOnDisk()).as("the directories that had data").containsAll(used);
       } catch (IOException | RuntimeException | AssertionError e) {
         throw new AssertionError(
-            "repeat with -Dfleet.seeds=1 -Dfleet.first=%d%n%s"
+            "repeat with -Pfull -Dfleet.seeds=1 -Dfleet.first=%d%n%s"
                 .formatted(seed, String.join("\n", fleet.site.story())),
             e);
       }

@@ -218,6 +218,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void startsOverIfAnAdmittedMajorityHasLostADirectoryThatAnotherMemberAwaits() throws IOException {
     fleet = new VirtualFleet(root, 5, "main").startAll();
     fleet.driver.await(() -> unadmitted().size() == 1);
@@ -314,6 +315,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void foundsASmallerGroupIfTheSizeFallsWhileTwoFirstMembersCannotMeet() throws IOException {
     fleet = new VirtualFleet(root, 5, "main").startAll();
     fleet.driver.await(() -> fleet.pods().stream().allMatch(it -> hasReplica(it, "main")));
@@ -332,6 +334,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void isNotReadyAsAnAdoptedFirstMemberThatCannotVoteYet() throws IOException {
     List<NodeId> apart = List.of(NodeId.of(4), NodeId.of(5));
     try (VirtualHosts hosts =
@@ -440,6 +443,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("full")
   void isNotReadyForAMinuteAfterItsStartWhileItNeedsARelay() throws IOException {
     found(3, "main");
     fleet.pass(ofMinutes(1));

@@ -104,6 +104,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void refusesOnBothSidesUntilTheLaterClusterIsGone() throws IOException {
     foundAloneAndGrow("main", "orders");
     assertAllRefuse();
@@ -123,6 +124,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void servesOnNeitherSideWhileItsHostsRestart() throws IOException {
     foundAloneAndGrow("main");
     BooleanSupplier anyServes = () -> fleet.pods().stream().anyMatch(fleet::isReady);
@@ -187,6 +189,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void tellsAMemberThatCannotReachTheOtherLeader() throws IOException {
     leaveVolumes(3, 1, "main");
     fleet.settings.add("bootstrap=true");
@@ -206,6 +209,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void addsNoHostToEitherSideWhileItRefuses() throws IOException {
     foundAloneAndGrow("main");
 

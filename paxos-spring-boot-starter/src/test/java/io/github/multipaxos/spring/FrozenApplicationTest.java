@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compiles an application that was written for commit e21705e9, and runs it. It throws an exception
  * if a result is wrong. Its sources are with the other frozen programs, whose module lacks Spring.
  */
+@Tag("full")
 class FrozenApplicationTest {
 
   private static final String ADVICE = "Change the library, never the programs.";

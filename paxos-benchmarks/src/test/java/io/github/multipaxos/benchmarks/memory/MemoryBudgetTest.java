@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class MemoryBudgetTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 50})
+  @Tag("full")
   void aDecreeUsesAtMostItsReportedSize(int commands) {
     List<Command> batch =
         IntStream.range(0, commands).mapToObj(sequence -> command(sequence, 8)).toList();

@@ -158,6 +158,7 @@ class DelayStepTest {
 
   /** A window that grows with each answer must not lose sight of its delay. */
   @Test
+  @Tag("full")
   void keepsTheQueriesOfAnOverloadInTheClient() throws IOException {
     LoadedCluster cluster = new LoadedCluster(2, 1, 1);
     cluster.applyNanos = 1_000_000;

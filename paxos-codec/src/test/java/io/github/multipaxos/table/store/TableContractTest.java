@@ -12,9 +12,11 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import junit.framework.TestResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs Guava's suite for a NavigableMap, which also covers its ranges and all their views. */
+@Tag("full")
 class TableContractTest {
 
   record State(Table<String, String> texts) {}

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -45,6 +46,7 @@ class BallotRunsTest {
 
   /** As docs/use/configuration.md says. Each vote is read with a ballot object of its own. */
   @Test
+  @Tag("full")
   void takesAboutAHundredBytesForEachRun() {
     long[] growth = new long[BATCHES];
     for (int batch = 0; batch < BATCHES; batch++) {

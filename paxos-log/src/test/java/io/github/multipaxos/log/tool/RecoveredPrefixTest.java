@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Recovers from every subset of the directories of a random run of Paxos, in which leaders change,
  * messages are lost, and disks damage a frame.
  */
+@Tag("full")
 class RecoveredPrefixTest {
 
   private static final ClusterId CLUSTER = new ClusterId("shop");

@@ -62,6 +62,7 @@ class PaxosJarIT {
   }
 
   @Test
+  @Tag("full")
   void complainsInASentence() throws Exception {
     assertThat(run("log", "verify")).isEqualTo(64);
     assertThat(run("log", "verify", output + "/nowhere")).isEqualTo(66);

@@ -102,6 +102,7 @@ class SpringPageTest {
   }
 
   @Test
+  @Tag("full")
   void theAnnotationSelectsOneOfTwoBanks() throws IOException {
     Page.application()
         .withPropertyValues("paxos.test-member=true", "paxos.main=eu")

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,8 +27,6 @@ class FrozenProgramsTest {
   @CsvSource({
     "3bd5dd14, QuickStart",
     "3bd5dd14, SessionClient",
-    "3bd5dd14, CustomLog",
-    "3bd5dd14, CustomTransport",
     "022ffe1c, RemoteLock",
     "022ffe1c, CustomService",
     "022ffe1c, StateOnDisk",
@@ -36,7 +35,18 @@ class FrozenProgramsTest {
     "0b0a6a96, JakartaTransfer",
     "e21705e9, readme/QuickStart",
     "e21705e9, tutorial/Tutorial",
-    "e21705e9, fleet/FleetSettings",
+    "e21705e9, fleet/FleetSettings"
+  })
+  @Tag("full")
+  void runsTheOlderOnes(String release, String program, @TempDir Path classes, @TempDir Path data)
+      throws Exception {
+    runs(release, program, classes, data);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3bd5dd14, CustomLog",
+    "3bd5dd14, CustomTransport",
     "414d053a, readme/QuickStart",
     "414d053a, tutorial/Tutorial",
     "414d053a, holds/TimersAndOutbox"

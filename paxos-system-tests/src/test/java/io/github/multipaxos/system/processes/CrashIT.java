@@ -52,6 +52,7 @@ class CrashIT {
 
   @Test
   @Tag("search")
+  @Tag("full")
   void survivesCrashesOfAllNodesAtOnce() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.pcollections.TreePMap;
@@ -211,11 +212,13 @@ class ModularApplicationIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void compilesWithoutFurtherModulesAndRuns() throws Exception {
     assertThat(compileAndRun(MODULE, MAIN)).contains("total 5");
   }
 
   @Test
+  @Tag("full")
   void runsARecordMachineOrSaysWhatToOpen() throws Exception {
     String module = "module app { requires io.github.multipaxos.replica; %s }";
     String opens = "opens app to io.github.multipaxos.codec;";

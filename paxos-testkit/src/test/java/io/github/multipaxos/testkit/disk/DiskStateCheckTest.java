@@ -47,6 +47,7 @@ class DiskStateCheckTest {
   }
 
   @Test
+  @Tag("full")
   void cutsThePowerOfACorrectStoreEverywhere() {
     List<String> events = check("manifest", Flaw.NONE).runBelow(temporary);
 

@@ -88,6 +88,7 @@ class StoresInAClusterTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "4, 2"})
+  @Tag("full")
   void keepsStoresThatHoldTheWholeState(int replicas, long seed) throws IOException {
     Storm<Long, Long> storm = runWholeState(replicas, seed);
 

@@ -222,6 +222,7 @@ class AdmissionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void takesABurstThatFitsItsTimeoutInOrderAndLetsUrgentWorkPass(boolean isInElection) {
     if (isInElection) {
       cluster.process(1).pause();

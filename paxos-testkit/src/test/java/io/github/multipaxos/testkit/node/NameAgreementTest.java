@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -365,6 +366,7 @@ class NameAgreementTest {
   /** Node 1 changes its release again and again, while the others lag, restart and lose links. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("full")
   void appliesEachCommandOnceAndNoneThatASettledMemberCannotRead(int seed) {
     start(NEW, NEW, NEW);
     Random random = new Random(seed);

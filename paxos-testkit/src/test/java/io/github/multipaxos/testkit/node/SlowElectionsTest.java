@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,7 @@ class SlowElectionsTest {
   }
 
   @Test
+  @Tag("full")
   void aLongLineIsNoSlowerThanWithoutTheHint() {
     long without = freezes(3, 150, Map.of("suspect-silence", false)).get(3);
     assertThat(freezes(3, 150, Map.of()).get(3)).isLessThanOrEqualTo(without);
@@ -152,6 +154,7 @@ class SlowElectionsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 150})
+  @Tag("full")
   void aLossOfOnePercentElectsNobody(int tripMillis) {
     start(3, tripMillis, Map.of());
     for (int from = 1; from <= 3; from++) {
@@ -163,6 +166,7 @@ class SlowElectionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("full")
   void pausesOf900MillisecondsCauseAtMostTwoElections(boolean isAlwaysTheLeader) {
     start(3, 2, Map.of());
     for (int i = 0; i < MINUTES; i++) {
@@ -173,6 +177,7 @@ class SlowElectionsTest {
   }
 
   @Test
+  @Tag("full")
   void aPauseIsForgottenAfterAQuarterOfAnHour() {
     start(3, 2, Map.of());
     pause(900, 1);

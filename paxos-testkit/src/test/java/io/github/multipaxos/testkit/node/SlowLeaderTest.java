@@ -134,6 +134,7 @@ class SlowLeaderTest {
 
   @ParameterizedTest
   @MethodSource("slowLeaders")
+  @Tag("full")
   void aSlowLeaderIsReplacedOnceWithinTwentySeconds(Consumer<SlowLeaderTest> fault, int seed) {
     delays.seed(seed);
     start();
@@ -299,6 +300,7 @@ class SlowLeaderTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 30, 150})
+  @Tag("full")
   void equalLinksWithJitterMoveNothing(int millis) {
     start();
     delays.roundTrips(3, ofMillis(millis));

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A key has one value, for every client, on every node and at all times. */
@@ -37,6 +38,7 @@ class WriteOnceRegisterTest {
   }
 
   @Test
+  @Tag("full")
   void decidersOnAllNodesAgreeWhileLeadersAreLost() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
       for (int i = 0; i < DECIDERS; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FreeRunTest {
@@ -105,6 +106,7 @@ class FreeRunTest {
   }
 
   @Test
+  @Tag("full")
   void keepsItsLogsShortThroughFaults() {
     Random random = new Random(1);
 

@@ -28,6 +28,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -343,6 +344,7 @@ class TlsTransportTest {
   // ---- certificates that are replaced while they are in use
 
   @Test
+  @Tag("full")
   void renewsConnectionsUnderLoadWithoutLosingOrReorderingMessages() throws Exception {
     TestNode one = start(1, tls(1, shortLived(1)));
     TestNode two = start(2, tls(2, shortLived(2)));

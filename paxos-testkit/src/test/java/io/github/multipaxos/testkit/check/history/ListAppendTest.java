@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -158,6 +159,7 @@ class ListAppendTest {
   /** Small random histories, most of them not linearizable, against a search of all orders. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("full")
   void agreesWithASearch(long seed) {
     Random random = new Random(seed);
     List<Operation<Call, Answer>> operations = new ArrayList<>();

@@ -49,6 +49,7 @@ class IdentitySearchTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 5, 8, 14})
+  @Tag("full")
   void aJoiningNodeFollowsNoLeaderOfTheOtherCluster(long seed) {
     Machines site = new Machines(new RandomSource(seed));
     Cluster busy = new Cluster(site, "a", /* hasId= */ true);

@@ -71,6 +71,7 @@ class SessionTrialTest {
   }
 
   @Test
+  @Tag("full")
   void doTheSameForTheSameSeed() {
     Simulation.RunResult first = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
     Simulation.RunResult second = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
