@@ -71,5 +71,21 @@ public final class ErrorCodes {
    */
   public static final String LEVEL_TOO_LOW = "LEVEL_TOO_LOW";
 
+  /**
+   * The command would add to tables that have reached the setting {@code tables.max-bytes} of a
+   * member. The reason is {@code TOO_LARGE}. Remove rows, or raise the limit.
+   *
+   * @since 0.1.0
+   */
+  public static final String STATE_FULL = "STATE_FULL";
+
+  /**
+   * The replicas have different states, and none serves until an operator has settled which one is
+   * right. A rejection has the reason {@code OVERLOADED}: retry after a pause.
+   *
+   * @since 0.1.0
+   */
+  public static final String STATE_DISPUTED = "STATE_DISPUTED";
+
   private ErrorCodes() {}
 }

@@ -135,6 +135,29 @@ public final class NodeWarning {
    */
   public static final String NOT_ERASED = "NOT_ERASED";
 
+  /**
+   * The tables of this member or of another have reached {@code tables.max-bytes}, so this member
+   * {@linkplain ErrorCodes#STATE_FULL rejects} the commands that would add to them. It stays ready.
+   *
+   * @since 0.1.0
+   */
+  public static final String STATE_FULL = "STATE_FULL";
+
+  /**
+   * Timers of a {@code TableMachine} become due faster than they fire, so some fire late.
+   *
+   * @since 0.1.0
+   */
+  public static final String TIMERS_OVERDUE = "TIMERS_OVERDUE";
+
+  /**
+   * The replicas beside a witness have different states, and no majority of them agrees. The node
+   * is not ready, and {@linkplain ErrorCodes#STATE_DISPUTED rejects} requests.
+   *
+   * @since 0.1.0
+   */
+  public static final String STATE_DISPUTED = "STATE_DISPUTED";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

@@ -23,10 +23,10 @@ public record Versions(int level, int commands) {
    * #hasFileSnapshots snapshots with files}, level 6 {@linkplain #hasNames announced names}, level
    * 7 {@linkplain #hasStateChecks checks of the state}, level 8 {@linkplain #hasWideSessions wide
    * sessions}, level 9 {@linkplain #hasKinds the kind of state machine in snapshots}, {@linkplain
-   * #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a state}, and
-   * level 10 {@linkplain #hasErasures erasures in snapshots}.
+   * #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a state}, level 10
+   * {@linkplain #hasErasures erasures in snapshots}, and level 11 {@linkplain #hasBounds bounds}.
    */
-  public static final int NEWEST_LEVEL = 10;
+  public static final int NEWEST_LEVEL = 11;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -46,6 +46,7 @@ public record Versions(int level, int commands) {
   private static final int WIDE_LEVEL = 8;
   private static final int KIND_LEVEL = 9;
   private static final int ERASURE_LEVEL = 10;
+  private static final int BOUNDS_LEVEL = 11;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -168,6 +169,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasErasures() {
     return level >= ERASURE_LEVEL;
+  }
+
+  /**
+   * Returns whether the members of a cluster that uses these versions log that a state is full or
+   * disputed, and make each timer of a table advance.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasBounds() {
+    return level >= BOUNDS_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */

@@ -22,7 +22,7 @@ final class SettingKeys {
   static final List<String> ALL =
       List.of(
           """
-          id cluster members join join-as existing bootstrap skip-commands
+          id cluster members join join-as existing bootstrap skip-commands fail-calls
           fleet.address fleet.self fleet.size fleet.size-file
           generation lost spread-leaders new-in
 
@@ -30,6 +30,7 @@ final class SettingKeys {
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
           inbox-bytes apply-queue-bytes apply-apart snapshot-bytes transfer-bytes-per-second
           lease-duration clock-drift upgrade-delay suspect-silence erase-after
+          tables.stack tables.max-bytes
 
           data segment-bytes block-bytes durability unwritten-bytes
 
@@ -50,7 +51,7 @@ final class SettingKeys {
           serve.handshake-timeout serve.idle-timeout
 
           servers client.ttl client.grace client.timeout client.user client.password
-          client.password-file client.group password password-file
+          client.password-file client.group client.repeat-queries password password-file
           """
               .split("\\s+"));
 
@@ -62,7 +63,7 @@ final class SettingKeys {
   /** The key of one element of a list: the list, and an index or an id. */
   private static final Pattern ELEMENT =
       Pattern.compile(
-          "(?i)(members|servers|skip[-._]?commands|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
+          "(?i)(members|servers|skip[-._]?commands|fail[-._]?calls|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
 
   /** A member that replayed its log with other limits would end other sessions, and their locks. */
   private static final Pattern SESSION_LIMIT =
@@ -99,7 +100,7 @@ final class SettingKeys {
   private static boolean isOfGroup(String key) {
     return (ALL.indexOf(key) >= ALL.indexOf("generation")
             && ALL.indexOf(key) <= ALL.indexOf("outbound-bytes"))
-        || key.matches("cluster|members|join|existing|skip-commands");
+        || key.matches("cluster|members|join|existing|skip-commands|fail-calls");
   }
 
   /** Returns what the keys of a group begin with. A variable cannot tell the separators apart. */

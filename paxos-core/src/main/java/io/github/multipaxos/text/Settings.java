@@ -373,7 +373,9 @@ public final class Settings {
       String text = bare(element.text());
       spelt.add(element.name());
       boolean isWhole =
-          list.matches("servers|skip-commands") || key.endsWith("[0]") || text.contains("=");
+          list.matches("servers|skip-commands|fail-calls")
+              || key.endsWith("[0]")
+              || text.contains("=");
       lines.add(isWhole ? text : key.replaceAll("[^0-9]", "") + "=" + text);
     }
     return new Given(spelt.toString(), lines.toString());

@@ -14,6 +14,7 @@ import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -40,6 +41,7 @@ import io.github.multipaxos.node.observe.FlightRecording;
 import io.github.multipaxos.node.observe.ReadinessLog;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.PeerLinks;
+import io.github.multipaxos.node.state.ClusterNote;
 import io.github.multipaxos.node.state.HistoryCheck;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.BackupTask;
@@ -99,6 +101,7 @@ public final class Group<C, R> {
   private final ReadyWaiters ready = new ReadyWaiters(this::isReady);
   private volatile BooleanSupplier awaitsHost = () -> false;
   private long ledEpoch = -1; // used by the protocol thread only
+  private long notes; // used by the protocol thread only
 
   /**
    * Recovers a group, and connects its components.
@@ -285,6 +288,11 @@ public final class Group<C, R> {
             checks,
             slowLeader,
             eraser);
+  }
+
+  /** Asks a leader to propose a note, which may get lost. Called by the protocol thread. */
+  private void sendNote(ClusterNote note, Ballot leader) {
+    toLeader(note.forward(leader, host.identity(), ++notes));
   }
 
   /** Passes a command of the library's own to the leader, past the pending proposals. */

@@ -134,6 +134,9 @@ public final class CommandTrail {
     } else if (decree instanceof Decree.CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       for (Command command : batch.commands()) {
+        if (ClusterNote.hasId(command.id())) {
+          continue;
+        }
         if (isAnnouncement(command)) {
           Optional<Announcement> said = decode(command);
           said.ifPresent(it -> names = names.after(command.id(), it, slot, members));

@@ -403,6 +403,10 @@ public final class ReplicatedState<C, R> {
         CommandRun run = runs.get(nextRun++);
         if (ErasureNote.isIn(run) && supported.hasErasures()) {
           applyNotes(run);
+        } else if (ClusterNote.isIn(run)) {
+          for (int index = 0; index < run.size(); index++) {
+            onNote(run.origin(), ClusterNote.decode(run.payload(index)), at);
+          }
         } else if (Announcement.isIn(run) || names.hasFences()) {
           beginWithNames(run);
         } else {
@@ -493,6 +497,8 @@ public final class ReplicatedState<C, R> {
       }
     }
   }
+
+  private void onNote(NodeId origin, ClusterNote note, Moment at) {}
 
   private void requireSameClass(MemberNames announced) throws StateMachineFailure {
     Optional<String> problem = snapshots.names().otherClass(announced);

@@ -1,0 +1,78 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.message.Forward;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.model.Identity;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A command in which a member tells all others about the state, from level 11 on. No snapshot keeps
+ * a note, and a note may be chosen twice.
+ *
+ * @param value a number whose meaning the kind gives
+ * @param detail a second such number
+ */
+public record ClusterNote(Kind kind, long value, long detail) {
+
+  private static final long BOOT = Long.MIN_VALUE + 1;
+  private static final byte FORMAT = 3;
+  private static final int BYTES = 2 + 2 * Long.BYTES;
+
+  /** What a note says. Its letter is stored. */
+  public enum Kind {
+    /** The member's tables have reached their limit, which is the value, in bytes (rule BD5). */
+    FULL('F');
+
+    private final char letter;
+
+    Kind(char letter) {
+      this.letter = letter;
+    }
+  }
+
+  /** Returns whether the commands are such notes. */
+  public static boolean isIn(CommandRun run) {
+    return run.boot() == BOOT;
+  }
+
+  /** Returns whether the command with this id is such a note. */
+  public static boolean hasId(CommandId id) {
+    return id.boot() == BOOT;
+  }
+
+  /**
+   * Returns the message that has a leader propose this note.
+   *
+   * @param number counts the member's notes of all kinds, from 1 in each boot
+   */
+  public Forward forward(Ballot leader, Identity member, long number) {
+    CommandId id = new CommandId(member.node(), BOOT, (member.boot() << Integer.SIZE) + number);
+    return new Forward(leader, CommandList.numbered(id, List.of(encode())));
+  }
+
+  public byte[] encode() {
+    return ByteBuffer.allocate(BYTES)
+        .put(FORMAT)
+        .put((byte) kind.letter)
+        .putLong(value)
+        .putLong(detail)
+        .array();
+  }
+
+  public static ClusterNote decode(ByteBuffer in) {
+    if (in.remaining() == BYTES && in.get() == FORMAT) {
+      byte letter = in.get();
+      for (Kind kind : Kind.values()) {
+        if (kind.letter == letter) {
+          return new ClusterNote(kind, in.getLong(), in.getLong());
+        }
+      }
+    }
+    throw new IllegalArgumentException(
+        "a note of a member has another format; run the release that wrote it");
+  }
+}
