@@ -61,6 +61,9 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.SKIP_REFUSED,
           NodeWarning.SLOW_LEADER,
           NodeWarning.SNAPSHOT_FAILED,
+          NodeWarning.STATE_DISPUTED,
+          NodeWarning.STATE_FULL,
+          NodeWarning.TIMERS_OVERDUE,
           NodeWarning.TIMERS_PARKED);
 
   private final PaxosNode<?, ?> node;
