@@ -10,10 +10,11 @@ import java.io.InputStream;
  *
  * <p><b>Threading.</b> The node calls {@code apply} and runs the queries of {@link PaxosNode#read}
  * one at a time, and each call sees the effects of the calls before it. The state therefore needs
- * no locks, as long as no other code uses it. Quick calls run on the protocol thread, which saves a
- * thread switch; others run on the apply thread. The node chooses the thread by the duration of
- * recent calls, and may change it between any two commands. A single call that blocks after a
- * series of quick calls still stalls the protocol thread, and may cost the node its leadership.
+ * no locks, as long as no other code uses it. Quick commands run on the protocol thread, which
+ * saves a thread switch; other commands and all queries run on the apply thread. The node chooses
+ * the thread by the duration of recent calls, and may change it between any two commands. A single
+ * command that blocks after a series of quick ones still stalls the protocol thread, and may cost
+ * the node its leadership.
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
  * StateHash#EVERY_SLOTS} slots, and about once a second while slots are fewer, the replicas compare

@@ -31,5 +31,12 @@ public final class ClientCodes {
    */
   public static final String NO_GROUP = "NO_GROUP";
 
+  /**
+   * A query got no answer from its member, and might block or stop the next one too: it had run for
+   * a second, or the setting {@code client.repeat-queries} is false. The reason is {@code
+   * DEADLINE}.
+   */
+  public static final String QUERY_NOT_REPEATED = "QUERY_NOT_REPEATED";
+
   private ClientCodes() {}
 }

@@ -448,4 +448,14 @@ class AutoConfigurationTest {
     trusted.setCertificateEntry("authority", authority.getCertificate());
     return SslBundle.of(SslStoreBundle.of(keys, "", trusted), SslBundleKey.of(""));
   }
+
+  @Test
+  void theRemoteClientReadsWhetherToRepeatQueries() {
+    remote("paxos.client.repeat-queries=perhaps")
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContainingAll("paxos.client.repeat-queries", "perhaps"));
+  }
 }

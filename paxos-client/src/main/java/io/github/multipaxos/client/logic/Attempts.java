@@ -6,6 +6,7 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.retry.CallQueue;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
@@ -31,30 +32,39 @@ final class Attempts implements RetryPolicy, RetryTimer {
   private final ClientClock clock;
   private final Set<Pause> pauses = new LinkedHashSet<>(); // guarded by itself
   private volatile boolean isClosed;
+  private final RetryPolicy patient = new Patient(MAX_QUEUED_ATTEMPT_NANOS);
+
+  /** A second attempt would take a query that still runs to another member (rule BD4). */
+  private final RetryPolicy untilDeadline = new Patient(Long.MAX_VALUE);
 
   /** Shows the member all the time that a call has, because it admits by that. */
-  private final RetryPolicy patient =
-      new RetryPolicy() {
-        @Override
-        public long attemptNanos(long leftNanos) {
-          return Math.max(0, Math.min(leftNanos, MAX_QUEUED_ATTEMPT_NANOS));
-        }
+  private final class Patient implements RetryPolicy {
+    private final long maxNanos;
 
-        @Override
-        public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
-          return Attempts.this.pauseNanos(failure, leftNanos);
-        }
+    Patient(long maxNanos) {
+      this.maxNanos = maxNanos;
+    }
 
-        @Override
-        public boolean isTooLate(long leftNanos) {
-          return Attempts.this.isTooLate(leftNanos);
-        }
+    @Override
+    public long attemptNanos(long leftNanos) {
+      return Math.max(0, Math.min(leftNanos, maxNanos));
+    }
 
-        @Override
-        public boolean meansStopped(RejectionReason reason) {
-          return Attempts.this.meansStopped(reason);
-        }
-      };
+    @Override
+    public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
+      return Attempts.this.pauseNanos(failure, leftNanos);
+    }
+
+    @Override
+    public boolean isTooLate(long leftNanos) {
+      return Attempts.this.isTooLate(leftNanos);
+    }
+
+    @Override
+    public boolean meansStopped(RejectionReason reason) {
+      return Attempts.this.meansStopped(reason);
+    }
+  }
 
   /** The time before a retry, which ends early when another member is reached. */
   private final class Pause {
@@ -87,10 +97,16 @@ final class Attempts implements RetryPolicy, RetryTimer {
     return Retry.begin(attempt, this, this, Duration.ofNanos(timeoutNanos), false, null);
   }
 
-  /** Starts a command or a query that has come through a queue. */
+  /** Starts a command that has come through a queue. */
   <T> Retry<T> begin(
       Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos, CallQueue.Call queued) {
     return Retry.begin(attempt, ofQueued(), this, Duration.ofNanos(timeoutNanos), false, queued);
+  }
+
+  <T> Retry<T> beginQuery(
+      Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos, CallQueue.Call queued) {
+    RetryPolicy policy = link.noticesLoss() && link.hasOtherMembers() ? untilDeadline : ofQueued();
+    return Retry.begin(attempt, policy, this, Duration.ofNanos(timeoutNanos), false, queued);
   }
 
   RetryPolicy ofQueued() {
@@ -131,6 +147,7 @@ final class Attempts implements RetryPolicy, RetryTimer {
           || (unknown.reason() == UnknownOutcomeReason.STOPPED && !link.hasOtherMembers());
     }
     return !(failure instanceof RejectedException rejected)
+        || rejected.code().equals(ClientCodes.QUERY_NOT_REPEATED)
         || switch (rejected.reason()) {
           case TOO_LARGE, INSIDE_STATE_MACHINE, MEMBERS_UNCHANGED -> true;
           case NO_SESSION -> rejected.retryAfter().isEmpty();

@@ -94,7 +94,8 @@ final class Queries<R> {
 
     @Override
     protected void start(long leftNanos) {
-      CompletableFuture<Answer<R>> outcome = attempts.begin(attempt, leftNanos, this).outcome();
+      CompletableFuture<Answer<R>> outcome =
+          attempts.beginQuery(attempt, leftNanos, this).outcome();
       sent = outcome;
       var unused = outcome.whenComplete(this::onEnd);
     }

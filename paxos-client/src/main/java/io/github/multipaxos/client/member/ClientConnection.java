@@ -56,6 +56,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
   private long pingEveryNanos;
   private long pingedNanos;
   private long arrivingBytes;
+  private int version;
   private boolean takesOnlyUpkeep; // until the first beat
   private @Nullable String principal;
   private @Nullable Door door; // set with the principal
@@ -131,6 +132,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
         case WATCH -> open.watches().open(frame.getWatch(), sinceNanos);
         case DEMAND -> open.watches().demand(frame.getDemand());
         case CANCEL -> open.watches().cancel(frame.getCancel().getId());
+        case LEAVE -> open.requests().onLeave(frame.getLeave());
         case HELLO, PONG, KIND_NOT_SET -> {}
       }
     }
@@ -164,6 +166,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
       }
       principal = known;
       door = chosen;
+      version = (int) Math.min(Integer.toUnsignedLong(hello.getVersion()), Protocol.VERSION);
       // Half a period less, because beats do not come on the dot.
       long beats = Integer.toUnsignedLong(hello.getPingMillis()) / Pulse.PERIOD_MILLIS;
       pingEveryNanos = beats < 2 ? 0 : (2 * beats - 1) * Pulse.PERIOD_MILLIS / 2 * 1_000_000;
@@ -242,13 +245,14 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
     Rate rate = new Rate(limits.perSecond(), System.nanoTime());
     served =
         new Served(
-            new Requests<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate),
+            new Requests<>(
+                output, channel.eventLoop(), own.gate, limits, own.load, known, rate, version),
             new Watches<>(output, channel.eventLoop(), own.gate, limits, own.load, known, rate));
     send(
         Wire.ToClient.newBuilder()
             .setWelcome(
                 Wire.Welcome.newBuilder()
-                    .setVersion(Protocol.VERSION)
+                    .setVersion(version)
                     .setNode(beat.node())
                     .setCluster(beat.cluster())
                     .setSlot(slot)

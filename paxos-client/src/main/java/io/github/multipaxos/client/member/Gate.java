@@ -66,7 +66,7 @@ final class Gate<C, R, E> {
           case KEEP_ALIVE ->
               new SessionCommand.KeepAlive<>(Messages.fromWire(request.getKeepAlive()));
           case CLOSE -> new SessionCommand.Close<>(Messages.fromWire(request.getClose()));
-          case EXEC, QUERY, KIND_NOT_SET ->
+          case EXEC, QUERY, PROBE, KIND_NOT_SET ->
               throw RefusedException.invalid(
                   "the server does not know this kind of request; upgrade the members first");
         };
@@ -104,19 +104,32 @@ final class Gate<C, R, E> {
   <T> CompletableFuture<Answer<T>> query(
       String principal, Wire.Request request, Function<Supplier<R>, T> runner) {
     Wire.Query query = request.getQuery();
-    Consistency level =
-        switch (query.getLevel()) {
-          case LINEARIZABLE -> Consistency.LINEARIZABLE;
-          case LEASE -> Consistency.LEASE;
-          case LOCAL -> Consistency.LOCAL;
-          case AT_MOST_STALE -> Consistency.atMostStale(Duration.ofNanos(query.getMaxAgeNanos()));
-          case UNRECOGNIZED ->
-              throw RefusedException.invalid(
-                  "the server does not know this level of consistency; upgrade the members first");
-        };
+    Consistency level = level(query);
     C decoded = decode(query.getQuery());
     require(() -> authorizer.mayQuery(principal, decoded), principal, "run this query");
     return endpoint.query(level, decoded, timeout(request), runner);
+  }
+
+  /** Takes the way of a query, but runs no code of the application, not even its authorizer. */
+  CompletableFuture<Answer<ByteString>> probe(Wire.Request request) {
+    return endpoint
+        .node()
+        .read(
+            level(request.getProbe()),
+            at -> new Answer<>(ByteString.EMPTY, at.slot()),
+            timeout(request));
+  }
+
+  private static Consistency level(Wire.Query query) {
+    return switch (query.getLevel()) {
+      case LINEARIZABLE -> Consistency.LINEARIZABLE;
+      case LEASE -> Consistency.LEASE;
+      case LOCAL -> Consistency.LOCAL;
+      case AT_MOST_STALE -> Consistency.atMostStale(Duration.ofNanos(query.getMaxAgeNanos()));
+      case UNRECOGNIZED ->
+          throw RefusedException.invalid(
+              "the server does not know this level of consistency; upgrade the members first");
+    };
   }
 
   /** Throws if a watch is refused. */

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.proto.Wire;
@@ -49,6 +50,7 @@ final class Requests<C, R> {
   private final String principal;
   private final SessionKeys keys;
   private final Rate rate;
+  private final RunningQuery running;
   private final Rate reservedRate = new Rate(RESERVED_PER_SECOND, System.nanoTime());
 
   /** No query runs before this time, because the answer to one was made in vain. */
@@ -69,7 +71,8 @@ final class Requests<C, R> {
       Limits limits,
       Load load,
       String principal,
-      Rate rate) {
+      Rate rate,
+      int version) {
     this.output = output;
     this.loop = new LoopQueue(loop, Wakeups.FOR_REPLIES, task -> {});
     this.gate = gate;
@@ -78,11 +81,16 @@ final class Requests<C, R> {
     this.principal = principal;
     this.keys = new SessionKeys(principal);
     this.rate = rate;
+    this.running = new RunningQuery(output, loop, version >= Protocol.SLOW_QUERIES_VERSION);
   }
 
   /** Sends the replies that wait for the end of a run in which a command blocks. */
   void onTick() {
     loop.wake();
+  }
+
+  void onLeave(Wire.Leave leave) {
+    running.onLeave(leave);
   }
 
   void accept(Wire.Request request, Wire.Cluster cluster, long nowNanos) {
@@ -96,9 +104,9 @@ final class Requests<C, R> {
         };
     try {
       room.take(request, nowNanos);
-      if (request.hasQuery()) {
+      if (request.hasQuery() || request.hasProbe()) {
         Futures.when(
-            gate.query(principal, request, room::answer),
+            request.hasProbe() ? gate.probe(request) : room.query(request),
             loop,
             answer -> {
               room.release();
@@ -141,6 +149,7 @@ final class Requests<C, R> {
     private boolean isReserved;
     private boolean isCounted;
     private boolean isWide;
+    private boolean isQuery;
     private int size;
     private int resultBytes; // published by the outcome
     private WriteWindow.@Nullable Write<?> write;
@@ -188,6 +197,13 @@ final class Requests<C, R> {
       }
       size += more;
       bytes += more;
+    }
+
+    CompletableFuture<Answer<ByteString>> query(Wire.Request request) {
+      long id = request.getId();
+      isQuery = true;
+      running.onAccepted();
+      return gate.query(principal, request, query -> running.run(id, () -> answer(query)));
     }
 
     CompletableFuture<SessionResponse<R>> write(SessionRequest<C> request, Duration timeout) {
@@ -246,6 +262,9 @@ final class Requests<C, R> {
         if (answerBytes > 0) {
           output.release(answerBytes);
         }
+      }
+      if (isQuery) {
+        running.onAnswered();
       }
       if (write != null) {
         load.writes.leave(write);

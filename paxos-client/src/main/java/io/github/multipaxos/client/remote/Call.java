@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the result type
  */
 final class Call<T> {
+  /** A query that has run for this long is not repeated (rule BD4). */
+  private static final long SLOW_MILLIS = 1000;
 
   final CompletableFuture<T> result = new CompletableFuture<>();
   final int size;
@@ -56,21 +58,27 @@ final class Call<T> {
   /** Null for a command that was sent at once: its connection watches the deadline. */
   @Nullable Future<?> timer;
 
-  private final boolean isQuery;
+  /** Whether it is a query, or the probe of one. */
+  final boolean isQuery;
+
   private final Function<Wire.Reply, T> decoder;
   private final Wire.Request.Builder request;
   private @Nullable Address server;
+
+  /** How long the query has run, as far as the server has reported it. */
+  private long ranMillis;
 
   private Call(
       Wire.Request.Builder request, int size, Duration timeout, Function<Wire.Reply, T> decoder) {
     this.request = request;
     this.size = size;
     this.deadlineNanos = System.nanoTime() + timeout.toNanos();
-    this.isQuery = request.hasQuery();
+    this.isQuery = request.hasQuery() || request.hasProbe();
+    Wire.Query.Level level =
+        (request.hasProbe() ? request.getProbe() : request.getQuery()).getLevel();
     this.isUrgent = request.hasKeepAlive() || request.hasClose();
-    this.isLinearizable =
-        !isQuery || request.getQuery().getLevel() == Wire.Query.Level.LINEARIZABLE;
-    this.needsLeader = isLinearizable || request.getQuery().getLevel() == Wire.Query.Level.LEASE;
+    this.isLinearizable = !isQuery || level == Wire.Query.Level.LINEARIZABLE;
+    this.needsLeader = isLinearizable || level == Wire.Query.Level.LEASE;
     this.isOpen = request.hasOpen();
     this.isExec = request.hasExec();
     this.isWide = request.getExec().getIsWide();
@@ -130,17 +138,18 @@ final class Call<T> {
   }
 
   /**
-   * Returns a call that takes the same way through a member as this command or query, and changes
-   * no state of the service: the same query, or a keep-alive of the command's session.
+   * Returns a call that takes the same way through a member as this command or query, and runs no
+   * code of the service: an empty read at the query's level, or a keep-alive of the command's
+   * session.
    */
   Call<Wire.Reply> probe(Duration timeout) {
     Wire.Request.Builder out = Wire.Request.newBuilder();
     if (isQuery) {
-      out.setQuery(request.getQuery());
+      out.setProbe(request.getQuery().toBuilder().clearQuery());
     } else {
       out.setKey(request.getKey()).setKeepAlive(request.getExec().getSession());
     }
-    return new Call<>(out, isQuery ? size : 0, timeout, reply -> reply);
+    return new Call<>(out, 0, timeout, reply -> reply);
   }
 
   private static <C> ByteString encode(Service<C, ?, ?> service, C request) {
@@ -209,9 +218,47 @@ final class Call<T> {
             : new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, message));
   }
 
+  void onRunning(long millis) {
+    ranMillis = Math.max(ranMillis, millis); // a query that outlasts its lease runs again
+  }
+
+  boolean isSlow() {
+    return ranMillis >= SLOW_MILLIS;
+  }
+
+  /** Fails a query in a way that ends its attempts. */
+  void giveUp(@Nullable String cause) {
+    String why =
+        isSlow()
+            ? "it has run for "
+                + ranMillis
+                + " ms, and the limit for repeating is "
+                + SLOW_MILLIS
+                + " ms"
+            : "client.repeat-queries is false";
+    fail(
+        new RejectedException(
+                RejectionReason.DEADLINE,
+                "the query got no answer, and is not repeated because "
+                    + why
+                    + "; read the log of "
+                    + server
+                    + " before you send it again ("
+                    + cause
+                    + ")")
+            .withCode(ClientCodes.QUERY_NOT_REPEATED));
+  }
+
   /** Fails a call that was sent, at its deadline. */
   void onOverdue() {
-    abandon(server + " has not answered in time");
+    abandon(
+        server
+            + " has not answered in time"
+            + (isSlow()
+                ? ": the query has run for "
+                    + ranMillis
+                    + " ms; ask for less at once, or raise client.timeout"
+                : ""));
   }
 
   /** Returns where the request was sent; null if it waits. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain text
  * @param isTrusted whether plain text may leave this machine
  * @param prefersLeader whether it begins with any seed, and looks for a better member
+ * @param repeatsQueries whether a quick query whose member is lost goes to another
  * @param patienceNanos how long it stays with a server that sends no ping
  * @param lookup resolves names
  * @param loader the context class loader for the codecs and the TLS of the application
@@ -25,6 +26,7 @@ record DialOptions(
     @Nullable Supplier<SSLContext> tls,
     boolean isTrusted,
     boolean prefersLeader,
+    boolean repeatsQueries,
     long patienceNanos,
     SharedThreads.Lookup lookup,
     @Nullable ClassLoader loader) {

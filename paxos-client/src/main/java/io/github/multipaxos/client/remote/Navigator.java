@@ -47,6 +47,9 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
   /** The connection before a move, until its calls and watches have left it. */
   private @Nullable ServerConnection former;
 
+  /** The connections that the client has left, and that each still owe the answer to a query. */
+  private final List<ServerConnection> awaited = new ArrayList<>(0);
+
   private Wire.@Nullable Cluster cluster;
   private volatile @Nullable String clusterName;
   private long sessionsClusterId;
@@ -245,7 +248,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
         "the servers now belong to another cluster name={} address={}",
         Messages.harmless(found.getName()),
         route.address);
-    closeFormer();
+    closeEarlier("it belongs to another cluster");
     cluster = null;
     memory.forget();
     passenger().onOtherCluster();
@@ -287,7 +290,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
   @Override
   public void fleeTo(ServerConnection rival) {
     moveTo(rival);
-    closeFormer();
+    leaveFormer();
     passenger().onReconnect();
   }
 
@@ -303,7 +306,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
       sessionsClusterId = found.getId();
     }
     if (current != null) {
-      closeFormer();
+      leaveFormer();
       former = current;
     }
     current = connection;
@@ -364,19 +367,29 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
           .toList()
           .forEach(it -> it.moveTo(to));
       if (from.watches.isEmpty() && from.calls.isEmpty()) {
-        closeFormer();
+        leaveFormer();
       }
     }
   }
 
-  private void closeFormer() {
+  private void leaveFormer() {
     if (former != null) {
-      former.close(new IOException("the client uses another member"));
+      former.leave(new IOException("the client uses another member"));
     }
+  }
+
+  private void closeEarlier(String why) {
+    leaveFormer();
+    List.copyOf(awaited).forEach(it -> it.close(new IOException(why)));
   }
 
   @Override
   public void onClosed(ServerConnection connection, Throwable why) {
+    if (connection.isEnded()) {
+      awaited.remove(connection);
+    } else {
+      awaited.add(connection);
+    }
     Route route = connection.route;
     if (connection.equals(former)) {
       former = null;
@@ -400,7 +413,7 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
     isClosed = true;
     stopTimer();
     routes.all().forEach(Navigator::cancelDial);
-    closeFormer();
+    closeEarlier("the client is closed");
     if (current != null) {
       current.close(new IOException("the client is closed"));
     }

@@ -67,6 +67,7 @@ public final class RemoteClient {
     private Secret password = Secret.EMPTY;
     private boolean isTrusted;
     private boolean prefersLeader = true;
+    private boolean repeatsQueries = true;
     private SharedThreads.Lookup lookup = SharedThreads.SYSTEM;
 
     private Builder(Service<C, R, E> service) {
@@ -123,6 +124,7 @@ public final class RemoteClient {
       seedsSetting = settings.nameOf("servers");
       var unusedGroup = settings.get("client.group", this::group);
       options = options.with(settings);
+      repeatsQueries = settings.get("client.repeat-queries", Values::bool).orElse(repeatsQueries);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
       ClientContexts.from(settings).ifPresent(this::tls); // also checks the certificate's usage
       if (settings.has("tls.cert-file") || settings.has("tls.key-store")) {
@@ -250,6 +252,7 @@ public final class RemoteClient {
               tls,
               isTrusted,
               prefersLeader,
+              repeatsQueries,
               TimeUnit.MILLISECONDS.toNanos(patienceMillis),
               lookup,
               Thread.currentThread().getContextClassLoader());

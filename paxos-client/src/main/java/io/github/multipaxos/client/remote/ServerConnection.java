@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.remote;
 
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientCodes;
@@ -41,6 +42,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private static final int MAX_FRAME_BYTES = Protocol.MAX_RESULT_BYTES + (64 << 10);
 
   private static final long LAST_CHANCE_NANOS = 10_000_000;
+
+  /** After this long without a report, a query that may be repeated is no longer awaited. */
+  private static final long REPORT_NANOS = 500_000_000;
+
   private static final int MAX_WELCOME_BYTES = 128 << 10;
   private static final String FOREIGN =
       "it does not speak the protocol of clients; give the client port, not that of the members";
@@ -69,6 +74,14 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private int resultBytes;
   private long frames;
 
+  /** The query that was last reported as running, and when the next report is overdue. */
+  private long runningId;
+
+  private long runningUntilNanos;
+
+  /** Whether the connection is open only for the answer to that query. */
+  private boolean isLeft;
+
   /** Hears what happens to connections. */
   interface Listener {
     void onWelcome(ServerConnection connection);
@@ -86,7 +99,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     /** Reports that a ping, a reply or an update has been dealt with. */
     void onProgress(ServerConnection connection);
 
-    /** Called once, before the calls and watches of the connection fail. */
+    /**
+     * Called before the calls and watches of the connection fail. If it stays open for a running
+     * query, this is called again when it has ended.
+     */
     void onClosed(ServerConnection connection, Throwable why);
   }
 
@@ -121,6 +137,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   boolean leads() {
     return leader() != 0 && leader() == welcome.getNode();
+  }
+
+  boolean takesProbes() {
+    return welcome.getVersion() >= Protocol.SLOW_QUERIES_VERSION;
   }
 
   /** Returns how many frames have arrived. */
@@ -176,6 +196,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
         case WELCOME -> onWelcome(frame.getWelcome());
         case REPLY -> onReply(frame.getReply());
         case UPDATE -> onUpdate(frame.getUpdate());
+        case RUNNING -> onRunning(frame.getRunning());
         case CLUSTER -> {
           cluster = frame.getCluster();
           listener.onCluster(this, cluster);
@@ -212,20 +233,36 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     listener.onWelcome(this);
   }
 
+  private void onRunning(Wire.Running report) {
+    Call<?> call = calls.get(report.getId());
+    if (call != null && call.isQuery) {
+      call.onRunning(report.getMillis());
+      runningId = report.getId();
+      runningUntilNanos =
+          nanos.getAsLong() + (call.isSlow() ? options.patienceNanos() : REPORT_NANOS);
+    }
+  }
+
   /** Leaves a server that is silent, and sets the timer for the next look. */
   void watchOver() {
     long now = nanos.getAsLong();
     // A ping waits for the commands of a wide window, and leaving would lose their large results.
     long untilSilent =
-        Math.max(
-            pingNanos + options.patienceNanos() - now,
-            wideReplyNanos + options.patienceNanos() / 2 - now);
-    if (untilSilent <= 0 && lastChanceNanos != pingNanos) {
+        isLeft
+            ? runningUntilNanos - now
+            : Math.max(
+                pingNanos + options.patienceNanos() - now,
+                wideReplyNanos + options.patienceNanos() / 2 - now);
+    long signNanos = isLeft ? runningUntilNanos : pingNanos;
+    if (untilSilent <= 0 && lastChanceNanos != signNanos) {
       // If this process was held up, the ping waits in the socket.
-      lastChanceNanos = pingNanos;
+      lastChanceNanos = signNanos;
       untilSilent = LAST_CHANCE_NANOS;
+    } else if (untilSilent <= 0 && isLeft) {
+      close(new IOException("it no longer reports that the query runs"));
+      return;
     } else if (untilSilent <= 0) {
-      close(
+      leave(
           new IOException(
               "it has shown no sign of a quorum for "
                   + options.patienceNanos() / 1_000_000
@@ -330,7 +367,11 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     if (reply.hasFailure()) {
       RuntimeException failure = Messages.exception(reply.getFailure());
       leaveIfGone(failure);
-      call.fail(failure);
+      if (endsAttempts(call, failure)) {
+        call.giveUp(failure.getMessage());
+      } else {
+        call.fail(failure);
+      }
     } else {
       if (reply.hasResult()) {
         resultBytes = reply.getResult().size();
@@ -345,11 +386,25 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     }
   }
 
+  /** Returns whether a query must not be repeated, although this failure would have it repeated. */
+  private boolean endsAttempts(Call<?> call, RuntimeException failure) {
+    if (failure instanceof OutcomeUnknownException || Messages.meansGone(failure)) {
+      return !mayRepeatLost(call); // the query may be what stops the member
+    }
+    return call.isSlow()
+        && failure instanceof RejectedException it
+        && it.reason() != RejectionReason.TOO_LARGE;
+  }
+
+  private boolean mayRepeatLost(Call<?> call) {
+    return !call.isQuery || (options.repeatsQueries() && !call.isSlow());
+  }
+
   /** A member with a full disk may go on pinging, although it takes no keep-alive. */
   private void leaveIfGone(RuntimeException failure) {
     if (Messages.meansGone(failure)
         || (failure instanceof RejectedException it && it.reason() == RejectionReason.STORAGE)) {
-      close(new IOException(failure.getMessage()));
+      leave(new IOException(failure.getMessage()));
     }
   }
 
@@ -413,21 +468,53 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
                 : "it closed the connection without an answer; check that this is a client port"));
   }
 
-  /** Closes the connection, and fails its calls and watches in a way that has them repeated. */
+  /** Like {@link #close}, but goes on awaiting a query that the server is running (rule BD4). */
+  void leave(Throwable why) {
+    Call<?> running = calls.get(runningId);
+    if (running == null || running.result.isDone() || runningUntilNanos - nanos.getAsLong() <= 0) {
+      close(why);
+    } else if (!isLeft) {
+      isLeft = true;
+      send(
+          Wire.ToServer.newBuilder()
+              .setLeave(Wire.Leave.newBuilder().setAwaitedId(runningId))
+              .build());
+      stopTimers();
+      watchOver();
+      failAllBut(running, why);
+      var unused = running.result.whenComplete((answer, failure) -> close(why));
+    }
+  }
+
+  /** Closes the connection, and fails its calls and watches, which are repeated if they may be. */
   void close(Throwable why) {
     if (!isEnded()) {
       end();
-      if (timer != null) {
-        timer.cancel(false);
-      }
-      stopExpiry();
-      listener.onClosed(this, why);
-      String message = "the client has left " + route.address + ": " + why.getMessage();
-      List<Call<?>> lost = List.copyOf(calls.values());
-      calls.clear();
-      lost.forEach(call -> call.abandon(message));
-      List.copyOf(watches.values())
-          .forEach(watch -> watch.fail(new RejectedException(RejectionReason.DEADLINE, message)));
+      stopTimers();
+      failAllBut(null, why);
     }
+  }
+
+  private void stopTimers() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    stopExpiry();
+  }
+
+  private void failAllBut(@Nullable Call<?> kept, Throwable why) {
+    listener.onClosed(this, why);
+    String message = "the client has left " + route.address + ": " + why.getMessage();
+    List<Call<?>> lost = calls.values().stream().filter(it -> !it.equals(kept)).toList();
+    calls.values().removeIf(it -> !it.equals(kept));
+    for (Call<?> call : lost) {
+      if (kept != null || mayRepeatLost(call)) { // a query behind the running one has not begun
+        call.abandon(message);
+      } else {
+        call.giveUp(message);
+      }
+    }
+    List.copyOf(watches.values())
+        .forEach(watch -> watch.fail(new RejectedException(RejectionReason.DEADLINE, message)));
   }
 }

@@ -67,4 +67,14 @@ class ReadsTest extends WithFakeLink {
     assertThat(begunBefore).isCompleted();
     assertThat(localRead(4)).isNotDone();
   }
+
+  @Test
+  void awaitOneMemberUntilTheirDeadline() {
+    link.noticesLoss = true;
+    var result = client.query(Consistency.LINEARIZABLE, "q", MINUTE.multipliedBy(3));
+    clock.advance(170_000);
+
+    assertThat(link.queries).hasSize(1);
+    assertThat(result).isNotDone();
+  }
 }

@@ -170,6 +170,7 @@ class FailoverTest {
             null,
             false,
             true,
+            true,
             Duration.ofHours(1).toNanos(),
             SharedThreads.SYSTEM,
             null);

@@ -3,6 +3,7 @@ package io.github.multipaxos.client.remote;
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
+import io.github.multipaxos.client.wire.Protocol;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class PlayedMembers implements Scout.Guide, ServerConnection.Listener, Aut
           Wire.ToServer.getDefaultInstance(),
           null,
           false,
+          true,
           true,
           Duration.ofDays(1).toNanos(),
           SharedThreads.SYSTEM,
@@ -61,6 +63,7 @@ final class PlayedMembers implements Scout.Guide, ServerConnection.Listener, Aut
     long work = 2;
 
     boolean rejects;
+    int version = Protocol.VERSION;
     long pausedUntil;
 
     Member(int id) {
@@ -106,6 +109,7 @@ final class PlayedMembers implements Scout.Guide, ServerConnection.Listener, Aut
           Wire.ToClient.newBuilder()
               .setWelcome(
                   Wire.Welcome.newBuilder()
+                      .setVersion(member.version)
                       .setNode(member.id)
                       .setCluster(cluster())
                       .setMaxPayloadBytes(1 << 20)

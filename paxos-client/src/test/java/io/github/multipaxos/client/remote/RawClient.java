@@ -20,6 +20,7 @@ final class RawClient implements AutoCloseable {
   private Socket socket;
   private DataInputStream in;
   private long lastId;
+  private int version = 1;
 
   RawClient(int port) throws IOException {
     this.port = port;
@@ -79,8 +80,15 @@ final class RawClient implements AutoCloseable {
   }
 
   Wire.ToClient greet(String user, String password) throws IOException {
-    send(hello(user, password));
+    Wire.ToServer.Builder hello = hello(user, password);
+    hello.getHelloBuilder().setVersion(version);
+    send(hello);
     return next();
+  }
+
+  RawClient speaking(int version) {
+    this.version = version;
+    return this;
   }
 
   RawClient welcomed() throws IOException {

@@ -29,6 +29,7 @@ class RemoteLinkTest {
               null,
               false,
               false,
+              true,
               HOUR.toNanos(),
               host -> {
                 throw new AssertionError("the link has not been started");

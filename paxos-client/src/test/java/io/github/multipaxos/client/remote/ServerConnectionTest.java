@@ -3,6 +3,8 @@ package io.github.multipaxos.client.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.session.SessionCommand;
@@ -14,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that sends no ping, and a client with a patience of six hours. */
 class ServerConnectionTest {
@@ -32,6 +36,7 @@ class ServerConnectionTest {
               null,
               false,
               false,
+              true,
               Duration.ofHours(6).toNanos(),
               SharedThreads.SYSTEM,
               null),
@@ -104,5 +109,97 @@ class ServerConnectionTest {
     answerEveryHour(7, false);
 
     assertThat(connection.isEnded()).isTrue();
+  }
+
+  private Call<?> query() {
+    Call<?> call = Call.of(Tally.SERVICE, Consistency.LINEARIZABLE, "get", Duration.ofDays(9));
+    connection.start(call, 0, 0);
+    return call;
+  }
+
+  private void reportFirstQuery(long millis) {
+    connection.onFrame(
+        Wire.ToClient.newBuilder()
+            .setRunning(Wire.Running.newBuilder().setId(1).setMillis(millis))
+            .build());
+  }
+
+  private void missPingsWhileFirstQueryRuns(long millis) {
+    pass(6);
+    reportFirstQuery(millis);
+    pass(0);
+  }
+
+  private static String codeOf(Call<?> call) {
+    assertThat(call.result).isCompletedExceptionally();
+    return ((Coded) Site.failure(call.result)).code();
+  }
+
+  @Test
+  void awaitsOnlyTheRunningQueryAndThenCloses() {
+    Call<?> running = query();
+    Call<?> behind = query();
+    missPingsWhileFirstQueryRuns(3000);
+    assertThat(codeOf(behind)).isEqualTo("DEADLINE");
+    for (int i = 0; i < 5; i++) {
+      pass(5);
+      reportFirstQuery(4000);
+    }
+
+    connection.onFrame(
+        Wire.ToClient.newBuilder()
+            .setReply(Wire.Reply.newBuilder().setId(1).setResult(ByteString.EMPTY))
+            .build());
+
+    assertThat(running.result).isCompleted();
+    assertThat(connection.isEnded()).isTrue();
+  }
+
+  @Test
+  void closesAtTheDeadlineOfTheRunningQuery() {
+    Call<?> running = query();
+    missPingsWhileFirstQueryRuns(3000);
+
+    running.onOverdue();
+
+    assertThat(Site.failure(running.result)).hasMessageContainingAll("3000 ms", "client.timeout");
+    assertThat(connection.isEnded()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"999, DEADLINE", "1000, QUERY_NOT_REPEATED"})
+  void repeatsOnlyAQuickQueryWhoseReportsEnd(long millis, String code) {
+    Call<?> running = query();
+    missPingsWhileFirstQueryRuns(millis);
+    assertThat(running.result).isNotDone();
+
+    pass(6);
+    pass(0);
+
+    assertThat(codeOf(running)).isEqualTo(code);
+    assertThat(connection.isEnded()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "999, REJECTED, STOPPED, STOPPED",
+    "1000, REJECTED, STOPPED, QUERY_NOT_REPEATED",
+    "1000, REJECTED, DEADLINE, QUERY_NOT_REPEATED",
+    "1000, UNKNOWN, '', QUERY_NOT_REPEATED",
+    "1000, REJECTED, TOO_LARGE, TOO_LARGE",
+    "1000, INVALID, '', INVALID"
+  })
+  void repeatsNoSlowQueryThatFails(
+      long millis, Wire.Failure.Kind kind, String reason, String code) {
+    Call<?> running = query();
+    reportFirstQuery(millis);
+
+    var failure = Wire.Failure.newBuilder().setKind(kind).setReason(reason);
+    connection.onFrame(
+        Wire.ToClient.newBuilder()
+            .setReply(Wire.Reply.newBuilder().setId(1).setFailure(failure))
+            .build());
+
+    assertThat(codeOf(running)).isEqualTo(code);
   }
 }

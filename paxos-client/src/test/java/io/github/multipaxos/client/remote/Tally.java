@@ -11,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +28,9 @@ final class Tally implements ServiceMachine<String, String, String> {
   private final int node;
   private final CompletableFuture<?> unblocked;
   private long count;
+
+  /** Is told each query before it is answered. */
+  Consumer<String> onQuery = query -> {};
 
   Tally(int node, long feedBytes, CompletableFuture<?> unblocked) {
     this.unblocked = unblocked;
@@ -51,6 +55,7 @@ final class Tally implements ServiceMachine<String, String, String> {
 
   @Override
   public String query(String query, Moment at) {
+    onQuery.accept(query);
     return switch (query) {
       case "get" -> Long.toString(count);
       case "where" -> Integer.toString(node);

@@ -174,12 +174,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Returns whether the next call of {@link #runOnce} can apply a decree or run a read without
-   * reading from the disk and without taking a snapshot.
+   * Returns whether the next call of {@link #runOnce} can apply a decree without reading from the
+   * disk and without taking a snapshot. A read is left to the apply thread, because nothing tells
+   * how long its query will take, and heartbeats must go on meanwhile (rule BD4).
    */
   boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
-    return next != null
+    return next instanceof ApplyQueue.Item.Decided
         && !state.isInSlot()
         && readAhead.isEmpty()
         && !isHashDue

@@ -106,6 +106,19 @@ class InlineApplyNodeTest {
   }
 
   @Test
+  void runsNoQueryOnTheProtocolThread() throws IOException {
+    try (PaxosNode<String, String> node = start(false)) {
+      for (Consistency level : List.of(Consistency.LINEARIZABLE, Consistency.LEASE)) {
+        for (int i = 0; i < 10; i++) {
+          propose(node, "quick", 1);
+          assertThat(node.read(level, () -> Thread.currentThread().getName()).join())
+              .endsWith("-apply");
+        }
+      }
+    }
+  }
+
+  @Test
   void leavesASlowStateMachineToTheApplyThread() throws IOException {
     try (PaxosNode<String, String> node = start(false)) {
       propose(node, "slow", 20);
@@ -125,7 +138,8 @@ class InlineApplyNodeTest {
       results.forEach(CompletableFuture::join);
       long slot = node.read(Consistency.LINEARIZABLE, () -> machine.lastSlot).join();
 
-      assertThat(List.copyOf(machine.threads).subList(2, 21)).containsOnly("apply");
+      int applied = machine.threads.size();
+      assertThat(List.copyOf(machine.threads).subList(applied - 19, applied)).containsOnly("apply");
       try (FeedReader<String> reader = machine.feed.reader("", slot - 1, () -> {})) {
         assertThat(reader.poll(event -> true))
             .isEqualTo(new Update.Events<>(slot, Collections.nCopies(20, "slow")));
@@ -135,7 +149,7 @@ class InlineApplyNodeTest {
 
   /** Proposes only if a callback runs on the protocol thread, which cannot step meanwhile. */
   private List<CompletableFuture<String>> proposeInOneSlot(PaxosNode<String, String> node) {
-    return node.read(Consistency.LINEARIZABLE, () -> true)
+    return node.propose("quick")
         .thenApply(
             any ->
                 IntStream.range(0, Thread.currentThread().getName().endsWith("-protocol") ? 20 : 0)

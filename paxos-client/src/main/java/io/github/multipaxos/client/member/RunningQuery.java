@@ -1,0 +1,84 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.client.proto.Wire;
+import io.netty.channel.EventLoop;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a client which of its queries runs, so that it does not take that one to the next member
+ * (rule BD4). Used only by the event loop of the connection, but for {@link #run}.
+ */
+final class RunningQuery {
+  private static final long PERIOD_MILLIS = 100;
+
+  private final Output output;
+  private final EventLoop loop;
+  private final boolean isReported;
+  private volatile @Nullable Run running;
+
+  /** The only query that may still run; null until the client leaves. */
+  private volatile @Nullable Long awaitedId;
+
+  private int unanswered;
+  private boolean isTicking;
+
+  private record Run(long id, long beganNanos) {}
+
+  RunningQuery(Output output, EventLoop loop, boolean isReported) {
+    this.output = output;
+    this.loop = loop;
+    this.isReported = isReported;
+  }
+
+  /** One timer serves all queries of the connection, so a quick one costs no task of the loop. */
+  void onAccepted() {
+    unanswered++;
+    if (isReported && !isTicking) {
+      tickLater();
+    }
+  }
+
+  void onAnswered() {
+    unanswered--;
+  }
+
+  void onLeave(Wire.Leave leave) {
+    awaitedId = leave.getAwaitedId();
+  }
+
+  /** Runs a query, unless the client has taken it elsewhere. Called by the apply thread. */
+  <T> T run(long id, Supplier<T> query) {
+    Long awaited = awaitedId;
+    if (awaited != null && awaited != id) {
+      throw Load.overload("the client has left this member; send the query to another");
+    }
+    running = new Run(id, System.nanoTime());
+    try {
+      return query.get();
+    } finally {
+      running = null;
+    }
+  }
+
+  private void tickLater() {
+    isTicking = true;
+    var unused = loop.schedule(this::tick, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    isTicking = false;
+    Run run = running;
+    if (run != null && output.isWritable()) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - run.beganNanos());
+      output.send(
+          Wire.ToClient.newBuilder()
+              .setRunning(Wire.Running.newBuilder().setId(run.id()).setMillis(millis))
+              .build());
+    }
+    if (unanswered > 0) {
+      tickLater();
+    }
+  }
+}
