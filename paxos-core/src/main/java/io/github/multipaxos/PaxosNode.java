@@ -9,9 +9,11 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.node.base.CallName;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.node.host.BuilderAccess;
@@ -424,6 +426,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private boolean isExisting;
     private boolean mayFound = true;
     private @Nullable Boolean suspectsSilence;
+    private TableLimits tables = TableLimits.DEFAULT;
     private @Nullable Duration eraseAfter;
     private @Nullable Settings given;
     private @Nullable NodeId self;
@@ -441,6 +444,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             @SuppressWarnings("unchecked") // the guests of a builder's tenancy take a PaxosNode
             protected void place(Object builder, Tenancy<?> place) {
               ((Builder<?, ?>) builder).tenancy = (Tenancy<PaxosNode<?, ?>>) place;
+            }
+
+            @Override
+            protected void limitTables(Object builder, Object settings) {
+              ((Builder<?, ?>) builder).limitTables((Settings) settings);
             }
 
             @Override
@@ -573,9 +581,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
-     * join-as}, {@code existing}, {@code bootstrap}, {@code suspect-silence}, {@code erase-after}
-     * and {@code skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What
-     * they leave out stays as it is.
+     * join-as}, {@code existing}, {@code bootstrap}, {@code suspect-silence}, {@code erase-after},
+     * {@code tables.stack}, {@code tables.max-bytes}, {@code fail-calls} and {@code skip-commands},
+     * and {@linkplain PaxosConfig#with those of the configuration}. What they leave out stays as it
+     * is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -589,6 +598,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
       settings.get("suspect-silence", Values::bool).ifPresent(this::suspectSilence);
       var unused = settings.get("erase-after", it -> eraseAfter(Values.duration(it)));
+      limitTables(settings);
       config = config.with(settings);
       Optional<Members> listed = settings.get("members", Members::parse);
       listed.ifPresent(this::members);
@@ -734,6 +744,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           false);
     }
 
+    private void limitTables(Settings settings) {
+      tables =
+          new TableLimits(
+              settings
+                  .get("tables.stack", it -> TableLimits.checkedStack(Values.size(it)))
+                  .orElse(tables.stackBytes()),
+              settings.get("tables.max-bytes", Values::size).orElse(tables.maxBytes()),
+              settings.get("fail-calls", CallName::parseAll).orElse(tables.failedCalls()));
+    }
+
     private NodeSettings<C, R> options() {
       NodeId id = required(self, given == null ? "self(…)" : "the setting " + given.nameOf("id"));
       Members all =
@@ -763,7 +783,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           time,
           Versions.NEWEST_LEVEL,
           isExisting || !(mayFound || isJoining),
-          new Attachments<>(wakeUps, feeds, diskState, skipped, eraseAfter),
+          new Attachments<>(wakeUps, feeds, diskState, skipped, eraseAfter, tables),
           suspectsSilence != null
               ? suspectsSilence
               : NodeSettings.suspectsSilenceByDefault(config));

@@ -1,7 +1,9 @@
 package io.github.multipaxos.client;
 
 import io.github.multipaxos.Coded;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +19,19 @@ public final class RefusedException extends RuntimeException implements Coded {
   /** Null for the default, as in instances that earlier releases serialized. */
   private final @Nullable String code;
 
+  private final @Nullable Duration retryAfter;
+
   private RefusedException(@Nullable String message, boolean isDenied, @Nullable String code) {
+    this(message, isDenied, code, null);
+  }
+
+  private RefusedException(
+      @Nullable String message,
+      boolean isDenied,
+      @Nullable String code,
+      @Nullable Duration retryAfter) {
     super(message, null, false, false);
+    this.retryAfter = retryAfter;
     this.isDenied = isDenied;
     this.code = defaultCode(isDenied).equals(code) ? null : code;
   }
@@ -67,7 +80,33 @@ public final class RefusedException extends RuntimeException implements Coded {
    * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
    */
   public RefusedException withCode(String code) {
-    return new RefusedException(getMessage(), isDenied, Coded.checked(code));
+    return new RefusedException(getMessage(), isDenied, Coded.checked(code), retryAfter);
+  }
+
+  /**
+   * Returns a copy with which the handler of a timer of a {@code TableMachine} asks for a retry.
+   * The call is undone, and the timer is due again after the pause, instead of being parked.
+   * Anywhere else the pause has no effect, and remote clients do not receive it.
+   *
+   * @param pause by the replicated clock; it is rounded to at least one millisecond
+   * @throws IllegalArgumentException if the pause is not positive
+   * @since 0.1.0
+   */
+  public RefusedException withRetryAfter(Duration pause) {
+    if (pause.isNegative() || pause.isZero()) {
+      throw new IllegalArgumentException(
+          "withRetryAfter(…) needs a positive pause, but got " + pause);
+    }
+    return new RefusedException(getMessage(), isDenied, code, pause);
+  }
+
+  /**
+   * Returns the pause that {@link #withRetryAfter} was given.
+   *
+   * @since 0.1.0
+   */
+  public Optional<Duration> retryAfter() {
+    return Optional.ofNullable(retryAfter);
   }
 
   /** Returns an exception for a request that made a validator or a query throw. */

@@ -5,12 +5,15 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.wrapper.Rerun;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,14 @@ public final class OwningSessions<C, R>
 
   static {
     Wrapper.register(
-        OwningSessions.class, it -> new Wrapper("owning-sessions", it.machine, it::digestAround));
+        OwningSessions.class,
+        it ->
+            new Wrapper(
+                "owning-sessions",
+                it.machine,
+                it::digestAround,
+                () -> it.sessions.evictResultsTo(0),
+                it::isNew));
   }
 
   private final OwningStateMachine<C, R> machine;
@@ -56,6 +66,11 @@ public final class OwningSessions<C, R>
   private final transient BiFunction<SessionCommand.Exec<C>, Moment, R> inSession;
   private long sessionMillis;
   private long replicatedMillis;
+
+  // These say where a request continues that a Rerun has interrupted.
+  private final transient Queue<SessionId> expired = new ArrayDeque<>();
+  private transient boolean isPastTimers;
+  private transient boolean isClosing;
 
   /**
    * Creates a state machine with no open sessions.
@@ -71,6 +86,29 @@ public final class OwningSessions<C, R>
 
   @Override
   public SessionResponse<R> apply(SessionRequest<C> request, Moment at) {
+    if (!isPastTimers) {
+      advance(at);
+    }
+    isPastTimers = false;
+    try {
+      while (!expired.isEmpty()) {
+        end(expired.element(), true, at);
+        expired.remove();
+      }
+      SessionCommand<C> command = request.commandOrNull();
+      return new SessionResponse<>(
+          at.slot(),
+          command == null ? new SessionReply.KeptAlive<>() : apply(request, command, at));
+    } catch (Rerun e) {
+      isPastTimers = true;
+      throw e;
+    } catch (RuntimeException | Error e) {
+      expired.clear();
+      throw e;
+    }
+  }
+
+  private void advance(Moment at) {
     sessionMillis += Math.max(0, Math.min(at.timeMillis() - replicatedMillis, MAX_STEP_MILLIS));
     replicatedMillis = at.timeMillis();
     try {
@@ -79,18 +117,17 @@ public final class OwningSessions<C, R>
       throw UpkeepFailure.in("onTime()", e);
     }
     if (sessionMillis >= sessions.nextExpiryMillis()) {
-      for (SessionId expired : sessions.expire(sessionMillis)) {
-        end(expired, true, at);
-      }
+      expired.addAll(sessions.expire(sessionMillis));
     }
-    SessionCommand<C> command = request.commandOrNull();
-    return new SessionResponse<>(
-        at.slot(), command == null ? new SessionReply.KeptAlive<>() : apply(request, command, at));
   }
 
   private SessionReply<R> apply(SessionRequest<C> request, SessionCommand<C> command, Moment at) {
     long key = request.key();
     SessionId session = sessionOf(command);
+    if (session != null && isClosing) {
+      close(session, at);
+      return new SessionReply.Closed<>();
+    }
     if (session != null
         && (!Long.valueOf(key).equals(keys.get(session))
             || !(command instanceof SessionCommand.Close || mayRenew(session, at)))) {
@@ -101,9 +138,25 @@ public final class OwningSessions<C, R>
     if (reply instanceof SessionReply.Opened<R> opened) {
       keys.put(opened.session(), key);
     } else if (session != null && reply instanceof SessionReply.Closed) {
-      end(session, false, at);
+      close(session, at);
     }
     return reply;
+  }
+
+  private void close(SessionId session, Moment at) {
+    isClosing = false;
+    try {
+      end(session, false, at);
+    } catch (Rerun e) {
+      isClosing = true;
+      throw e;
+    }
+  }
+
+  private boolean isNew(Object request) {
+    SessionRequest<?> own = (SessionRequest<?>) request;
+    return !(own.commandOrNull() instanceof SessionCommand.Exec<?> exec)
+        || (Long.valueOf(own.key()).equals(keys.get(exec.session())) && sessions.isNew(exec));
   }
 
   private boolean mayRenew(SessionId session, Moment at) {

@@ -93,6 +93,15 @@ public final class SessionMachine<C, R>
     table.evictResultsTo(maxBytes);
   }
 
+  /** Returns whether the session of a command is open, and has not had that command yet. */
+  boolean isNew(Exec<?> exec) {
+    SessionState session = table.find(exec.session());
+    return session != null
+        && exec.sequence() > session.acknowledgedThrough()
+        && session.results().indexOf(exec.sequence()) < 0
+        && !session.hasForgotten(exec.sequence());
+  }
+
   /** Returns when the next session expires, by their clock; {@link Long#MAX_VALUE} if none does. */
   long nextExpiryMillis() {
     return table.nextExpiryMillis();

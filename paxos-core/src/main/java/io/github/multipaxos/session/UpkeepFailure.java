@@ -1,6 +1,7 @@
 package io.github.multipaxos.session;
 
 import io.github.multipaxos.Coded;
+import io.github.multipaxos.wrapper.Rerun;
 
 /**
  * Says that application code has thrown while it did not work on the command at hand. Skipping that
@@ -18,6 +19,8 @@ final class UpkeepFailure extends IllegalStateException implements Coded {
   static UpkeepFailure in(String where, Throwable cause) {
     if (cause instanceof VirtualMachineError fatal && !(cause instanceof StackOverflowError)) {
       throw fatal;
+    } else if (cause instanceof Rerun rerun) {
+      throw rerun;
     }
     return new UpkeepFailure(where, cause);
   }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Describes a state machine of the library that wraps another one, and so has its own part in the
@@ -18,8 +19,20 @@ import java.util.function.LongUnaryOperator;
  *     never changes
  * @param wrapped the state machine inside
  * @param digestAround computes the digest of the wrapper from that of the wrapped state machine
+ * @param onErasure drops the stored results, which may quote deleted data (rule BD9)
+ * @param isNew says whether a request would reach the wrapped state machine now (rule BD5)
  */
-public record Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
+public record Wrapper(
+    String kind,
+    StateMachine<?, ?> wrapped,
+    LongUnaryOperator digestAround,
+    Runnable onErasure,
+    Predicate<Object> isNew) {
+
+  /** Describes a wrapper that takes no part in erasures and trials. */
+  public Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
+    this(kind, wrapped, digestAround, () -> {}, request -> true);
+  }
 
   /**
    * Marks a state machine of the library that only adapts the application's machine to another

@@ -20,6 +20,7 @@ import io.github.multipaxos.host.upkeep.Upkeep;
 import io.github.multipaxos.host.warning.HostWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.util.Collection;
@@ -115,6 +116,7 @@ final class RunningHost implements HostedGroup.Host {
     }
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
+    BuilderAccess.setTableLimits(node, options.of(group));
     options.of(group).get("suspect-silence", Values::bool).ifPresent(node::suspectSilence);
     var unused = options.of(group).get("erase-after", it -> node.eraseAfter(Values.duration(it)));
     platform.place(

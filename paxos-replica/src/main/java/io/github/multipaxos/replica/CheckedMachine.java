@@ -76,6 +76,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       Supplier<? extends RecordMachine<S, C, R>> machines,
       AtomicReference<@Nullable String> problem) {
     super(machine, types);
+    runner().keepRequestsWhole(); // The twins repeat whole steps.
     this.machines = machines;
     this.types = types;
     this.problem = problem;

@@ -4,6 +4,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Rerun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,9 @@ final class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
         onUndone("a command", command, failure.cause(), at);
       }
       return reply;
+    } catch (Rerun e) {
+      commands--;
+      throw e;
     } catch (RuntimeException | Error e) {
       fatal = new Replay.Failure(at, "a command", command, RecordRunner.thrownBy(e));
       throw e;
@@ -55,6 +59,8 @@ final class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private void watch(String name, Runnable call, Moment at) {
     try {
       call.run();
+    } catch (Rerun e) {
+      throw e;
     } catch (RuntimeException | Error e) {
       fatal = new Replay.Failure(at, name, null, e);
       throw e;

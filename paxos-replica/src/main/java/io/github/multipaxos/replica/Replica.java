@@ -8,6 +8,7 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.host.PaxosHost;
@@ -60,6 +61,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final ServedMachine<S, C, R> served;
   private final Endpoint<C, R, Object> endpoint;
   private final PaxosNode<SessionRequest<C>, SessionResponse<Object>> node;
+  private final Trials<C, SessionResponse<Object>> trials;
   private final @Nullable PaxosHost host;
   private final Outboxes outboxes = new Outboxes();
   private @Nullable PaxosClient<C, R, Object> client;
@@ -96,6 +98,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       throw e;
     }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
+    trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
   }
 
@@ -212,7 +215,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * io.github.multipaxos.PaxosConfig#operationTimeout default timeout}.
    */
   public CompletableFuture<R> propose(C command) {
-    return resultOf(node.propose(request(command)));
+    return resultOf(trials.propose(request(command)));
   }
 
   /**
@@ -227,7 +230,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if the command cannot be encoded
    */
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return resultOf(node.propose(request(command), timeout));
+    return resultOf(trials.propose(request(command), timeout));
   }
 
   /** Moves the replicated clock, which fires the timers that are due. */

@@ -51,4 +51,7 @@ interface Runner<S, C> {
 
   /** Reports that a replica begins to run the machine, or has ceased to. */
   default void setRunning(boolean isRunning) {}
+
+  /** Has a call that overflows the stack run again at once, without interrupting its request. */
+  default void keepRequestsWhole() {}
 }

@@ -99,8 +99,11 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    *
    * <p>If it throws an exception, its changes and its events are dropped, and the replica goes on.
    * The caller gets a {@link RefusedException} as it is. For any other exception it gets an unknown
-   * outcome with the code {@link io.github.multipaxos.ErrorCodes#APPLY_FAILED}. An {@link Error}
-   * stops every replica.
+   * outcome with the code {@link io.github.multipaxos.ErrorCodes#APPLY_FAILED}. The same holds for
+   * an {@link Error}, except that a {@link LinkageError} or a lack of memory stops the replica.
+   *
+   * <p>A call may run more than once on a replica, with all runs but one undone: after a stack
+   * overflow, and as a trial while the tables have reached {@code tables.max-bytes}.
    */
   @Override
   public abstract R apply(C command, Moment at);
@@ -113,7 +116,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * fire with the next requests, so a command may still find a timer whose deadline has passed.
    *
    * @param handler gets the key of a timer that has just been removed. Each call is a transaction,
-   *     and must be as deterministic as {@code apply}
+   *     and must be as deterministic as {@code apply}. If it throws, the timer is parked, unless it
+   *     {@linkplain RefusedException#withRetryAfter asks for a retry}
    */
   @SuppressWarnings("unchecked") // the handler gets only keys of these deadlines
   protected <K> void onDue(

@@ -6,7 +6,10 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;
 import java.util.Set;
@@ -25,36 +28,62 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  */
-final class TableRunner<S, C> implements Runner<S, C>, Sampler {
+final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Trials.Subject<C> {
 
   private final TableMachine<S, C, ?> machine;
   private final Transactions<S> transactions;
   private final LongSupplier digest;
   private final AtomicLong confirmedSlot = new AtomicLong();
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
+  private volatile @Nullable Capacity capacity;
+  private boolean interruptsRequests = true;
 
   TableRunner(TableMachine<S, C, ?> machine, LongSupplier digest) {
     this.machine = machine;
     this.transactions = Transactions.of(machine);
     this.digest = digest;
     transactions.requireReadyToStart(machine.getClass());
+    transactions.calls().attach(new LoneCalls(/* mustTimersAdvance= */ true), false);
+  }
+
+  @Override
+  public void keepRequestsWhole() {
+    interruptsRequests = false;
+  }
+
+  @Override
+  public void attach(Calls calls, Capacity capacity) {
+    this.capacity = capacity;
+    transactions.calls().attach(calls, interruptsRequests);
+  }
+
+  @Override
+  public @Nullable Capacity capacity() {
+    return capacity;
+  }
+
+  @Override
+  public long bytes() {
+    return transactions.store().heapBytes();
+  }
+
+  @Override
+  public boolean grows(Supplier<C> command, @Nullable SessionId session, Moment at) {
+    return transactions.calls().grows(() -> apply(command.get(), session, at));
   }
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
-    try {
-      return transactions.write(
-          () ->
-              transactions.detach(
-                  session == null
-                      ? machine.apply(command, at)
-                      : machine.apply(command, session, at)));
-    } catch (RefusedException refusal) {
-      return new ApplyFailure(refusal);
-    } catch (Exception e) { // Kotlin throws checked ones too
-      transactions.warnings().onFailure(command.getClass(), e, at);
-      return new ApplyFailure(e);
+    Object reply =
+        transactions.calls().make(null, () -> transactions.detach(apply(command, session, at)));
+    if (reply instanceof ApplyFailure failure && !(failure.cause() instanceof RefusedException)) {
+      transactions.warnings().onFailure(command.getClass(), failure.cause(), at);
     }
+    return reply;
+  }
+
+  private Object apply(C command, @Nullable SessionId session, Moment at) {
+    return session == null ? machine.apply(command, at) : machine.apply(command, session, at);
   }
 
   @Override
@@ -64,7 +93,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler {
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-    transactions.attempt("onSessionEnd()", () -> machine.onSessionEnd(session, hasExpired, at), at);
+    transactions.endSession(() -> machine.onSessionEnd(session, hasExpired, at), at);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateStatistics.Failures;
+import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.store.Store;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 final class TableWarnings {
 
   private static final long FAILURE_MILLIS = Duration.ofHours(1).toMillis();
+  private static final long OVERDUE_SECONDS = 10;
 
   /** While a snapshot is written, the heap may hold each row twice. */
   private static final int PERCENT_OF_HEAP = 40;
@@ -60,6 +62,11 @@ final class TableWarnings {
   private Class<?> lastException = Exception.class;
   private long lastMillis;
 
+  /** Since when every request has left due timers behind. Only the thread that applies uses it. */
+  private long behindSinceMillis = Timers.NONE;
+
+  private volatile boolean areTimersOverdue;
+
   TableWarnings(Supplier<List<Store.Size>> sizes) {
     this.sizes = sizes;
   }
@@ -74,15 +81,16 @@ final class TableWarnings {
     }
   }
 
-  void onFailure(Class<?> command, Exception cause, Moment at) {
-    onFailure("the command " + command.getName(), command.getName(), cause, at);
+  void onFailure(Class<?> command, Throwable cause, Moment at) {
+    onFailure("the command " + command.getName(), command.getName(), "", cause, at);
   }
 
-  void onFailure(String call, Exception cause, Moment at) {
-    onFailure(call, call, cause, at);
+  void onFailure(String call, String consequence, Throwable cause, Moment at) {
+    onFailure(call, call, consequence, cause, at);
   }
 
-  private synchronized void onFailure(String call, String label, Exception cause, Moment at) {
+  private synchronized void onFailure(
+      String call, String label, String consequence, Throwable cause, Moment at) {
     Label own = new Label(label, cause.getClass().getName());
     counts.merge(
         counts.size() < MAX_LABELS || counts.containsKey(own) ? own : OTHER, 1L, Long::sum);
@@ -96,9 +104,18 @@ final class TableWarnings {
               call
                   + " has thrown and is undone, and the replica goes on"
                   + ApplyFailure.hint(cause)
+                  + consequence
                   + " slot="
                   + at.slot(),
               cause);
+    }
+  }
+
+  /** Notes whether a request has left timers that are due. */
+  void afterTimers(boolean isBehind, Moment at) {
+    if (isBehind || behindSinceMillis != Timers.NONE) {
+      behindSinceMillis = isBehind ? Math.min(behindSinceMillis, at.timeMillis()) : Timers.NONE;
+      areTimersOverdue = isBehind && at.timeMillis() - behindSinceMillis >= OVERDUE_SECONDS * 1000;
     }
   }
 
@@ -125,6 +142,16 @@ final class TableWarnings {
               "timers are parked, because their handler has thrown or their deadline is Long.MAX_VALUE: "
                   + parked
                   + ". parked() lists them, and a command can schedule or cancel them"));
+    }
+    if (areTimersOverdue) {
+      all.add(
+          NodeWarning.of(
+              NodeWarning.TIMERS_OVERDUE,
+              "for "
+                  + OVERDUE_SECONDS
+                  + " seconds, more timers have been due than a request may fire, so timers are late"
+                  + " and commands are slow. Unless a backlog is draining, look for handlers that"
+                  + " schedule each other without a pause"));
     }
     addSize(all, own);
     return all;
@@ -176,6 +203,7 @@ final class TableWarnings {
                 + (heapBytes >> 20)
                 + " MiB, and a full heap stops the replica. The largest are "
                 + largest
-                + ". Remove rows, or raise -Xmx on one member after the other"));
+                + ". Remove rows, or raise -Xmx on one member after the other. The setting"
+                + " tables.max-bytes rejects growth before the heap is full"));
   }
 }

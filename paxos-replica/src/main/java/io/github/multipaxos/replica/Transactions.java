@@ -4,6 +4,8 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.store.Schema;
 import io.github.multipaxos.table.store.Store;
@@ -13,6 +15,7 @@ import java.io.OutputStream;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,8 +32,11 @@ final class Transactions<S> {
   /** So many timers fire before one request, so that a backlog does not stall the replica. */
   private static final int TIMERS_PER_REQUEST = 1000;
 
-  /** The causes of an exception can form a circle. */
-  private static final int MAX_CAUSES = 20;
+  private static final String SESSION_END = "onSessionEnd()";
+
+  private static final String WORK_IS_LOST =
+      ". Its work is lost, because it is not called again. Let it only schedule a timer, whose"
+          + " handler can ask for a retry (docs/use/timers-and-watches.md#clean-up-after-a-session)";
 
   /** What the constructor of a machine has passed to {@code onDue}. */
   record OnDue<S>(
@@ -41,7 +47,7 @@ final class Transactions<S> {
 
   /** Learns of a call without a caller that has thrown and was undone. */
   interface FailedAttempts {
-    void add(String call, Exception cause, Moment at);
+    void add(String call, Throwable cause, Moment at);
   }
 
   private record Handler(String description, BiConsumer<Object, Moment> call) {}
@@ -56,11 +62,14 @@ final class Transactions<S> {
 
   private final Schema<S> schema;
   private final Store<S> store;
-  private final Feed.Driver events;
+  private final BoundedCalls calls;
   private final List<OnDue<S>> given;
   private final IdentityHashMap<Object, Handler> handlers = new IdentityHashMap<>();
   private final TableWarnings warnings;
   private FailedAttempts failedAttempts = (call, cause, at) -> {};
+
+  /** The timers that the present request has fired, also before an interruption. */
+  private int fired;
 
   /**
    * Creates an empty state.
@@ -70,7 +79,7 @@ final class Transactions<S> {
   Transactions(Schema<S> schema, Feed<?> feed, List<OnDue<S>> given) {
     this.schema = schema;
     this.store = new Store<>(schema);
-    this.events = feed.driver();
+    this.calls = new BoundedCalls(store, feed.driver());
     this.given = given;
     this.warnings = new TableWarnings(store::sizes);
   }
@@ -83,6 +92,10 @@ final class Transactions<S> {
 
   Store<S> store() {
     return store;
+  }
+
+  BoundedCalls calls() {
+    return calls;
   }
 
   TableWarnings warnings() {
@@ -157,55 +170,27 @@ final class Transactions<S> {
     return one == other;
   }
 
-  /** Makes a call that may change the state and publish events. If it throws, it has no effect. */
-  <T> T write(Supplier<T> call) {
-    boolean hasReturned = false;
-    store.begin(/* mayWrite= */ true);
-    events.beforeCall();
-    try {
-      T result = call.get();
-      hasReturned = true;
-      return result;
-    } catch (RuntimeException e) {
-      rethrowErrorOfJvm(e);
-      throw e;
-    } finally {
-      if (hasReturned) {
-        store.commit();
-      } else {
-        store.undo();
-        events.undoCall();
-      }
+  /** Makes the call for the end of a session, which has no caller to tell of a failure. */
+  void endSession(Runnable call, Moment at) {
+    Throwable failure = attempt(SESSION_END, call);
+    if (failure != null) {
+      report(SESSION_END, WORK_IS_LOST, failure, at);
     }
   }
 
-  /**
-   * Reflection and the codec wrap what they catch. A lack of memory strikes only this replica, so
-   * it must not pass for the outcome of the command.
-   */
-  private static void rethrowErrorOfJvm(RuntimeException thrown) {
-    Throwable cause = thrown.getCause();
-    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-      if (cause instanceof VirtualMachineError error) {
-        throw error;
-      }
-      cause = cause.getCause();
-    }
+  /** Returns what the call has thrown, or null if it has taken effect. */
+  private @Nullable Throwable attempt(String description, Runnable call) {
+    Supplier<Object> run =
+        () -> {
+          call.run();
+          return true;
+        };
+    return calls.make(description, run) instanceof ApplyFailure failure ? failure.cause() : null;
   }
 
-  /** Makes a call that has no caller to tell of an exception. Returns whether it has succeeded. */
-  boolean attempt(String description, Runnable call, Moment at) {
-    try {
-      return write(
-          () -> {
-            call.run();
-            return true;
-          });
-    } catch (Exception e) { // Kotlin throws checked ones too
-      warnings.onFailure(description, e, at);
-      failedAttempts.add(description, e, at);
-      return false;
-    }
+  private void report(String description, String consequence, Throwable failure, Moment at) {
+    warnings.onFailure(description, consequence, failure, at);
+    failedAttempts.add(description, failure, at);
   }
 
   <T> T read(Supplier<T> call) {
@@ -228,22 +213,45 @@ final class Transactions<S> {
       throw new IllegalStateException(
           "the library fires the timers before each command; remove the call of onTime()");
     }
-    for (int fired = 0; fired < TIMERS_PER_REQUEST; fired++) {
+    for (fired = calls.isRerunDue() ? fired : 0; ; fired++) {
       Store.Timer timer = store.nextTimer();
-      if (timer == null || timer.atMillis() > at.timeMillis()) {
+      boolean isDue = timer != null && timer.atMillis() <= at.timeMillis();
+      if (timer == null || !isDue || fired == TIMERS_PER_REQUEST) {
+        warnings.afterTimers(isDue, at);
         return;
       }
-      Handler handler = handlerOf(timer.deadlines());
-      Runnable fire =
-          () -> {
-            timer.deadlines().cancel(timer.key());
-            handler.call.accept(timer.key(), at);
-          };
-      if (!attempt(handler.description, fire, at)) {
-        attempt(
-            handler.description, () -> timer.deadlines().schedule(timer.key(), Timers.NONE), at);
-      }
+      fire(timer, at);
     }
+  }
+
+  private void fire(Store.Timer timer, Moment at) {
+    Deadlines<Object> deadlines = timer.deadlines();
+    Handler handler = handlerOf(deadlines);
+    Runnable call =
+        () -> {
+          deadlines.cancel(timer.key());
+          handler.call.accept(timer.key(), at);
+          if (calls.mustTimersAdvance()
+              && deadlines.deadlineMillis(timer.key()).orElse(Timers.NONE) <= timer.atMillis()) {
+            deadlines.schedule(timer.key(), at.timeMillis() + 1); // rule BD7
+          }
+        };
+    Throwable failure = attempt(handler.description, call);
+    if (failure instanceof RefusedException refusal
+        && refusal.retryAfter().isPresent()) { // rule BD6
+      long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));
+      move(timer, at.timeMillis() + Math.min(pause, Timers.NONE - 1 - at.timeMillis()));
+    } else if (failure != null) {
+      report(handler.description, ". The timer is parked", failure, at);
+      move(timer, Timers.NONE);
+    }
+  }
+
+  /** This is no call of the application, so it has no number for {@code fail-calls}. */
+  private void move(Store.Timer timer, long toMillis) {
+    store.begin(/* mayWrite= */ true);
+    timer.deadlines().schedule(timer.key(), toMillis);
+    store.commit();
   }
 
   private Handler handlerOf(Deadlines<?> deadlines) {

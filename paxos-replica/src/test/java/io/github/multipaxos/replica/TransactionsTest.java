@@ -149,11 +149,11 @@ class TransactionsTest {
   }
 
   @Test
-  void anErrorStopsTheReplica() {
+  void aLinkageErrorStopsTheReplica() {
     class Asserting extends Ledger {
       @Override
       long sum(long one, long other, Moment at) {
-        throw new AssertionError("broken");
+        throw new NoClassDefFoundError("broken");
       }
     }
     try (var cluster = new Replicas(1, id -> new Asserting())) {

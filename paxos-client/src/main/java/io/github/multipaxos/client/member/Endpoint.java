@@ -9,12 +9,14 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   private final Semaphore urgentQueries = new Semaphore(MAX_URGENT);
   private final Semaphore upkeep = new Semaphore(MAX_URGENT);
   private final WindowOffer offer;
+  private final Trials<C, SessionResponse<R>> trials;
 
   private Endpoint(
       Service<C, R, E> service,
@@ -62,6 +65,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     this.machine = machine;
     this.sessions = sessions;
     this.node = node;
+    this.trials = new Trials<>(node, service, machine, Wrapper.of(sessions).orElseThrow().isNew());
   }
 
   /** Starts a member with {@link SessionLimits#defaults}, which admit about 4,500 clients. */
@@ -149,7 +153,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     if (!(request.command().orElse(null) instanceof SessionCommand.Exec<C> exec)) {
       return isUrgent(request)
           ? passing(upkeep, it -> it.propose(request, timeout))
-          : node.propose(request, timeout);
+          : trials.propose(request, timeout);
     } else if (request.isWide() && !offer.hasLevel(node)) { // the client comes from another member
       return CompletableFuture.failedFuture(
           Load.overload(
@@ -159,7 +163,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     CompletableFuture<SessionResponse<R>> result =
         isUrgent(request)
             ? passing(urgentCommands, it -> it.propose(request, timeout))
-            : node.propose(request, timeout);
+            : trials.propose(request, timeout);
     var unused = result.whenComplete(offer.onProposed(exec.session()));
     return result;
   }
@@ -176,7 +180,9 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   /** Proposes an Open, a KeepAlive or a Close of a client that has only a few in flight. */
   CompletableFuture<SessionResponse<R>> proposeReserved(
       SessionRequest<C> request, Duration timeout) {
-    return (isUrgent(request) ? node.urgent() : node).propose(request, timeout);
+    return isUrgent(request)
+        ? node.urgent().propose(request, timeout)
+        : trials.propose(request, timeout);
   }
 
   /**

@@ -287,6 +287,15 @@ public final class Store<S> {
     return next;
   }
 
+  /** Returns the estimated size of all rows, with the changes of the present call. */
+  public long heapBytes() {
+    long sum = 0;
+    for (Slot slot : slots) {
+      sum += slot.rows.heapBytes();
+    }
+    return sum;
+  }
+
   /** Returns the sizes like {@link #sizes}, under the stored names of the components. */
   public List<TableSize> tableSizes() {
     List<TableSize> sizes = new ArrayList<>();

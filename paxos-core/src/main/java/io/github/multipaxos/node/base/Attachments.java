@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param store the files of the state machine; null if its state is in memory
  * @param skipped the commands that the state machine must not get
  * @param eraseAfter how long after a command the leader asks for an erasure; null for never
+ * @param tables the limits of a state machine of tables
  */
 public record Attachments<C>(
     List<WakeUp<C>> wakeUps,
     List<Feed<?>> feeds,
     @Nullable DiskState store,
     List<CommandName> skipped,
-    @Nullable Duration eraseAfter) {
+    @Nullable Duration eraseAfter,
+    TableLimits tables) {
 
   /**
    * A source of deadlines.
@@ -59,6 +61,6 @@ public record Attachments<C>(
       List<Feed<?>> feeds,
       @Nullable DiskState store,
       List<CommandName> skipped) {
-    this(wakeUps, feeds, store, skipped, null);
+    this(wakeUps, feeds, store, skipped, null, TableLimits.DEFAULT);
   }
 }

@@ -42,6 +42,12 @@ public final class HostedWork {
     }
   }
 
+  /** Returns a task for another thread, which runs under the mark of the calling one. */
+  public static Runnable inherit(Runnable task) {
+    HostedWork work = CURRENT.get();
+    return work == null ? task : () -> work.run(task);
+  }
+
   /** Returns whether the calling thread works for a replica of a host. */
   public static boolean isCurrent() {
     return CURRENT.get() != null;

@@ -9,7 +9,12 @@ public final class NodeThread extends Thread {
   private final NodeSettings<?, ?> node;
 
   public NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task) {
-    super(task, node.threadName(threadRole));
+    this(node, threadRole, task, 0);
+  }
+
+  /** Creates a thread with a stack of this size; 0 for the default. */
+  public NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task, long stackBytes) {
+    super(null, task, node.threadName(threadRole), stackBytes);
     this.node = node;
   }
 

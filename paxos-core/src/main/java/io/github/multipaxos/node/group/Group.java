@@ -42,6 +42,7 @@ import io.github.multipaxos.node.observe.ReadinessLog;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.PeerLinks;
 import io.github.multipaxos.node.state.ClusterNote;
+import io.github.multipaxos.node.state.Fullness;
 import io.github.multipaxos.node.state.HistoryCheck;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.BackupTask;
@@ -273,6 +274,7 @@ public final class Group<C, R> {
             host.ticks(),
             this::toLeader);
     stepper.everyTick(() -> eraser.onTick(core, stepper.tick()));
+    stepper.everyTick(() -> noteFullness(state.fullness(), core));
     status =
         new GroupStatus(
             host,
@@ -288,6 +290,13 @@ public final class Group<C, R> {
             checks,
             slowLeader,
             eraser);
+  }
+
+  private void noteFullness(Fullness fullness, ProtocolCore core) {
+    Ballot leader = core.servingLeader();
+    if (!leader.equals(Ballot.NONE)) {
+      fullness.dueNote(core.configuration()).ifPresent(it -> sendNote(it, leader));
+    }
   }
 
   /** Asks a leader to propose a note, which may get lost. Called by the protocol thread. */

@@ -42,6 +42,13 @@ public abstract class BuilderAccess {
         });
   }
 
+  /** Makes a builder read the limits of tables, and nothing else, from some {@code Settings}. */
+  public static void setTableLimits(Object builder, Object settings) {
+    get().limitTables(builder, settings);
+  }
+
+  protected abstract void limitTables(Object builder, Object settings);
+
   protected abstract void place(Object builder, Tenancy<?> place);
 
   protected abstract void launchWith(Object builder, RunningNode.Launcher launcher);

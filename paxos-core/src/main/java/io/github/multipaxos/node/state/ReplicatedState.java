@@ -35,6 +35,8 @@ import io.github.multipaxos.node.state.skip.SlotCursor;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.Rerun;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
@@ -78,6 +80,7 @@ public final class ReplicatedState<C, R> {
   private final @Nullable AttachedStore store;
   private final BadCommands<C> bad;
   private final RecordedKind kind;
+  private final Fullness fullness;
   private final ClusterConfiguration first;
   private final Turn endless = Turn.endless();
   private AppliedCommands applied = new AppliedCommands();
@@ -158,6 +161,12 @@ public final class ReplicatedState<C, R> {
     this.configuration = first;
     this.bad = bad;
     this.kind = new RecordedKind(settings);
+    Calls.Maker tables = sampler instanceof Calls.Maker maker ? maker : null;
+    this.fullness = new Fullness(settings, userCode, tables);
+    if (tables != null) {
+      tables.attach(
+          new NodeCalls(settings, userCode, bad, () -> configuration.versions()), fullness);
+    }
     bad.onMembers(first);
     if (store != null) {
       store.keepOnlyFrom(bad.setting().lastSlotDespite(store.heldThrough()));
@@ -200,6 +209,11 @@ public final class ReplicatedState<C, R> {
   /** Returns what decides about commands that fail. Called by any thread. */
   public BadCommands<C> bad() {
     return bad;
+  }
+
+  /** Returns what knows whether a member's tables are full. Called by any thread. */
+  public Fullness fullness() {
+    return fullness;
   }
 
   /** Returns what checks and records the kind of state machine. */
@@ -365,6 +379,10 @@ public final class ReplicatedState<C, R> {
     if (store != null) {
       store.endSlot(next, hash.value(), results, hasUnstoredSkip());
     }
+    if (notedSlot == next && erasures.slot() == next) {
+      Wrapper.of(settings.machine()).ifPresent(it -> it.onErasure().run());
+    }
+    fullness.onState(timeMillis, configuration);
     bad.endSlot(next);
     slot = next;
   }
@@ -384,6 +402,7 @@ public final class ReplicatedState<C, R> {
     private boolean isApplied;
     private boolean mayRefuse;
     private boolean areAllNew;
+    private boolean isRerunDue;
 
     OpenSlot(CommandBatch batch, Moment at, Outcomes<R> outcomes, Turn turn) {
       this.batch = batch;
@@ -487,18 +506,42 @@ public final class ReplicatedState<C, R> {
           nextIndex = index;
           return;
         }
-        if (!areAllNew && !applied.add(run.id(index))) { // rule C6
+        if (isRerunDue) {
+          applyOne(run, index, cursor);
+        } else if (!areAllNew && !applied.add(run.id(index))) { // rule C6
           outcomes.skipped(run, index);
         } else if (mayRefuse && bad.refuses(run, index, at.slot())) {
           outcomes.refused(run, index);
         } else if (isApplied) {
-          outcomes.applied(run, index, apply(run, index, at, cursor));
+          bad.calls().onRequest();
+          applyOne(run, index, cursor);
+        }
+        if (isRerunDue) { // The protocol thread never continues a slot (rule BD2).
+          interrupted = run;
+          nextIndex = index;
+          return;
         }
       }
     }
+
+    private void applyOne(CommandRun run, int index, SlotCursor<C> cursor)
+        throws StateMachineFailure {
+      do {
+        try {
+          isRerunDue = false;
+          outcomes.applied(run, index, apply(run, index, at, cursor));
+        } catch (Rerun e) {
+          isRerunDue = true;
+        }
+      } while (isRerunDue && turn.equals(endless));
+    }
   }
 
-  private void onNote(NodeId origin, ClusterNote note, Moment at) {}
+  private void onNote(NodeId origin, ClusterNote note, Moment at) {
+    if (note.kind() == ClusterNote.Kind.FULL) {
+      fullness.onNote(origin, note, at.timeMillis());
+    }
+  }
 
   private void requireSameClass(MemberNames announced) throws StateMachineFailure {
     Optional<String> problem = snapshots.names().otherClass(announced);
@@ -561,7 +604,10 @@ public final class ReplicatedState<C, R> {
       results.add(cursor.isRepeated() && results.isSparse() ? null : result);
       cursor.pass();
       kind.onRead();
+      fullness.measure();
       return result;
+    } catch (Rerun e) {
+      throw e;
     } catch (Throwable e) {
       throw bad.threw(e);
     }
@@ -733,6 +779,7 @@ public final class ReplicatedState<C, R> {
   public List<NodeWarning> warnings() {
     List<NodeWarning> warnings = new ArrayList<>(bad.warnings());
     snapshots.warning().ifPresent(warnings::add);
+    fullness.warning().ifPresent(warnings::add);
     if (hasUnstoredSkip()) {
       warnings.add(
           NodeWarning.of(
@@ -921,6 +968,7 @@ public final class ReplicatedState<C, R> {
       names = from.names();
       erasures = from.erasures();
       onStored(from.slot());
+      fullness.onState(timeMillis, configuration);
       bad.onRestored(from.slot(), from.skips());
       bad.onMembers(configuration);
       if (store != null && !store.isSpared()) {

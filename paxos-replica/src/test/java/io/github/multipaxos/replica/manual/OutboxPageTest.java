@@ -34,7 +34,8 @@ class OutboxPageTest {
 
     private long add(String account, long amount, Moment at) {
       if (state().outbox().size() >= 10_000) {
-        throw new RefusedException("the outbox is full; try again later");
+        throw new RefusedException("the outbox is full; try again later")
+            .withRetryAfter(Duration.ofSeconds(5));
       }
       state().outbox().put(state().keys().next(at), new Booking(account, amount));
       return state().balances().merge(account, amount, Math::addExact);

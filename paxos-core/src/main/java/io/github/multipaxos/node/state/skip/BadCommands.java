@@ -51,6 +51,7 @@ public final class BadCommands<C> {
   private final SkipSetting setting;
   private final AppliedMark mark;
   private final boolean isTrial;
+  private final CallCursor calls;
   private final HangWatch<C> hangs = new HangWatch<>(this);
   private final List<Failure> failures = new CopyOnWriteArrayList<>();
   private volatile SlotCursor<C> cursor = new SlotCursor<>(0, 0);
@@ -77,6 +78,7 @@ public final class BadCommands<C> {
     this.setting = setting;
     this.mark = mark;
     this.isTrial = isTrial;
+    this.calls = new CallCursor(settings.attachments().tables().failedCalls());
   }
 
   /** Returns how far the log is known to be applied. Called by any thread. */
@@ -115,6 +117,10 @@ public final class BadCommands<C> {
 
   public SlotCursor<C> cursor() {
     return cursor;
+  }
+
+  public CallCursor calls() {
+    return calls;
   }
 
   public Skips skips() {
@@ -242,6 +248,7 @@ public final class BadCommands<C> {
             + command.place().slot()
             + ", command "
             + command.run().id(command.index())
+            + calls.label(command.name())
             + (settings.attachments().store() == null
                 ? ""
                 : " (if only on this node, its store may be damaged: see the runbook)")
@@ -256,6 +263,11 @@ public final class BadCommands<C> {
       String what, String repair, Throwable thrown, Running<C> command) {
     mark.saveFinal();
     String summary = what + ": " + bounded(thrown.toString());
+    if (calls.isInHandler()) {
+      String heap = isShortage(thrown) ? "If the heap is only too small, raise java -Xmx. " : "";
+      String advice = calls.advice(command.name(), mark.pastOf(command.place()));
+      return unlessFatal(new StateMachineFailure(summary, ". " + heap + advice, thrown), thrown);
+    }
     if (thrown instanceof Coded coded && coded.code().equals(NOT_SKIPPABLE)) {
       return new StateMachineFailure(
           summary + ". No setting helps, because the command is not the cause; " + repair, thrown);
@@ -264,7 +276,10 @@ public final class BadCommands<C> {
     String description = describe(command.bytes().remaining(), () -> codec.decode(command.bytes()));
     SkipAdvice advice = adviceOn(command, suspect, description, command.name());
     failures.add(new Failure(summary, repair, thrown, command.place(), advice));
-    StateMachineFailure failure = failure();
+    return unlessFatal(failure(), thrown);
+  }
+
+  private StateMachineFailure unlessFatal(StateMachineFailure failure, Throwable thrown) {
     if (thrown instanceof Error error && FailStop.isFatal(error) && !isTrial) {
       LOG.error("{}", failure.getMessage()); // a command can ask for more than any heap has
       throw error;

@@ -81,10 +81,9 @@ final class HangWatch<C> {
             + place.slot()
             + ", command "
             + command.run().id(command.index())
+            + bad.calls().label(command.name())
             + ". "
-            + (isInUpkeep(frames)
-                ? "No setting helps, because the command is not the cause: deploy a correction."
-                : adviceOn(command, cursor));
+            + adviceOn(command, cursor, frames);
     String stack =
         Arrays.stream(frames)
             .limit(MAX_FRAMES)
@@ -99,7 +98,13 @@ final class HangWatch<C> {
     }
   }
 
-  private String adviceOn(Running<C> command, SlotCursor<C> cursor) {
+  private String adviceOn(Running<C> command, SlotCursor<C> cursor, StackTraceElement[] frames) {
+    if (bad.calls().isInHandler()) {
+      return "If the stack shows that it is only slow, wait. "
+          + bad.calls().advice(command.name(), bad.mark().pastOf(place));
+    } else if (isInUpkeep(frames)) {
+      return "No setting helps, because the command is not the cause: deploy a correction.";
+    }
     CommandName name = command.decoded() == null ? command.name().undecoded() : command.name();
     SkipAdvice advice =
         bad.adviceOn(command, bad.suspectOf(command, cursor.polls()), bad.describe(command), name);

@@ -1,0 +1,25 @@
+package io.github.multipaxos.node.base;
+
+import io.github.multipaxos.wrapper.Calls;
+import java.util.List;
+
+/**
+ * The settings that bound a state machine of tables.
+ *
+ * @param stackBytes the stack of a call's second run (rule BD2)
+ * @param maxBytes the size from which on the member is full (rule BD5); 0 for no limit
+ * @param failedCalls the calls that fail without running (rule BD11)
+ */
+public record TableLimits(long stackBytes, long maxBytes, List<CallName> failedCalls) {
+
+  public static final TableLimits DEFAULT =
+      new TableLimits(Calls.DEFAULT_STACK_BYTES, 0, List.of());
+
+  /** Returns the size if a thread can have such a stack, and throws otherwise. */
+  public static long checkedStack(long bytes) {
+    if (bytes < 1 << 20 || bytes > 1 << 30) {
+      throw new IllegalArgumentException("expected a size from 1MiB to 1GiB, such as 16MiB");
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,127 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.Capacity;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows whether the tables of this member or of another voter are full (rule BD5). That decides
+ * only what is proposed, so it is no part of the replicated state.
+ */
+public final class Fullness implements Capacity {
+
+  private static final Duration REPEAT = Duration.ofSeconds(3);
+  private static final Duration FRESH = Duration.ofSeconds(10);
+
+  /** A member's last note, with the replicated time of its slot and this node's time then. */
+  private record Noted(long limit, long slotMillis, long appliedNanos) {}
+
+  private final NodeSettings<?, ?> settings;
+  private final UserCode userCode;
+  private final Calls.@Nullable Maker tables;
+  private final long limit;
+  private final Map<NodeId, Noted> notes = new ConcurrentSkipListMap<>();
+  private volatile boolean isFull;
+
+  // Only the protocol thread uses these two.
+  private @Nullable ClusterNote sent;
+  private long sentNanos;
+
+  Fullness(NodeSettings<?, ?> settings, UserCode userCode, Calls.@Nullable Maker tables) {
+    this.settings = settings;
+    this.userCode = userCode;
+    this.tables = tables;
+    this.limit = settings.attachments().tables().maxBytes();
+  }
+
+  void onNote(NodeId origin, ClusterNote note, long slotMillis) {
+    if (note.value() == 0) {
+      notes.remove(origin);
+    } else if (tables != null) {
+      notes.put(origin, new Noted(note.value(), slotMillis, nanos()));
+    }
+  }
+
+  /** Called before a result is returned, so that its caller's next command meets the limit. */
+  void measure() {
+    if (limit > 0 && tables != null && isFull != (tables.bytes() >= limit)) {
+      isFull = tables.bytes() >= limit;
+    }
+  }
+
+  /** Called after a slot or a restore. It drops the notes that a replay has brought back. */
+  void onState(long timeMillis, ClusterConfiguration members) {
+    measure();
+    if (!notes.isEmpty()) {
+      notes.values().removeIf(it -> timeMillis - it.slotMillis > FRESH.toMillis());
+      notes.keySet().retainAll(members.members().keySet());
+    }
+  }
+
+  /** Returns the note that this member must send now, if any. Called by the protocol thread. */
+  public Optional<ClusterNote> dueNote(ClusterConfiguration members) {
+    boolean counts = isFull && members.membership().mayLead(settings.self());
+    if (!(counts || notes.containsKey(settings.self())) || !members.versions().hasBounds()) {
+      return Optional.empty();
+    }
+    ClusterNote note = new ClusterNote(ClusterNote.Kind.FULL, counts ? limit : 0, 0);
+    if (note.equals(sent) && nanos() - sentNanos < REPEAT.toNanos()) {
+      return Optional.empty();
+    }
+    sent = note;
+    sentNanos = nanos();
+    return Optional.of(note);
+  }
+
+  @Override
+  public @Nullable String whyFull() {
+    if (isFull) {
+      return text(settings.self(), limit);
+    } else if (notes.isEmpty()) {
+      return null;
+    }
+    return notes.entrySet().stream()
+        .filter(it -> !it.getKey().equals(settings.self()))
+        .filter(it -> nanos() - it.getValue().appliedNanos < FRESH.toNanos())
+        .map(it -> text(it.getKey(), it.getValue().limit))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static String text(NodeId member, long limit) {
+    return "the tables of member "
+        + member
+        + " have reached its limit of "
+        + (limit % (1 << 20) == 0 ? (limit >> 20) + " MiB" : limit + " bytes")
+        + ", so commands that add to them are rejected; remove rows, or raise tables.max-bytes and"
+        + " the heap on one member after the other";
+  }
+
+  Optional<NodeWarning> warning() {
+    return Optional.ofNullable(whyFull()).map(it -> NodeWarning.of(NodeWarning.STATE_FULL, it));
+  }
+
+  @Override
+  public boolean isInside() {
+    return userCode.proposesInside();
+  }
+
+  @Override
+  public long nanos() {
+    return settings.time().nanos();
+  }
+
+  @Override
+  public Duration defaultTimeout() {
+    return settings.config().operationTimeout();
+  }
+}

@@ -1,0 +1,62 @@
+package io.github.multipaxos.wrapper;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node does for a state machine whose calls are transactions. One request can make several
+ * calls: its due timers, the ends of sessions, and its command. Used by the thread that applies.
+ */
+public interface Calls {
+
+  /** The default of the setting {@code tables.stack}. */
+  long DEFAULT_STACK_BYTES = 16 << 20;
+
+  /** The {@link Sampler} of such a state machine implements this too. */
+  interface Maker {
+    /** Called before the first request. */
+    void attach(Calls calls, Capacity capacity);
+
+    /** Returns the estimated size of the tables. Called between two requests. */
+    long bytes();
+  }
+
+  /**
+   * Begins the next call of the present request.
+   *
+   * @param handler describes a call that is not the request's command; otherwise null
+   * @return false if the call must fail without running (rule BD11)
+   */
+  boolean begin(@Nullable String handler);
+
+  /** Ends the call. One that stops the node is not ended, so that the report can name it. */
+  void end();
+
+  /** Logs that the present call has overflowed the large stack too, with its name. */
+  void onSecondOverflow();
+
+  /** Returns the size of the large stack. */
+  long stackBytes();
+
+  /** Runs a task that does not throw on a new thread with the large stack, and waits for it. */
+  void onLargeStack(Runnable task);
+
+  /** Returns whether rule BD7 applies to the present slot. */
+  boolean mustTimersAdvance();
+
+  /** Starts a thread, and waits for its end in spite of interrupts, because it uses the state. */
+  static void runToEnd(Thread thread) {
+    boolean isInterrupted = false;
+    thread.setDaemon(true);
+    thread.start();
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        isInterrupted = true;
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

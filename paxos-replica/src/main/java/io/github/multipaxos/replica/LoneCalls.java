@@ -1,0 +1,29 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.wrapper.Calls;
+import org.jspecify.annotations.Nullable;
+
+/** Stands in for the node of a machine that a test or a simulation calls by itself. */
+record LoneCalls(boolean mustTimersAdvance) implements Calls {
+
+  @Override
+  public boolean begin(@Nullable String handler) {
+    return true;
+  }
+
+  @Override
+  public void end() {}
+
+  @Override
+  public void onSecondOverflow() {}
+
+  @Override
+  public long stackBytes() {
+    return DEFAULT_STACK_BYTES;
+  }
+
+  @Override
+  public void onLargeStack(Runnable task) {
+    Calls.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
+  }
+}

@@ -1,0 +1,168 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.wrapper.Wrapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rule BD5. The limit has room for one row, so the second makes a member full. */
+class FullStateTest {
+
+  private static final Map<String, String> LIMIT = Map.of("tables.max-bytes", "150");
+
+  private static final Scripted.Script SCRIPT =
+      (it, step, at) -> {
+        if (step.startsWith("-")) {
+          it.state().rows().remove(step.substring(1));
+          it.publish(step, step);
+        } else if (step.equals("timer")) {
+          it.state().timers().schedule("t" + it.state().ids().next(at), 0);
+          it.publish(step, step);
+        } else if (step.equals("refuse")) {
+          throw new RefusedException("no");
+        } else if (!step.equals("end")) {
+          it.count(step);
+        }
+      };
+
+  private static ScriptedCluster withFullMember(int id) {
+    var cluster = new ScriptedCluster(3, SCRIPT);
+    cluster.start(id, LIMIT);
+    cluster.rest(3);
+    cluster.propose("a").join();
+    cluster.propose("b").join();
+    cluster.rest(1);
+    return cluster;
+  }
+
+  private static void assertFull(CompletableFuture<?> result, int member) {
+    assertThatThrownBy(result::join)
+        .cause()
+        .hasMessageContainingAll("member " + member, "150 bytes", "tables.max-bytes")
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            it -> {
+              assertThat(it.code()).isEqualTo(ErrorCodes.STATE_FULL);
+              assertThat(it.reason()).isEqualTo(RejectionReason.TOO_LARGE);
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void growthIsRejectedWithoutATraceUntilRowsAreRemoved(int full) {
+    try (var cluster = withFullMember(full)) {
+      cluster.rest(20);
+      Scripted.State before = cluster.state(1);
+
+      assertFull(cluster.propose("c"), full);
+      assertFull(cluster.propose("timer"), full);
+      assertThat(cluster.state(1)).isEqualTo(before);
+      assertThat(cluster.warnings(2)).containsExactly(NodeWarning.STATE_FULL);
+
+      assertThatThrownBy(cluster.propose("refuse")::join)
+          .hasCauseInstanceOf(RefusedException.class);
+      cluster.propose("a").join();
+      cluster.propose("-b").join();
+      cluster.rest(1);
+      assertThat(cluster.warnings(2)).isEmpty();
+      cluster.propose("c").join();
+      assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-b", "c");
+    }
+  }
+
+  @Test
+  void anUrgentCommandMayAddARowButOvertakesNoTrial() {
+    try (var cluster = withFullMember(1)) {
+      List.of(cluster.propose("a"), cluster.propose("urgent"), cluster.propose("b"))
+          .forEach(CompletableFuture::join);
+
+      assertThat(cluster.events(1)).containsExactly("a", "b", "a", "urgent", "b");
+    }
+  }
+
+  @Test
+  void aNoteEndsTenSecondsAfterItsMemberAndAReplayDoesNotRenewIt() {
+    try (var cluster = withFullMember(3)) {
+      cluster.kill(3);
+      cluster.rest(7);
+      assertFull(cluster.propose("c"), 3);
+
+      cluster.rest(4);
+      cluster.propose("c").join();
+      cluster.start(2, Map.of());
+
+      assertThat(cluster.state(2).rows()).containsKey("c");
+      assertThat(cluster.warnings(2)).doesNotContain(NodeWarning.STATE_FULL);
+    }
+  }
+
+  @Test
+  void aMemberIsFullAgainAfterARestoreUnlessItsLimitWasRaised() {
+    try (var cluster = withFullMember(3)) {
+      cluster.node(3).snapshot().join();
+      cluster.start(3, LIMIT);
+      assertFull(cluster.replica(3).propose("c"), 3);
+      cluster.rest(4);
+
+      cluster.start(3, Map.of("tables.max-bytes", "1MiB"));
+      cluster.rest(2);
+
+      assertThat(cluster.propose("c").join()).isEqualTo("c");
+    }
+  }
+
+  @Test
+  void onlyACommandThatItsSessionHasNotAppliedIsTried() {
+    Scripted machine = new Scripted(SCRIPT);
+    var sessions =
+        new OwningSessions<>(machine, machine.service().replies(), SessionLimits.defaults());
+    var opened =
+        sessions.apply(SessionRequest.of(7, new SessionCommand.Open<>(1000)), new Moment(1, 0));
+    SessionId id = ((SessionReply.Opened<?>) opened.reply()).session();
+    var exec = new SessionCommand.Exec<>(id, 1, 0, "a");
+    var isNew = Wrapper.of(sessions).orElseThrow().isNew();
+    assertThat(isNew).accepts(SessionRequest.of(7, exec)).rejects(SessionRequest.of(8, exec));
+
+    sessions.apply(SessionRequest.of(7, exec), new Moment(2, 0));
+
+    assertThat(isNew).rejects(SessionRequest.of(7, exec));
+  }
+
+  @Test
+  void aClientIsRejectedAndGoesOnInItsSession() throws IOException {
+    Consumer<PaxosNode.Builder<?, ?>> alone =
+        node -> ClusterFixture.alone(node).settings(Settings.of(LIMIT));
+    try (var replica = Replica.start(new Scripted(SCRIPT), alone)) {
+      replica.whenReady().join();
+      replica.client().exec("a").join();
+      replica.client().exec("b").join();
+
+      assertFull(replica.client().exec("c"), 1);
+      replica.client().exec("-a").join();
+      assertThat(replica.client().exec("c").join()).isEqualTo("c");
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.RefusedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rules BD6 and BD7. */
+class TimerBoundsTest {
+
+  @Test
+  void aHandlerThatAsksForARetryIsUndoneAndDueAfterThePause() {
+    Scripted.Script script =
+        (it, step, at) -> {
+          it.count(step);
+          if (step.equals("set")) {
+            it.state().timers().schedule("due", at.timeMillis());
+          } else if (!it.state().rows().containsKey("room")) {
+            throw new RefusedException("full")
+                .withRetryAfter(Duration.ofSeconds(5))
+                .withCode("FULL");
+          }
+        };
+    try (var cluster = new ScriptedCluster(3, script)) {
+      cluster.propose("set").join();
+      cluster.rest(6);
+      cluster.propose("room").join();
+      cluster.rest(3);
+      assertThat(cluster.state(2).rows()).doesNotContainKey("due");
+
+      cluster.rest(2);
+
+      assertThat(cluster.state(2).rows()).containsEntry("due", "1");
+      assertThat(cluster.warnings(2)).isEmpty();
+    }
+  }
+
+  @Test
+  void aPauseMustBePositive() {
+    assertThatThrownBy(() -> new RefusedException("no").withRetryAfter(Duration.ZERO))
+        .hasMessageContaining("positive pause");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, 1, 101", "false, 0, 1000, 0", "true, 10, 11, 110", "false, 10, 11, 110"})
+  void fromLevel11ATimerAdvancesAndAFixedRateStillCatchesUp(
+      boolean hasLevel, long period, String calls, long next) {
+    Scripted machine =
+        new Scripted(
+            (it, step, at) -> {
+              it.count(step);
+              it.state()
+                  .timers()
+                  .schedule(step, period * Long.parseLong(it.state().rows().get(step)));
+            });
+    Transactions.of(machine).calls().attach(new LoneCalls(hasLevel), false);
+    machine.state().timers().schedule("tick", 0);
+
+    machine.onTime(new Moment(1, 100));
+
+    assertThat(machine.state().rows()).containsEntry("tick", calls);
+    assertThat(machine.nextDeadlineMillis()).isEqualTo(next);
+  }
+
+  @Test
+  void aTimerThatStaysInThePastHoldsUpNoOtherOnANewCluster() {
+    Scripted.Script script =
+        (it, step, at) -> {
+          it.count(step);
+          it.state().timers().schedule("again", 0);
+          if (step.equals("set")) {
+            it.state().timers().schedule("other", at.timeMillis());
+          }
+        };
+    try (var cluster = new ScriptedCluster(1, script)) {
+      List.of(cluster.propose("set"), cluster.propose("next")).forEach(CompletableFuture::join);
+
+      assertThat(cluster.state(1).rows()).containsKey("other");
+    }
+  }
+
+  @Test
+  void timersThatScheduleEachOtherRaiseAWarningWhileThatLasts() {
+    Scripted machine =
+        new Scripted(
+            (it, step, at) -> {
+              if (at.slot() < 4) {
+                it.state()
+                    .timers()
+                    .schedule(step.equals("ping") ? "pong" : "ping", at.timeMillis());
+              }
+            });
+    var served = new ServedMachine<>(machine, MachineTypes.of(machine));
+    served.apply("set", new Moment(1, 0));
+    List<Boolean> warned = new ArrayList<>();
+
+    for (int slot = 2; slot <= 4; slot++) {
+      served.onTime(new Moment(slot, slot * 10_000L));
+      warned.add(served.runner().warnings().toString().contains(NodeWarning.TIMERS_OVERDUE));
+    }
+
+    assertThat(warned).containsExactly(false, true, false);
+  }
+}
