@@ -45,6 +45,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.host,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
+  exports io.github.multipaxos.node.peers to
+      io.github.multipaxos.testkit,
+      io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.codec,
       io.github.multipaxos.log,

@@ -6,8 +6,9 @@ import io.github.multipaxos.model.NodeId;
  * A message that other members relay, because its sender and its receiver have no direct link (rule
  * K2).
  *
- * <p>One whose {@code from} and {@code to} are equal is not relayed. It carries measurements of
- * delay for the peer to which it is sent (rule K4), and a transport treats it like any other.
+ * <p>One whose {@code from} and {@code to} are equal is not relayed. It carries data for the peer
+ * to which it is sent, such as measurements of delay (rule K4), and a transport treats it like any
+ * other.
  *
  * @param from the sender of {@code message}
  * @param bootId the random id of the sender's current boot (rule K3)

@@ -126,7 +126,7 @@ public final class DelayMeter {
   }
 
   /** Takes a reading, and returns the echo for each other member. Called by the protocol thread. */
-  synchronized Map<NodeId, Relayed> measure(Routes routes, Transport transport) {
+  synchronized Map<NodeId, Echo> measure(Routes routes, Transport transport) {
     long now = time.nanos();
     links.keySet().retainAll(routes.members());
     links.values().removeIf(it -> it.transit(now).isEmpty());
@@ -156,14 +156,14 @@ public final class DelayMeter {
     reading = new Reading(roundTrips, members, linked);
     isWriteDue = true;
 
-    Map<NodeId, Relayed> echoes = new TreeMap<>();
+    Map<NodeId, Echo> echoes = new TreeMap<>();
     for (NodeId peer : routes.members()) {
       LinkDelay link = links.get(peer);
       Echo echo =
           link == null
               ? new Echo(now, 0, OptionalLong.empty(), own)
               : new Echo(now, link.bootId(), link.transit(now), own);
-      echoes.put(peer, echo.toMessage(self, bootId));
+      echoes.put(peer, echo);
     }
     return echoes;
   }

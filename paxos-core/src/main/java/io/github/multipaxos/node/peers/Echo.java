@@ -1,12 +1,13 @@
 package io.github.multipaxos.node.peers;
 
 import io.github.multipaxos.message.Forward;
-import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +17,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a member tells a peer so that both can measure their delays (rule K4).
  *
- * <p>{@link Message} cannot gain a type. An echo therefore travels as the only command of a {@link
- * Forward}, in a {@link Relayed} that is addressed to its own sender and may pass no further link.
- * Every transport carries that, and earlier releases drop it (rule K2).
+ * <p>An echo is the body of an {@link Extension}. Below level 11 it is the only command of a {@link
+ * Forward}, in a {@link Relayed} that is addressed to its own sender.
  *
- * <p>The command is the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
- * order of the components. A later release may append to it.
+ * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
+ * order of the components. A later release may append to them.
  *
  * @param sentNanos the sender's monotonic clock
  * @param peerBootId the boot of the receiver that {@code transit} is about
@@ -41,12 +41,8 @@ record Echo(long sentNanos, long peerBootId, OptionalLong transit, MemberDelay d
   /** A longer delay is taken for an error. Sums of shorter ones cannot overflow. */
   static final long MAX_NANOS = TimeUnit.DAYS.toNanos(365);
 
-  /** Returns whether a message carries an echo. */
-  static boolean isIn(Message message) {
-    return message instanceof Relayed relayed && relayed.from().equals(relayed.to());
-  }
-
-  Relayed toMessage(NodeId self, long bootId) {
+  /** Returns the message for the peers in a cluster that uses these versions. */
+  Relayed toMessage(NodeId self, long bootId, Versions used) {
     int flags =
         (transit.isPresent() ? HAS_TRANSIT : 0)
             | (delay.votes().isPresent() ? HAS_VOTES : 0)
@@ -61,16 +57,24 @@ record Echo(long sentNanos, long peerBootId, OptionalLong transit, MemberDelay d
         .putLong(delay.lateness())
         .putLong(delay.sync())
         .putLong(delay.votes().orElse(0));
+    if (used.hasBounds()) {
+      return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
+    }
     CommandList command = CommandList.numbered(new CommandId(self, 1, 1), List.of(bytes));
     return new Relayed(self, bootId, self, 0, new Forward(Ballot.NONE, command));
   }
 
-  /** Returns the echo in a message; empty if it has another format or impossible values. */
+  /** Returns the echo in a message of a level below 11. */
   static Optional<Echo> of(Relayed relayed) {
     if (!(relayed.message() instanceof Forward forward) || forward.commands().size() != 1) {
       return Optional.empty();
     }
-    ByteBuffer in = forward.commands().get(0).payload().buffer();
+    return of(forward.commands().get(0).payload());
+  }
+
+  /** Reads an echo; empty if it has another format or impossible values. */
+  static Optional<Echo> of(Bytes body) {
+    ByteBuffer in = body.buffer();
     if (in.remaining() < BYTES || in.get() != FORMAT) {
       return Optional.empty();
     }

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.identity.KnownPeers;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
@@ -47,6 +48,7 @@ public final class RelayTransport extends ForwardingTransport {
 
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
+  private Versions used = Versions.FIRST;
   private long reportedTick;
   private long echoedTick;
   private long introducedTick;
@@ -86,7 +88,8 @@ public final class RelayTransport extends ForwardingTransport {
   }
 
   /** Connects to the members of a new configuration. Called only by the protocol thread. */
-  public void begin(Members next, Membership membership) {
+  public void begin(Members next, Membership membership, Versions versions) {
+    used = versions;
     routes = routes(membership);
     setMembers(next);
   }
@@ -133,7 +136,10 @@ public final class RelayTransport extends ForwardingTransport {
     }
     if (tick - echoedTick >= 2L * heartbeatTicks) { // shares a write with the advertisement
       echoedTick = tick;
-      delays.measure(routes, this).forEach(super::send);
+      long bootId = self.boots().bootId();
+      delays
+          .measure(routes, this)
+          .forEach((peer, echo) -> super.send(peer, echo.toMessage(self.node(), bootId, used)));
     }
     flush();
   }
@@ -191,8 +197,8 @@ public final class RelayTransport extends ForwardingTransport {
   /** Receives messages for this node, and relays those for other members. */
   @Override
   public boolean receive(NodeId from, Message message) {
-    if (Echo.isIn(message)) {
-      onEcho(from, (Relayed) message);
+    if (message instanceof Relayed envelope && envelope.from().equals(envelope.to())) {
+      onEnvelope(from, envelope);
       return true;
     }
     routes.onContact(from);
@@ -211,12 +217,18 @@ public final class RelayTransport extends ForwardingTransport {
   }
 
   /**
-   * An echo proves no link, and counts only beside other messages: a wrapper that cuts a link by
-   * the final receiver of each message lets echoes pass.
+   * An {@link Extension} proves no link, and counts only beside other messages: a wrapper that cuts
+   * a link by the final receiver of each message lets envelopes pass.
    */
-  private void onEcho(NodeId from, Relayed message) {
-    if (message.from().equals(from) && routes.hears(from)) {
-      Echo.of(message).ifPresent(echo -> delays.onEcho(message, echo));
+  private void onEnvelope(NodeId from, Relayed envelope) {
+    if (!envelope.from().equals(from) || !routes.hears(from)) {
+      return;
+    }
+    Extension extension = Extension.in(envelope).orElse(null);
+    if (extension == null) { // the peer has not reached level 11
+      Echo.of(envelope).ifPresent(echo -> delays.onEcho(envelope, echo));
+    } else if (extension.kind() == Extension.ECHO) {
+      Echo.of(extension.body()).ifPresent(echo -> delays.onEcho(envelope, echo));
     }
   }
 

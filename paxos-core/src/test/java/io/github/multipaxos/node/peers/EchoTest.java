@@ -6,9 +6,11 @@ import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
@@ -40,9 +42,20 @@ class EchoTest {
 
   @Test
   void writesAndReadsItsSample() {
-    assertThat(ECHO.toMessage(SENDER, 7)).isEqualTo(carrying(SAMPLE));
+    assertThat(ECHO.toMessage(SENDER, 7, new Versions(10, 1))).isEqualTo(carrying(SAMPLE));
     assertThat(Echo.of(carrying(SAMPLE))).contains(ECHO);
     assertThat(Echo.of(carrying(SAMPLE + "ff"))).contains(ECHO);
+  }
+
+  /** A custom transport sends the envelope, so its form never changes either. */
+  @Test
+  void isAnExtensionFromLevel11On() {
+    byte[] body = HexFormat.of().parseHex(SAMPLE);
+    CommandList command = CommandList.numbered(new CommandId(SENDER, 2, 1), List.of(body));
+    Relayed envelope = new Relayed(SENDER, 7, SENDER, 0, new Forward(Ballot.NONE, command));
+
+    assertThat(ECHO.toMessage(SENDER, 7, new Versions(11, 1))).isEqualTo(envelope);
+    assertThat(Extension.in(envelope)).contains(new Extension(SENDER, 7, 1, Bytes.wrap(body)));
   }
 
   @Test
@@ -50,7 +63,7 @@ class EchoTest {
     Echo first =
         new Echo(1, 0, OptionalLong.empty(), new MemberDelay(0, 0, OptionalLong.empty(), false));
 
-    assertThat(Echo.of(first.toMessage(SENDER, 7))).contains(first);
+    assertThat(Echo.of(first.toMessage(SENDER, 7, Versions.FIRST))).contains(first);
   }
 
   @Test

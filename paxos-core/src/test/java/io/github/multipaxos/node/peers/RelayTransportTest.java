@@ -13,6 +13,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
@@ -293,9 +295,51 @@ class RelayTransportTest {
   /** Rule K4. A wrapper that drops messages by their final receiver lets echoes pass. */
   @Test
   void anEchoKeepsNoLinkAlive() {
-    isLost = message -> !Echo.isIn(message);
+    isLost = message -> !(message instanceof Relayed it && it.from().equals(it.to()));
     pass(10);
 
     assertThat(nodes.get(1).relays.unreachable()).contains(NodeId.of(2));
+  }
+
+  /** The members do not learn of an upgrade at the same moment. */
+  @Test
+  void measuresRoundTripsBetweenLevels10And11() {
+    Set<NodeId> extending = new HashSet<>();
+    isLost =
+        message -> {
+          Extension.in(message).ifPresent(it -> extending.add(it.from()));
+          return false;
+        };
+    nodes.forEach(
+        (id, it) -> it.relays.begin(FOUR, FOUR.majority(), new Versions(id < 3 ? 11 : 10, 1)));
+
+    pass(600); // until the earlier echoes are forgotten
+
+    assertThat(extending).containsOnly(NodeId.of(1), NodeId.of(2));
+    assertThat(nodes.get(2).relays.delays().reading().roundTrips())
+        .containsOnlyKeys(NodeId.of(1), NodeId.of(3));
+  }
+
+  @Test
+  void ignoresAnExtensionOfAnUnknownKind() {
+    Node one = nodes.get(1);
+    NodeId two = NodeId.of(2);
+    MemberDelay delay = new MemberDelay(4, 5, OptionalLong.of(6), true);
+    Message echo =
+        new Echo(1, 50, OptionalLong.of(3), delay).toMessage(two, 51, new Versions(11, 1));
+    isLost = message -> message instanceof Relayed;
+    one.heard.clear();
+
+    one.receiver.receive(
+        two, new Extension(two, 51, 300, Extension.in(echo).orElseThrow().body()).envelope());
+    pass(5);
+
+    assertThat(one.heard).isEmpty();
+    assertThat(one.relays.delays().reading().members()).doesNotContainValue(delay);
+
+    one.receiver.receive(two, echo);
+    pass(5);
+
+    assertThat(one.relays.delays().reading().members()).containsEntry(two, delay);
   }
 }

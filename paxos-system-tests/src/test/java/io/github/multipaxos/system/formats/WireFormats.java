@@ -49,6 +49,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.identity.RefusalReason;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -254,6 +255,10 @@ final class WireFormats {
     named.put("Forward-flat", new Forward(BALLOT, flat));
     named.put(
         "Relayed-flat", new Relayed(NodeId.of(3), -41, NodeId.of(4), 2, new Forward(BALLOT, flat)));
+
+    // Extensions need version 7.
+    named.put(
+        "Extension", new Extension(NodeId.of(3), -41, 300, Bytes.wrap(pattern(50))).envelope());
     return named;
   }
 

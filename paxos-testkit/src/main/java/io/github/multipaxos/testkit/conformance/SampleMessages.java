@@ -33,6 +33,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.node.peers.Extension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,7 @@ final class SampleMessages {
     // The form of an echo, which is addressed to its own sender.
     CommandList echo = CommandList.numbered(new CommandId(highest, 1, 1), List.of(new byte[50]));
     messages.add(new Relayed(highest, 1, highest, 0, new Forward(Ballot.NONE, echo)));
+    messages.add(new Extension(highest, -1, 1, Bytes.wrap(new byte[50])).envelope());
     messages.add(new Relayed(highest, -1, NodeId.of(1), 4, new Introduction(identity)));
   }
 

@@ -14,6 +14,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Traffic;
@@ -388,6 +389,28 @@ class SlowLeaderTest {
     }
 
     assertThat(leaders).hasSizeBetween(3, 6);
+  }
+
+  @Test
+  void echoesAreExtensionsThatPassThroughAWrapperWhichKnowsNothingOfThem() {
+    List<Extension> sent = new ArrayList<>();
+    cluster.wrapTransport(
+        1,
+        inner ->
+            new ForwardingTransport(inner) {
+              @Override
+              public void send(NodeId to, Message message) {
+                Extension.in(message).ifPresent(sent::add);
+                super.send(to, message);
+              }
+            });
+    start();
+
+    cluster.advance(ofSeconds(10));
+
+    assertThat(sent).isNotEmpty();
+    assertThat(details(1).status().members().versions().hasBounds()).isTrue();
+    assertThat(details(1).roundTrips()).hasSize(2);
   }
 
   private static final class WithoutEchoes extends ForwardingTransport {

@@ -36,7 +36,7 @@ public record Local(
   /**
    * Returns the settings of a transport that is being started. Its wire protocol version never
    * exceeds the node's highest supported feature level, so a simulation can imitate an earlier
-   * release by lowering that level.
+   * release by lowering that level. A level above the newest version uses that version.
    */
   @SuppressWarnings("deprecation") // the level is needed before the first greeting
   public static Local of(

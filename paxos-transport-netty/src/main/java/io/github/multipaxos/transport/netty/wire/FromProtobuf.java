@@ -35,6 +35,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.identity.RefusalReason;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ final class FromProtobuf {
       case REFUSAL -> refusal(frame.getRefusal());
       case ALIVE ->
           new Frame.Alive(position(frame.getAlive().getReached()), frame.getAlive().getClusterId());
+      case EXTENSION -> new Frame.MessageFrame(extension(frame.getExtension()).envelope());
       default -> new Frame.MessageFrame(message(frame));
     };
   }
@@ -103,7 +105,7 @@ final class FromProtobuf {
       case SUPPORTED_VERSIONS -> supportedVersions(frame.getSupportedVersions());
       case REACHABILITY -> reachability(frame.getReachability());
       case INTRODUCTION -> introduction(frame.getIntroduction());
-      case HELLO, REFUSAL, ALIVE ->
+      case HELLO, REFUSAL, ALIVE, EXTENSION ->
           throw new MalformedFrameException("a relayed frame without a message");
       case KIND_NOT_SET -> throw new MalformedFrameException("a frame of an unknown kind");
     };
@@ -158,6 +160,14 @@ final class FromProtobuf {
         node(m.getTo()),
         uint31(m.getHops(), "number of hops"),
         message);
+  }
+
+  private static Extension extension(Wire.Extension m) throws MalformedFrameException {
+    return new Extension(
+        node(m.getFrom()),
+        m.getBootId(),
+        uint31(m.getKind(), "kind"),
+        ByteStrings.unwrap(m.getBody()));
   }
 
   private static Message preVoteRequest(Wire.PreVoteRequest m) throws MalformedFrameException {

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.peers.Extension;
 
 /**
  * The versions of the wire format. Two nodes use the newest version that both support. A later
@@ -22,9 +23,9 @@ public final class ProtocolVersion {
    * The newest wire protocol version that this release supports. Version 3 added the id of the
    * cluster to the hello; earlier releases skip it. Version 4 added flat lists of commands. Version
    * 5 added the id to the keep-alive frame. Version 6 added the kind of state machine to the hello;
-   * earlier releases skip it.
+   * earlier releases skip it. Version 7 added extensions.
    */
-  public static final int NEWEST = 6;
+  public static final int NEWEST = 7;
 
   /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;
@@ -44,6 +45,9 @@ public final class ProtocolVersion {
   /** The wire protocol version that added the id of the cluster to the keep-alive frame. */
   public static final int ID_IN_KEEP_ALIVE = 5;
 
+  /** The wire protocol version that added the frame of an {@link Extension}. */
+  private static final int EXTENSIONS = 7;
+
   private ProtocolVersion() {}
 
   /** Returns the oldest wire protocol version that can encode this message with all its values. */
@@ -62,7 +66,7 @@ public final class ProtocolVersion {
     } else if (message instanceof MembershipRequest request) {
       return of(request.next());
     } else if (message instanceof Relayed relayed) {
-      return of(relayed.message());
+      return Extension.in(relayed).isPresent() ? EXTENSIONS : of(relayed.message());
     }
     return message instanceof SupportedVersions ? UPGRADES : OLDEST;
   }

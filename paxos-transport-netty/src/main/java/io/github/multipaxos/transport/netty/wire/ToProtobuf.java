@@ -25,6 +25,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,16 +177,29 @@ final class ToProtobuf {
     } else if (message instanceof Introduction m) {
       to.setIntroduction(introduction(m.identity()));
     } else if (message instanceof Relayed m) {
-      to.setRelay(
-          Wire.Relay.newBuilder()
-              .setFrom(m.from().value())
-              .setBootId(m.bootId())
-              .setTo(m.to().value())
-              .setHops(m.hops()));
-      set(to, m.message());
+      Extension.in(m)
+          .ifPresentOrElse(it -> to.setExtension(extension(it)), () -> setRelayed(to, m));
     } else {
       throw new IllegalArgumentException("no encoding for " + message.getClass());
     }
+  }
+
+  private static void setRelayed(Wire.Frame.Builder to, Relayed m) {
+    to.setRelay(
+        Wire.Relay.newBuilder()
+            .setFrom(m.from().value())
+            .setBootId(m.bootId())
+            .setTo(m.to().value())
+            .setHops(m.hops()));
+    set(to, m.message());
+  }
+
+  private static Wire.Extension.Builder extension(Extension m) {
+    return Wire.Extension.newBuilder()
+        .setFrom(m.from().value())
+        .setBootId(m.bootId())
+        .setKind(m.kind())
+        .setBody(ByteStrings.wrap(m.body()));
   }
 
   private static Wire.Forward.Builder forward(Forward m) {

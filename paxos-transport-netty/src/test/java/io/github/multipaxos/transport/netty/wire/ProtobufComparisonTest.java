@@ -12,6 +12,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -227,5 +228,29 @@ class ProtobufComparisonTest {
     assertThat(decoder.decode(body))
         .isEqualTo(new Frame.MessageFrame(new Message.Accepted(new Ballot(7, NodeId.NOBODY), 3)));
     assertThat(isReadCorrectly(body)).isTrue();
+  }
+
+  @Test
+  void givesAnExtensionOfAnyKindAFrameOfItsOwn() throws Exception {
+    Message envelope = new Extension(NodeId.of(3), -41, 300, Bytes.EMPTY).envelope();
+    Wire.Extension.Builder fields =
+        Wire.Extension.newBuilder().setFrom(3).setBootId(-41).setKind(300);
+
+    assertThat(Wire.Frame.parseFrom(body(envelope)))
+        .isEqualTo(Wire.Frame.newBuilder().setExtension(fields).build());
+    assertThat(decoder.decode(body(envelope))).isEqualTo(new Frame.MessageFrame(envelope));
+    assertThat(ProtocolVersion.of(envelope)).isEqualTo(7);
+  }
+
+  @Test
+  void refusesAnExtensionThatIsRelayedOrHasNoValidKind() {
+    Wire.Frame.Builder frame = Wire.Frame.newBuilder();
+    for (long kind : new long[] {0, -1, (1L << 32) + 1}) {
+      frame.setExtension(Wire.Extension.newBuilder().setFrom(3).setKind(kind));
+      assertThat(isReadCorrectly(frame.build().toByteArray())).isFalse();
+    }
+    frame.setExtension(Wire.Extension.newBuilder().setFrom(3).setKind(1));
+    frame.setRelay(Wire.Relay.newBuilder().setFrom(3).setTo(4));
+    assertThat(isReadCorrectly(frame.build().toByteArray())).isFalse();
   }
 }
