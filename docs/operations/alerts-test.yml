@@ -520,6 +520,198 @@ tests:
               runbook: docs/operate/runbook.md#paxosnoterased
       - {alertname: PaxosNotErased, eval_time: 64m, exp_alerts: []}
 
+  - name: two groups have the warning STATE_DISPUTED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="STATE_DISPUTED"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="STATE_DISPUTED"}', values: '1x3 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosStateDisputed, eval_time: 0m, exp_alerts: []}
+      - alertname: PaxosStateDisputed
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a serves no requests, because its replicas have different states"
+              runbook: docs/operate/runbook.md#paxosstatedisputed
+      - {alertname: PaxosStateDisputed, eval_time: 7m, exp_alerts: []}
+
+  - name: two groups have the warning LARGE_STATE for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="LARGE_STATE"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="LARGE_STATE"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosLargeState, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosLargeState
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has tables that may fill its heap"
+              runbook: docs/operate/runbook.md#paxoslargestate
+      - {alertname: PaxosLargeState, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning STATE_FULL for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="STATE_FULL"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="STATE_FULL"}', values: '1x3 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosStateFull, eval_time: 0m, exp_alerts: []}
+      - alertname: PaxosStateFull
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a rejects the commands that add to its tables"
+              runbook: docs/operate/runbook.md#paxosstatefull
+      - {alertname: PaxosStateFull, eval_time: 7m, exp_alerts: []}
+
+  - name: two groups have the warning TIMERS_OVERDUE for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="TIMERS_OVERDUE"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="TIMERS_OVERDUE"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosTimersOverdue, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosTimersOverdue
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a fires its timers late"
+              runbook: docs/operate/runbook.md#paxostimersoverdue
+      - {alertname: PaxosTimersOverdue, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning TIMERS_PARKED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="TIMERS_PARKED"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="TIMERS_PARKED"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosTimersParked, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosTimersParked
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has timers that no longer fire"
+              runbook: docs/operate/runbook.md#paxostimersparked
+      - {alertname: PaxosTimersParked, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning APPLY_FAILED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="APPLY_FAILED"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="APPLY_FAILED"}', values: '1x3 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosApplyFails, eval_time: 0m, exp_alerts: []}
+      - alertname: PaxosApplyFails
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has undone a failed command or handler in the last hour"
+              runbook: docs/operate/runbook.md#paxosapplyfails
+      - {alertname: PaxosApplyFails, eval_time: 7m, exp_alerts: []}
+
+  - name: two groups have the warning DELIVERY_FAILED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="DELIVERY_FAILED"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="DELIVERY_FAILED"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosDeliveryFails, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosDeliveryFails
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a cannot deliver the rows of an outbox"
+              runbook: docs/operate/runbook.md#paxosdeliveryfails
+      - {alertname: PaxosDeliveryFails, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning UNSAFE_STATE for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="UNSAFE_STATE"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="UNSAFE_STATE"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosUnsafeState, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosUnsafeState
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has a state that may differ after a restart or between replicas"
+              runbook: docs/operate/runbook.md#paxosunsafestate
+      - {alertname: PaxosUnsafeState, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning SILENT_PEER for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="SILENT_PEER"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="SILENT_PEER"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosSilentPeer, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosSilentPeer
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has a voter that is connected, but does not answer the leader"
+              runbook: docs/operate/runbook.md#paxossilentpeer
+      - {alertname: PaxosSilentPeer, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning SKIP_REFUSED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="SKIP_REFUSED"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="SKIP_REFUSED"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosSkipRefused, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosSkipRefused
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a refuses to skip a command"
+              runbook: docs/operate/runbook.md#paxosskiprefused
+      - {alertname: PaxosSkipRefused, eval_time: 11m, exp_alerts: []}
+
+  - name: two groups have the warning SKIP_NOT_STORED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="SKIP_NOT_STORED"}', values: '1x17 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="SKIP_NOT_STORED"}', values: '1x17 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosSkipNotStored, eval_time: 14m, exp_alerts: []}
+      - alertname: PaxosSkipNotStored
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has no snapshot that records a skipped command"
+              runbook: docs/operate/runbook.md#paxosskipnotstored
+      - {alertname: PaxosSkipNotStored, eval_time: 21m, exp_alerts: []}
+
+  - name: two groups have the warning OPTIONS for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="OPTIONS"}', values: '1x62 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="1",group="x",host_cluster="a",code="OPTIONS"}', values: '1x62 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosUnsafeOptions, eval_time: 59m, exp_alerts: []}
+      - alertname: PaxosUnsafeOptions
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: info, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a runs with options that should be changed"
+              runbook: docs/operate/runbook.md#paxosunsafeoptions
+      - {alertname: PaxosUnsafeOptions, eval_time: 66m, exp_alerts: []}
+
   - name: two groups of a host have the warning NOT_COMPARED, and another node has a different one
     interval: 1m
     input_series:

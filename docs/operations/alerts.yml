@@ -230,6 +230,139 @@ groups:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has not been compared with a majority for 6 hours"
           runbook: docs/operate/runbook.md#paxosnotcompared
 
+      - alert: PaxosStateDisputed
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="STATE_DISPUTED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} serves no requests, because its replicas have different states"
+          runbook: docs/operate/runbook.md#paxosstatedisputed
+
+      - alert: PaxosLargeState
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="LARGE_STATE"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has tables that may fill its heap"
+          runbook: docs/operate/runbook.md#paxoslargestate
+
+      # The warning comes and goes while commands add and remove rows at the limit.
+      - alert: PaxosStateFull
+        expr: >-
+          max by (cluster) (
+            label_replace(max_over_time(paxos_warning{code="STATE_FULL"}[2m]), "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} rejects the commands that add to its tables"
+          runbook: docs/operate/runbook.md#paxosstatefull
+
+      - alert: PaxosTimersOverdue
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="TIMERS_OVERDUE"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} fires its timers late"
+          runbook: docs/operate/runbook.md#paxostimersoverdue
+
+      - alert: PaxosTimersParked
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="TIMERS_PARKED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has timers that no longer fire"
+          runbook: docs/operate/runbook.md#paxostimersparked
+
+      - alert: PaxosApplyFails
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="APPLY_FAILED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has undone a failed command or handler in the last hour"
+          runbook: docs/operate/runbook.md#paxosapplyfails
+
+      - alert: PaxosDeliveryFails
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="DELIVERY_FAILED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} cannot deliver the rows of an outbox"
+          runbook: docs/operate/runbook.md#paxosdeliveryfails
+
+      - alert: PaxosUnsafeState
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="UNSAFE_STATE"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has a state that may differ after a restart or between replicas"
+          runbook: docs/operate/runbook.md#paxosunsafestate
+
+      - alert: PaxosSilentPeer
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="SILENT_PEER"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has a voter that is connected, but does not answer the leader"
+          runbook: docs/operate/runbook.md#paxossilentpeer
+
+      - alert: PaxosSkipRefused
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="SKIP_REFUSED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} refuses to skip a command"
+          runbook: docs/operate/runbook.md#paxosskiprefused
+
+      - alert: PaxosSkipNotStored
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="SKIP_NOT_STORED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has no snapshot that records a skipped command"
+          runbook: docs/operate/runbook.md#paxosskipnotstored
+
+      - alert: PaxosUnsafeOptions
+        expr: >-
+          max without (group, host_cluster, code) (
+            label_replace(paxos_warning{code="OPTIONS"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 1h
+        labels:
+          severity: info
+        annotations:
+          summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} runs with options that should be changed"
+          runbook: docs/operate/runbook.md#paxosunsafeoptions
+
       - alert: PaxosCertificateExpires
         expr: paxos_certificate_valid_seconds < 14 * 86400
         for: 1h

@@ -355,6 +355,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     return details.withWarnings(all);
   }
 
+  /** Returns the warnings without those that the start has logged. */
+  private List<NodeWarning> laterWarnings() {
+    return details().warnings().stream()
+        .filter(it -> !startWarnings.contains(it.message()))
+        .toList();
+  }
+
   /**
    * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
    * a leader and has caught up, so that it answers proposals and reads. In a new cluster, that
@@ -696,6 +703,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Adds warnings of the application to the {@linkplain PaxosNode#details details} of the node.
+     * The node asks for them every few seconds, and logs each that begins. Use codes of your own,
+     * because it leaves some of the library's codes to other log lines.
      *
      * @param warnings called by any thread, so it must not block or read the state
      * @since 0.1.0
@@ -736,12 +745,15 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       var unused = options(); // so that a missing one is reported before any warning
       List<String> warnings = missedCalls();
       warnings.forEach(EventLogger::warn);
-      return new PaxosNode<>(
-          new NodeSlot<>(this::options, () -> launcher, tenancy),
-          config.operationTimeout(),
-          warnings,
-          ownWarnings,
-          false);
+      PaxosNode<C, R> started =
+          new PaxosNode<>(
+              new NodeSlot<>(this::options, () -> launcher, tenancy),
+              config.operationTimeout(),
+              warnings,
+              ownWarnings,
+              false);
+      started.node.logWarnings(started::laterWarnings);
+      return started;
     }
 
     private void limitTables(Settings settings) {

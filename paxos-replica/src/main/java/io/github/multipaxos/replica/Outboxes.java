@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.logging.AsyncLogger;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -20,6 +21,8 @@ final class Outboxes {
               + " has a consumer already, and each would miss the rows of the other; give each"
               + " consumer a table of its own");
     }
+    // The node leaves UNSAFE_STATE to the code that finds it.
+    outbox.warnings().forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
     Registration task = node.whileLeading(outbox);
     return () -> {
       task.close();

@@ -5,6 +5,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.group.HostResources;
+import io.github.multipaxos.node.observe.WarningLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,9 @@ final class HostThreads {
                 group.statusView(),
                 !resources.links().admission().awaited().isEmpty(),
                 nanos.getAsLong()));
+    Duration period = Duration.ofSeconds(workers.isShared() ? 5 : 1); // a host may have many groups
+    WarningLog warningLog = new WarningLog(LOG, host::warningsToLog, period, System.nanoTime());
+    checks.add(() -> warningLog.check(nanos.getAsLong()));
     return checks;
   }
 

@@ -10,6 +10,7 @@ import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -374,6 +375,11 @@ public final class NodeSlot<C, R> {
   /** Registers a callback for latency measurements; see {@code PaxosNode}. */
   public void addTimings(NodeTimings timings) {
     attach(it -> it.addTimings(timings));
+  }
+
+  /** Has each replica log the warnings of the node, which include more than its own. */
+  public void logWarnings(Supplier<List<NodeWarning>> warnings) {
+    attach(it -> it.host.setWarningsToLog(warnings));
   }
 
   private synchronized void attach(Consumer<RunningNode<C, R>> attachment) {

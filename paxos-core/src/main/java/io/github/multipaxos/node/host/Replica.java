@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.host;
 
 import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
@@ -31,6 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -58,6 +60,7 @@ final class Replica<C, R> implements StepLoop.Steps {
   private final HostResources resources;
   private final Group<C, R> group;
   private final Stepper stepper;
+  private volatile Supplier<List<NodeWarning>> warningsToLog = List::of;
   private SortedSet<NodeId> isolated = Collections.emptySortedSet();
   private SortedSet<NodeId> unreachable = Collections.emptySortedSet();
 
@@ -245,6 +248,14 @@ final class Replica<C, R> implements StepLoop.Steps {
   /** Returns what an operator should change in the options of the node. */
   List<String> warnings() {
     return FoundingOptions.warnings(settings, group.epochs().configuration());
+  }
+
+  void setWarningsToLog(Supplier<List<NodeWarning>> warnings) {
+    warningsToLog = warnings;
+  }
+
+  List<NodeWarning> warningsToLog() {
+    return warningsToLog.get();
   }
 
   /** Closes the transport. Only logs a failure, because pending futures must still be completed. */

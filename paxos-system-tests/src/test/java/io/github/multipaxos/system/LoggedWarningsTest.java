@@ -1,0 +1,71 @@
+package io.github.multipaxos.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** The threads of a replica log its warnings, although nobody asks for its status. */
+@Isolated // captures the log
+class LoggedWarningsTest {
+
+  record State(Table<Long, String> letters) {}
+
+  static final class Post extends TableMachine<State, Long, Long> {
+    @Override
+    public String name() {
+      return "post";
+    }
+
+    @Override
+    public Long apply(Long delivered, Moment at) {
+      return delivered;
+    }
+  }
+
+  @TempDir private Path data;
+
+  @Test
+  void includeThoseOfTheApplication() throws IOException {
+    try (CapturedLog log = CapturedLog.begin();
+        PaxosHost host =
+            PaxosHost.builder().self(1).members(Loopback.members(1)).data(data).start();
+        var unused =
+            Replica.start(
+                new Post(),
+                it ->
+                    host.main()
+                        .accept(it.warnings(() -> List.of(NodeWarning.of("MINE", "words")))))) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> log.take().stream().anyMatch(it -> it.startsWith("WARN MINE: words")));
+    }
+  }
+
+  @Test
+  void includeAnOutboxThatIsNotDeclared() throws IOException {
+    try (CapturedLog log = CapturedLog.begin();
+        var post = Replica.start(new Post(), 1, Loopback.members(1).toString(), data)) {
+      post.deliver(State::letters, key -> key, (rows, grant) -> {}).close();
+
+      assertThat(log.take())
+          .filteredOn(it -> it.startsWith("WARN UNSAFE_STATE"))
+          .singleElement()
+          .asString()
+          .contains("declareOutbox()");
+    }
+  }
+}
