@@ -13,6 +13,7 @@ final class EnumType implements StoredType {
   private final byte[][] encodedByOrdinal;
   private final String[] useByOrdinal;
   private final List<String> removed;
+  private final List<String> constants;
   private final Map<String, Object> constantByName = new HashMap<>();
 
   /**
@@ -24,6 +25,7 @@ final class EnumType implements StoredType {
    */
   EnumType(Class<?> type, List<String> names, List<String> removed) {
     this.removed = removed;
+    this.constants = List.copyOf(names);
     typeName = type.getSimpleName();
     encodedByOrdinal = names.stream().map(TypeResolver::encoded).toArray(byte[][]::new);
     useByOrdinal = names.stream().map(it -> TypeGraph.use(typeName, it)).toArray(String[]::new);
@@ -31,6 +33,11 @@ final class EnumType implements StoredType {
     for (int i = 0; i < constants.length; i++) {
       constantByName.put(names.get(i), constants[i]);
     }
+  }
+
+  /** Returns the stored names of the constants, in the order of their declaration. */
+  List<String> constants() {
+    return constants;
   }
 
   @Override

@@ -118,6 +118,7 @@ final class RowsType implements StoredType {
 
   @Override
   public String describe(TypeNames names) {
+    names.addOrder(codec.name(), codec.key());
     return plain.describe(names);
   }
 

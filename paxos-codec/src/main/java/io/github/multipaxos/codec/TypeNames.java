@@ -4,6 +4,7 @@ import io.github.multipaxos.node.state.names.TypeGraph;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  * removed TYPE - NAME
  * alias-of-required TYPE ALIAS NAME    alias-of-optional TYPE ALIAS NAME
  * meanings    meaning TYPE WORD NAME
- * tables
+ * tables    meaning-order KEY POSITION NAME
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
@@ -36,7 +37,9 @@ import java.util.function.Consumer;
  * <p>{@code meaning} names the {@link DefaultValue} of a component, or which of its collections are
  * sets, since the same bytes are another value without them. {@code meanings} says that these facts
  * are complete; earlier releases of the library state none. {@code tables} says that the state is
- * that of a {@code TableMachine}.
+ * that of a {@code TableMachine}. {@code meaning-order} numbers the components or constants of a
+ * key, which is named by its table and the components that lead to it. An insertion renumbers these
+ * facts, which only a state has.
  *
  * <p>A type is a label without spaces that only connects the facts. The label of a scalar is its
  * class after {@value #SCALAR}, and {@value #ANY} stands for every value. Other releases read these
@@ -108,6 +111,20 @@ final class TypeNames {
       content.accept(label);
     }
     return label;
+  }
+
+  /** States what decides the order of a table's rows (rule BD10). */
+  void addOrder(String key, StoredType type) {
+    List<String> parts = List.of();
+    if (type instanceof EnumType constants) {
+      parts = constants.constants();
+    } else if (type instanceof RecordType record) {
+      parts = record.components().stream().map(RecordField::name).toList();
+      record.components().forEach(it -> addOrder(key + "." + it.name(), it.type()));
+    }
+    for (int i = 0; i < parts.size(); i++) {
+      add(TypeGraph.ORDER, key.replace(" ", "%20"), Integer.toString(i), parts.get(i));
+    }
   }
 
   String list(Element element) {

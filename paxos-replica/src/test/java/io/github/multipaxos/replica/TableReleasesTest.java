@@ -179,6 +179,57 @@ class TableReleasesTest {
     }
   }
 
+  static class Urgent extends TableMachine<Urgent.State, String, Integer> {
+    enum Rank {
+      URGENT,
+      LOW
+    }
+
+    record State(Table<Rank, String> jobs) {}
+
+    @Override
+    public Integer apply(String job, Moment at) {
+      state().jobs().put(Rank.LOW, job);
+      return 0;
+    }
+  }
+
+  static class Sorted extends TableMachine<Sorted.State, String, Integer> {
+    enum Rank {
+      LOW,
+      URGENT
+    }
+
+    record State(Table<Rank, String> jobs) {}
+
+    @Override
+    public Integer apply(String job, Moment at) {
+      state().jobs().put(Rank.LOW, job);
+      return 0;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,false", "3,false", "3,true"})
+  void aReorderedKeyStopsThatMemberWithItsDataIntact(int size, boolean hasSnapshot) {
+    try (var cluster = new Replicas(size, id -> new Urgent())) {
+      cluster.propose("dust");
+      if (hasSnapshot) {
+        cluster.caughtUp(size).snapshot().join();
+      }
+      cluster.stop(size);
+      cluster.deploy(id -> new Sorted());
+
+      assertThat(failureOfStart(cluster, size)).contains("keep the order [URGENT, LOW]");
+
+      cluster.deploy(id -> new Urgent());
+      cluster.start(size);
+      cluster.elect(1);
+      assertThat(cluster.<Urgent.State>replica(size).read(Urgent.State::jobs).join())
+          .containsValue("dust");
+    }
+  }
+
   static class Buggy extends Ledger {
     @Override
     long sum(long one, long other, Moment at) {

@@ -73,7 +73,24 @@ public final class TypeGaps {
   public static List<Gap> between(TypeGraph writer, TypeGraph reader) {
     TypeGaps search = new TypeGaps(writer, reader);
     search.compare(writer.root(), reader.root(), writer.root());
+    writer.orderedKeys().forEach(search::compareOrder);
     return search.gaps;
+  }
+
+  /** Finds a key that sorts the same rows in another way (rule BD10). */
+  private void compareOrder(String key) {
+    Set<String> written = writer.orderOf(key);
+    Set<String> read = reader.orderOf(key);
+    written.retainAll(read);
+    read.retainAll(written);
+    if (!List.copyOf(written).equals(List.copyOf(read))) {
+      gaps.add(
+          new Gap(
+              Kind.MISREAD,
+              TypeGraph.use(writer.root(), ""), // every snapshot uses its root
+              "the key " + key + " in the order " + read + ", which sorts the rows differently",
+              "keep the order " + written + ", or move the rows to a new table with another key"));
+    }
   }
 
   /** Compares the types that both have for a place, which is also the word for its use. */

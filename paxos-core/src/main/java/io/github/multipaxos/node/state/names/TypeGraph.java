@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state.names;
 import io.github.multipaxos.wrapper.CodecNames;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +33,9 @@ public final class TypeGraph {
   /** The fact that a component without a {@link #MEANING} has no default value and no set. */
   public static final String MEANINGS = MEANING + "s";
 
+  /** Begins the fact that gives the position of a component or a constant in a table's key. */
+  public static final String ORDER = MEANING + "-order";
+
   /** The fact that a state is that of a {@code TableMachine}. */
   public static final String TABLES = "tables";
 
@@ -39,6 +43,7 @@ public final class TypeGraph {
   public static final String DEFAULT = "default:";
 
   private final Map<String, Composite> types = new HashMap<>();
+  private final Map<String, Map<Integer, String>> orders = new TreeMap<>();
   private String root = ANY;
   private boolean hasMeanings;
 
@@ -113,6 +118,13 @@ public final class TypeGraph {
         }
         case "nullable/4" -> declare(words[1]).nullable.add(words[3]);
         case MEANING + "/4" -> declare(words[1]).meanings.put(words[3], words[2]);
+        case ORDER + "/4" -> {
+          if (words[2].matches("[0-9]{1,9}")) { // another codec may have any names
+            orders
+                .computeIfAbsent(words[1], it -> new TreeMap<>())
+                .put(Integer.valueOf(words[2]), words[3]);
+          }
+        }
         case MEANINGS + "/1" -> hasMeanings = true;
         case "removed/4" -> declare(words[1]).removed.add(words[3]);
         case "list/3", "map/4" -> {
@@ -168,6 +180,16 @@ public final class TypeGraph {
   /** Returns whether the release states the meanings of its components. */
   boolean hasMeanings() {
     return hasMeanings;
+  }
+
+  /** Returns the keys of tables, and the parts of such keys, that state an order. */
+  Set<String> orderedKeys() {
+    return orders.keySet();
+  }
+
+  /** Returns the stored names of a key's components or constants, in the order that sorts rows. */
+  Set<String> orderOf(String key) {
+    return new LinkedHashSet<>(orders.getOrDefault(key, Map.of()).values());
   }
 
   /** Returns the label of the whole value. */
