@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.web.method.annotation.ExceptionHandlerMethodResolver;
 
 class HttpAnswersTest {
@@ -78,5 +80,20 @@ class HttpAnswersTest {
                 .withCode(ErrorCodes.COMMAND_SKIPPED));
 
     assertThat(answer.getStatusCode().value()).isEqualTo(422);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TOO_LARGE, STATE_FULL, member 2 is full, 507",
+    "OVERLOADED, STATE_DISPUTED, member 2 differs, 503",
+    "TOO_LARGE, TOO_LARGE, the result has 3000000 bytes; ask for less at once, 500",
+    "TOO_LARGE, TOO_LARGE, the request has 3000000 bytes, 413"
+  })
+  void answersEachBoundWithItsStatus(
+      RejectionReason reason, String code, String message, int status) throws Exception {
+    var answer = answers.answer(new RejectedException(reason, message).withCode(code));
+
+    assertThat(answer.getStatusCode().value()).isEqualTo(status);
+    assertThat(String.valueOf(answer.getBody())).contains(code).doesNotContain(message);
   }
 }
