@@ -3,6 +3,7 @@
 module io.github.multipaxos.codec {
   requires transitive io.github.multipaxos.core;
   requires org.pcollections;
+  requires org.slf4j;
   requires static org.jspecify;
 
   exports io.github.multipaxos.codec;

@@ -21,6 +21,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,
+      io.github.multipaxos.codec,
       io.github.multipaxos.commit,
       io.github.multipaxos.coordination,
       io.github.multipaxos.host,
@@ -88,6 +89,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.watch;
   exports io.github.multipaxos.wrapper to
       io.github.multipaxos.client,
+      io.github.multipaxos.codec,
       io.github.multipaxos.commit,
       io.github.multipaxos.replica,
       io.github.multipaxos.testkit;

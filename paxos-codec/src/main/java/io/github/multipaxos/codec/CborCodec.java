@@ -1,11 +1,14 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes commands that are records, without code for each command:
@@ -111,6 +114,7 @@ public final class CborCodec<T> implements Codec<T> {
   private final Class<?> type;
   private final StoredType stored;
   private final boolean hasNulls;
+  private final SilentChanges changes = new SilentChanges();
 
   /** Only a guess of the next size, so threads need not see each other's. */
   private int expectedBytes = 64;
@@ -161,8 +165,16 @@ public final class CborCodec<T> implements Codec<T> {
    */
   @Override
   public byte[] encode(T command) {
+    ValuePath path = new ValuePath("encode", type);
+    // An answer may well mask a value on purpose.
+    byte[] bytes = write(command, hasNulls ? path : path.checkingCommand(changes));
+    changes.logNew();
+    return bytes;
+  }
+
+  private byte[] write(T command, ValuePath path) {
     CborWriter out =
-        new CborWriter(new ValuePath("encode", type).withNulls(hasNulls), expectedBytes);
+        new CborWriter(path.withNulls(hasNulls), Math.min(expectedBytes, path.budget()));
     if (hasNulls && command == null) {
       out.writeNull();
     } else {
@@ -196,7 +208,7 @@ public final class CborCodec<T> implements Codec<T> {
   /** Returns a codec with the same names that carries every null, also in place of the value. */
   @Override
   public Codec<T> withNulls() {
-    return hasNulls ? this : new CborCodec<>(type, stored, /* hasNulls= */ true);
+    return new OfAnswers<>(new CborCodec<>(type, stored, /* hasNulls= */ true));
   }
 
   /** Returns the stored names and the types of all records, components and constants. */
@@ -208,5 +220,37 @@ public final class CborCodec<T> implements Codec<T> {
   @Override
   public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
     return new ForeignTypes(type, names)::unreadable;
+  }
+
+  /** The codec of results and events. It is a class of its own, because its budget is no API. */
+  private record OfAnswers<T>(CborCodec<T> codec) implements BoundedCodec<T> {
+    @Override
+    public byte @Nullable [] encodeWithin(T value, int maxBytes) {
+      try {
+        return codec.write(value, new ValuePath("encode", codec.type).withBudget(maxBytes));
+      } catch (ValuePath.OverBudget e) {
+        return null;
+      }
+    }
+
+    @Override
+    public byte[] encode(T value) {
+      return codec.encode(value);
+    }
+
+    @Override
+    public T decode(ByteBuffer bytes) {
+      return codec.decode(bytes);
+    }
+
+    @Override
+    public Set<String> names() {
+      return codec.names();
+    }
+
+    @Override
+    public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+      return codec.checkAgainst(names);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.table.store.RowHash;
 import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.store.SilentChanges;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,6 +40,8 @@ public final class CborState<S> {
 
   static {
     Schema.register(TableTypes::schema);
+    SilentChanges.register(
+        (type, state) -> StateWalk.silentChanges(type.stored(), type.name, state));
   }
 
   private CborState(
@@ -64,6 +67,10 @@ public final class CborState<S> {
   public static <S> CborState<S> of(Type type, Converter<?>... converters) {
     CborSnapshots<S> snapshots = new CborSnapshots<>(type, converters);
     return new CborState<>(Declared.erased(type), snapshots, converters, /* hasTables= */ false);
+  }
+
+  StoredType stored() {
+    return snapshots.stored();
   }
 
   /**

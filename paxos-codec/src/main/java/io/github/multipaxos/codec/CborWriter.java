@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,54 @@ final class CborWriter {
     return written;
   }
 
+  /** Returns the number of bytes so far. Not for a stream. */
+  int size() {
+    return size;
+  }
+
+  /**
+   * Sorts the last pieces that were written by their bytes. Not for a stream.
+   *
+   * @param starts where each of the {@code count} pieces begins, and then the {@link #size}
+   */
+  void sortPieces(int[] starts, int count) {
+    Comparator<Integer> byBytes = new PieceOrder(starts);
+    int sorted = 1;
+    while (sorted < count && byBytes.compare(sorted - 1, sorted) < 0) {
+      sorted++;
+    }
+    if (sorted >= count) {
+      return;
+    }
+    Integer[] pieces = new Integer[count];
+    for (int i = 0; i < count; i++) {
+      pieces[i] = i;
+    }
+    Arrays.sort(pieces, byBytes);
+    byte[] unsorted = Arrays.copyOfRange(bytes, starts[0], size);
+    size = starts[0];
+    for (int piece : pieces) {
+      int length = starts[piece + 1] - starts[piece];
+      System.arraycopy(unsorted, starts[piece] - starts[0], bytes, size, length);
+      size += length;
+    }
+  }
+
+  /** No lambda, whose first use would run initializers of the JDK on a stack that may be full. */
+  private final class PieceOrder implements Comparator<Integer> {
+    private final int[] starts;
+
+    PieceOrder(int[] starts) {
+      this.starts = starts;
+    }
+
+    @Override
+    public int compare(Integer one, Integer other) {
+      return Arrays.compareUnsigned(
+          bytes, starts[one], starts[one + 1], bytes, starts[other], starts[other + 1]);
+    }
+  }
+
   void writeInteger(long value) {
     if (value >= 0) {
       writeHead(MajorType.UNSIGNED, value);
@@ -113,6 +162,7 @@ final class CborWriter {
       copyAscii(text);
       return;
     }
+    path.requireRoom(length);
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     // getBytes replaces half of a surrogate pair by a question mark, and nothing else.
     if (!new String(utf8, StandardCharsets.UTF_8).equals(text)) {
@@ -238,7 +288,9 @@ final class CborWriter {
     if (sink != null) {
       flush();
     } else {
-      bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), bytes.length * 2));
+      path.requireRoom((long) size + count);
+      int doubled = Math.min(bytes.length * 2, path.budget());
+      bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), doubled));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.Overflows;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -133,6 +134,7 @@ final class CollectionCopies {
       Method clone = type.getMethod("clone");
       return clone.getDeclaringClass().getClassLoader() == null ? clone.invoke(collection) : null;
     } catch (ReflectiveOperationException e) {
+      Overflows.passOn(e);
       return null;
     }
   }
@@ -152,6 +154,7 @@ final class CollectionCopies {
       }
       return usual;
     } catch (RuntimeException e) {
+      Overflows.passOn(e);
       return usual;
     }
   }
@@ -176,6 +179,7 @@ final class CollectionCopies {
               ? type.getConstructor().newInstance()
               : type.getConstructor(Comparator.class).newInstance(comparator));
     } catch (ReflectiveOperationException e) {
+      Overflows.passOn(e);
       return null;
     }
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.Overflows;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -16,8 +17,10 @@ final class ConverterCopies {
 
   private final Converter<?> converter;
   private final List<Field> fields;
+  private final boolean isOutermost;
 
-  ConverterCopies(Class<?> type, Converter<?> converter) {
+  ConverterCopies(Class<?> type, Converter<?> converter, boolean isOutermost) {
+    this.isOutermost = isOutermost;
     this.converter = converter;
     this.fields = fieldsOf(type).stream().filter(Field::trySetAccessible).toList();
   }
@@ -30,6 +33,10 @@ final class ConverterCopies {
           ? copy
           : value;
     } catch (RuntimeException | IllegalAccessException e) {
+      Overflows.passOn(e);
+      if (e instanceof Copies.TooDeep cycle && !isOutermost) {
+        throw cycle;
+      }
       return value; // so no state has it; a result that cannot be encoded must not stop the node
     }
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.store.Versioned;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -34,13 +35,26 @@ final class Copies {
   private final Map<Class<?>, Copier> copiers = new ConcurrentHashMap<>();
   private final CollectionCopies collections = new CollectionCopies(this::of);
 
+  /** Copies what a converter has returned; null if this instance does that. */
+  private final @Nullable Copies belowConverter;
+
+  /** Passes all converters but the outermost, so that no other path through a cycle is tried. */
+  static final class TooDeep extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
   /** Copies the values of one class. */
   private interface Copier {
     Object copy(Object value, int depth) throws ReflectiveOperationException;
   }
 
   Copies(Converter<?>[] converters) {
+    this(converters, new Copies(converters, null));
+  }
+
+  private Copies(Converter<?>[] converters, @Nullable Copies belowConverter) {
     this.converters = List.of(converters);
+    this.belowConverter = belowConverter;
   }
 
   @Nullable Object of(@Nullable Object value, int depth) {
@@ -54,12 +68,15 @@ final class Copies {
     }
     if (copier == SAME) {
       return value;
+    } else if (depth > MAX_DEPTH && belowConverter == null) {
+      throw new TooDeep();
     } else if (depth > MAX_DEPTH) {
       throw refused(type, "it contains itself or is nested too deeply; return a flat list", null);
     }
     try {
       return copier.copy(value, depth + 1);
     } catch (ReflectiveOperationException e) {
+      Overflows.passOn(e);
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw refused(type, "its code throws " + cause + "; let it accept its own parts", cause);
     }
@@ -75,8 +92,10 @@ final class Copies {
     } else if (scalar != null) {
       return (value, depth) -> scalar.copyOf(value);
     } else if (converter != null) {
-      ConverterCopies converted = new ConverterCopies(type, converter);
-      return (value, depth) -> converted.of(value, it -> Objects.requireNonNull(of(it, depth)));
+      ConverterCopies converted = new ConverterCopies(type, converter, belowConverter != null);
+      Copies stored = belowConverter == null ? this : belowConverter;
+      return (value, depth) ->
+          converted.of(value, it -> Objects.requireNonNull(stored.of(it, depth)));
     } else if (type.isRecord()) {
       return recordCopier(type);
     } else if (type.isArray()) {

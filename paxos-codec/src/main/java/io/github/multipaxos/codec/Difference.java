@@ -1,7 +1,9 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.table.store.Versioned;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,8 @@ final class Difference {
   static @Nullable String of(StoredType type, @Nullable Object one, @Nullable Object other) {
     if (one == null || other == null || type.isLeaf()) {
       return Objects.deepEquals(one, other) ? null : both(text(one), text(other));
+    } else if (type instanceof MapType map && one instanceof Versioned) {
+      return ofRows(map, (Map<?, ?>) one, (Map<?, ?>) other);
     }
     List<Part> ones = parts(type, one);
     List<Part> others = parts(type, other);
@@ -59,6 +63,24 @@ final class Difference {
     return ones.size() > common
         ? ones.get(common).path() + both(text(ones.get(common).value()), ABSENT)
         : others.get(common).path() + both(ABSENT, text(others.get(common).value()));
+  }
+
+  /** Decodes one row at a time, because the heap may have no room for a copy of a table. */
+  private static @Nullable String ofRows(MapType type, Map<?, ?> one, Map<?, ?> other) {
+    Iterator<? extends Map.Entry<?, ?>> ones = one.entrySet().iterator();
+    Iterator<? extends Map.Entry<?, ?>> others = other.entrySet().iterator();
+    while (ones.hasNext() && others.hasNext()) {
+      Map.Entry<?, ?> row = ones.next();
+      Map.Entry<?, ?> otherRow = others.next();
+      if (of(type.key().type(), row.getKey(), otherRow.getKey()) != null) {
+        return ofKeys(one, other, row.getKey(), otherRow.getKey());
+      }
+      String below = of(type.value().type(), row.getValue(), otherRow.getValue());
+      if (below != null) {
+        return "[" + text(row.getKey()) + "]" + below;
+      }
+    }
+    return one.size() == other.size() ? null : ofKeys(one, other, null, null);
   }
 
   /** Tells a key that only one of two maps or sets has from a difference of their order. */

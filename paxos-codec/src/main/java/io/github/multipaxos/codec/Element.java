@@ -67,9 +67,12 @@ record Element(StoredType type, Nulls nulls) {
     return value.equals(captured) ? captured : value;
   }
 
-  /** Returns whether values are captured only when they are written, which shortens the pause. */
+  /**
+   * Returns whether values are captured only when they are written, which shortens the pause, and
+   * copies nothing beyond a budget.
+   */
   private boolean isShared(ValuePath path) {
-    return path.isSharing() && type.isImmutable();
+    return path.hasBudget() || (path.isSharing() && type.isImmutable());
   }
 
   @Nullable Object read(CborReader in) {

@@ -78,6 +78,29 @@ enum KeyOrder {
     return this == ENCODED && path.order() == ValuePath.Order.DEFINED && !isDefined(collection);
   }
 
+  /**
+   * Notes if a row loses the order of a map or set that has one.
+   *
+   * @param entries its captured content, as for {@link #sort}
+   */
+  static void checkKept(
+      Object collection, Element key, @Nullable Object[] entries, int width, ValuePath path) {
+    if (!path.isCheckingRow() || entries.length <= width || !isDefined(collection)) {
+      return;
+    }
+    CborWriter out = new CborWriter(path);
+    byte[] last = {};
+    for (int i = 0; i < entries.length; i += width) {
+      key.write(entries[i], out);
+      byte[] next = out.take();
+      if (Arrays.compareUnsigned(last, next) > 0) {
+        path.onReordered();
+        return;
+      }
+      last = next;
+    }
+  }
+
   boolean isSortedAtWrite(int size, ValuePath path) {
     return size > 1
         && (path.order() == ValuePath.Order.ALWAYS_CANONICAL
@@ -164,8 +187,11 @@ enum KeyOrder {
   static byte[][] sort(Element key, @Nullable Object[] entries, int width, ValuePath path) {
     Encoded[] sorted = new Encoded[entries.length / width];
     CborWriter out = new CborWriter(path);
+    long total = 0;
     for (int i = 0; i < sorted.length; i++) {
       key.write(entries[i * width], out);
+      total += out.size();
+      path.requireRoom(total);
       sorted[i] = new Encoded(out.take(), i * width);
     }
     Arrays.sort(sorted, (one, other) -> Arrays.compareUnsigned(one.bytes, other.bytes));

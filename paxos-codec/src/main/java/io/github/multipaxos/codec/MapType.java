@@ -27,11 +27,15 @@ record MapType(
   @Override
   public Object capture(Object map, ValuePath path) {
     order.requireRestorable(map, path);
+    if (UnreadRows.suits(map, path)) {
+      return UnreadRows.capture(((Map<?, ?>) map).entrySet());
+    }
     @Nullable Object[] pairs = pairs((Map<?, ?>) map);
     for (int i = 0; i < pairs.length; i += 2) {
       pairs[i] = key.capture(pairs[i], path);
       pairs[i + 1] = value.capture(pairs[i + 1], path);
     }
+    KeyOrder.checkKept(map, key, pairs, 2, path);
     if (order.isSortedAtCapture(map, path)) {
       KeyOrder.sort(key, pairs, 2, path);
     }
@@ -55,6 +59,10 @@ record MapType(
   @Override
   public void write(Object captured, CborWriter out) {
     Object[] pairs = (Object[]) captured;
+    if (pairs.length == 1 && pairs[0] instanceof UnreadRows rows) {
+      rows.write(key, value, order, out);
+      return;
+    }
     out.startMap(pairs.length / 2);
     byte[][] sorted = null;
     if (order.isSortedAtWrite(pairs.length / 2, out.path())) {

@@ -1,11 +1,15 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param encodedName the stored name in CBOR
  * @param accessor returns the value
  * @param getter does the same faster, from an {@code Object} to an {@code Object}
+ * @param field reads the field in the same way; null if its module does not allow that
  * @param scalar the class of a component that is a scalar, or null
  * @param element the type; of an {@code Optional}, the type of its value
  * @param optional the kind of optional that the component is, or null
@@ -30,6 +35,7 @@ record RecordField(
     EncodedName encodedName,
     Method accessor,
     MethodHandle getter,
+    @Nullable MethodHandle field,
     @Nullable Class<?> scalar,
     Element element,
     @Nullable OptionalKind optional,
@@ -100,9 +106,63 @@ record RecordField(
   }
 
   @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
+    return call(getter, record, path);
+  }
+
+  /**
+   * Returns whether the accessor stores another value than the field has. A defensive copy does not
+   * count, and neither does a default in place of null.
+   */
+  boolean isMaskedIn(Object record) {
     try {
-      return (Object) getter.invokeExact(record);
+      Object own = field == null ? null : call(field, record, null);
+      if (own == null) {
+        return false;
+      }
+      Object shown = valueIn(record, null);
+      // Only a leaf is asked, because equals() of a value that contains itself would not end.
+      return !Copies.isSame(own, shown)
+          && !(type().isLeaf() && Objects.deepEquals(own, shown))
+          && !haveSameElements(own, shown)
+          && !Arrays.equals(bytesOf(own), bytesOf(shown));
+    } catch (RuntimeException e) {
+      Overflows.passOn(e);
+      return false; // a warning must not decide the outcome of a command
+    }
+  }
+
+  /** Spares the usual copy or wrapper of a collection, which may be large, its encoding. */
+  private static boolean haveSameElements(Object one, @Nullable Object other) {
+    if (one instanceof Map<?, ?> map && other instanceof Map<?, ?> otherMap) {
+      return haveSameElements(map.keySet(), otherMap.keySet())
+          && haveSameElements(map.values(), otherMap.values());
+    } else if (one instanceof Collection<?> ones && other instanceof Collection<?> others) {
+      Iterator<?> each = others.iterator();
+      for (Object element : ones) {
+        if (!each.hasNext() || !Copies.isSame(element, each.next())) {
+          return false;
+        }
+      }
+      return !each.hasNext();
+    }
+    return false;
+  }
+
+  private byte[] bytesOf(@Nullable Object value) {
+    CborWriter out =
+        new CborWriter(new ValuePath("examine", accessor.getDeclaringClass()).forState());
+    Object captured = capture(value, out.path());
+    if (captured != null) {
+      write(captured, out);
+    }
+    return out.finish();
+  }
+
+  private @Nullable Object call(MethodHandle reader, Object record, @Nullable ValuePath path) {
+    try {
+      return (Object) reader.invokeExact(record);
     } catch (Throwable e) {
+      Overflows.passOn(e);
       throw (path == null ? new ValuePath("examine", record.getClass()) : path)
           .error("the accessor " + place + "() fails: " + e, e);
     }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.table.store.SilentChanges;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Collection;
@@ -20,6 +21,9 @@ final class RecordType implements StoredType {
   /** The position of a component that the record had in an earlier release. */
   private static final int REMOVED = -1;
 
+  /** The check of accessors costs about as much as encoding, so later commands are spared it. */
+  private static final int CHECKED_COMMANDS = 1000;
+
   private final Class<?> type;
   private final MethodHandle constructor;
   private final RecordField[] fields;
@@ -28,6 +32,9 @@ final class RecordType implements StoredType {
   private final String use;
   private final String[] usesWith;
   private final String[] usesWithout;
+
+  /** Only a rough count, so threads need not see each other's. */
+  private int checkedCommands;
 
   /**
    * Creates the stored form of a record.
@@ -84,6 +91,7 @@ final class RecordType implements StoredType {
       path.use(values[i] == null ? usesWithout[i] : usesWith[i]);
     }
     path.leave();
+    check(value, path);
     return values;
   }
 
@@ -115,6 +123,32 @@ final class RecordType implements StoredType {
       count += field.encodeIn(value, out) ? 1 : 0;
     }
     out.endSmallMap(start, count);
+    check(value, out.path());
+  }
+
+  private void check(Object value, ValuePath path) {
+    SilentChanges changes = path.changes();
+    if (changes != null && path.isCheckingRow()) {
+      checkAccessors(value, changes);
+    } else if (changes != null && checkedCommands < CHECKED_COMMANDS) {
+      checkedCommands++;
+      checkAccessors(value, changes);
+    }
+  }
+
+  /** Notes the first component of this type that is found to have a masking accessor. */
+  void checkAccessors(Object value, SilentChanges changes) {
+    for (RecordField field : fields) {
+      if (changes.isMasked(field.place())) {
+        return;
+      }
+    }
+    for (RecordField field : fields) {
+      if (field.isMaskedIn(value)) {
+        changes.onMasked(field.place());
+        return;
+      }
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.store.Keys;
 import io.github.multipaxos.table.store.RowFormat;
+import io.github.multipaxos.table.store.SilentChanges;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param owner the record of the state, for errors
  * @param place that record and the component, for errors
  * @param key the stored form of the keys; for a cell it is not used
+ * @param changes learns where a row is not stored as it was given
  */
 record RowCodec(
     Kind kind,
@@ -21,7 +23,8 @@ record RowCodec(
     String place,
     Keys keys,
     StoredType key,
-    StoredType value)
+    StoredType value,
+    SilentChanges changes)
     implements RowFormat {
 
   /** In a snapshot, a row lies within the array of the state's name, its record and the table. */
@@ -34,12 +37,12 @@ record RowCodec(
 
   @Override
   public byte[] encodeKey(Object live) {
-    return kind == Kind.CELL ? NO_BYTES : encode(key, live);
+    return kind == Kind.CELL ? NO_BYTES : encode(key, live, path());
   }
 
   @Override
   public byte[] encodeNewKey(Object live) {
-    byte[] bytes = encodeKey(live);
+    byte[] bytes = kind == Kind.CELL ? NO_BYTES : encode(key, live, path().checkingRow(changes));
     if (!isPlain(key) && keys.compare(live, decode(key, bytes)) != 0) {
       throw changedByRestore("key");
     }
@@ -48,8 +51,8 @@ record RowCodec(
 
   @Override
   public byte[] encodeValue(Object live) {
-    byte[] bytes = encode(value, live);
-    if (!isPlain(value) && !Arrays.equals(bytes, encode(value, decode(value, bytes)))) {
+    byte[] bytes = encode(value, live, path().checkingRow(changes));
+    if (!isPlain(value) && !Arrays.equals(bytes, encode(value, decode(value, bytes), path()))) {
       throw changedByRestore("value");
     }
     return bytes;
@@ -75,8 +78,8 @@ record RowCodec(
                 + " value that it has produced");
   }
 
-  private byte[] encode(StoredType type, Object live) {
-    CborWriter out = new CborWriter(path(), USUAL_BYTES);
+  private static byte[] encode(StoredType type, Object live, ValuePath path) {
+    CborWriter out = new CborWriter(path, USUAL_BYTES);
     type.encode(live, out);
     return out.finish();
   }

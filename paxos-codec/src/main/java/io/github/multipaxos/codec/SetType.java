@@ -20,7 +20,11 @@ record SetType(
   @Override
   public Object capture(Object value, ValuePath path) {
     order.requireRestorable(value, path);
+    if (UnreadRows.suits(value, path)) {
+      return UnreadRows.capture((Set<?>) value);
+    }
     @Nullable Object[] elements = ListType.captureAll(element, (Set<?>) value, path);
+    KeyOrder.checkKept(value, element, elements, 1, path);
     if (order.isSortedAtCapture(value, path)) {
       KeyOrder.sort(element, elements, 1, path);
     }
@@ -30,7 +34,10 @@ record SetType(
   @Override
   public void write(Object captured, CborWriter out) {
     Object[] elements = (Object[]) captured;
-    if (!order.isSortedAtWrite(elements.length, out.path())) {
+    if (elements.length == 1 && elements[0] instanceof UnreadRows rows) {
+      rows.write(element, null, order, out);
+      return;
+    } else if (!order.isSortedAtWrite(elements.length, out.path())) {
       ListType.writeAll(element, elements, out);
       return;
     }

@@ -4,12 +4,15 @@ import static io.github.multipaxos.codec.TypeResolver.rejected;
 
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Keys;
 import io.github.multipaxos.table.store.RowFormat.Kind;
 import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.store.SilentChanges;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Type;
@@ -40,7 +43,19 @@ final class TableTypes {
           Instant.class,
           LocalDate.class);
 
+  static {
+    // Their first use may come on a full stack, where a class could fail for good (rule BD2).
+    try {
+      for (Class<?> late : List.of(Overflows.class, Wtf8.class, KeyOrder.class)) {
+        MethodHandles.lookup().ensureInitialized(late);
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("these classes are accessible", e);
+    }
+  }
+
   private final Class<?> state;
+  private final SilentChanges changes = new SilentChanges();
 
   /** Whether the state itself is being resolved, so that it can only be met again in a row. */
   private boolean isBegun;
@@ -76,7 +91,8 @@ final class TableTypes {
     return new Schema<>(
         CborState.ofTables(raw, stored, converters),
         List.copyOf(parts),
-        components -> create(constructor, fields, components));
+        components -> create(constructor, fields, components),
+        rules.changes);
   }
 
   private static Object create(
@@ -167,7 +183,8 @@ final class TableTypes {
             place,
             keys,
             resolver.resolve(key, place),
-            resolver.resolve(value, place)));
+            resolver.resolve(value, place),
+            changes));
   }
 
   private static String replacement(Class<?> type) {

@@ -411,6 +411,7 @@ final class TypeResolver {
         new EncodedName(name),
         accessor,
         getter(accessor),
+        reader(fieldOf(component)),
         optional == null && type instanceof ScalarType<?> scalar ? scalar.type() : null,
         new Element(type, nulls),
         optional,
@@ -449,6 +450,16 @@ final class TypeResolver {
       return MethodHandles.lookup().unreflect(accessor).asType(MethodType.genericMethodType(1));
     } catch (IllegalAccessException e) {
       throw closed(accessor.getDeclaringClass());
+    }
+  }
+
+  private static @Nullable MethodHandle reader(Field field) {
+    try {
+      return field.trySetAccessible()
+          ? MethodHandles.lookup().unreflectGetter(field).asType(MethodType.genericMethodType(1))
+          : null;
+    } catch (IllegalAccessException e) {
+      throw closed(field.getDeclaringClass());
     }
   }
 

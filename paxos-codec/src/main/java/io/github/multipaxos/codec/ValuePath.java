@@ -1,7 +1,9 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.SnapshotContext;
 import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.table.store.SilentChanges;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.Set;
@@ -30,6 +32,15 @@ final class ValuePath {
     DEFINED
   }
 
+  /** Ends the encoding of a value that exceeds its budget. */
+  static final class OverBudget extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    OverBudget() {
+      super(null, null, false, false);
+    }
+  }
+
   /** So many elements are read back without a reserve, because they take little heap. */
   private static final int UNGUARDED_ELEMENTS = 32_768;
 
@@ -38,6 +49,7 @@ final class ValuePath {
   private final Class<?> type;
   private String field = "";
   private int depth;
+  private int budget = Integer.MAX_VALUE;
   private boolean hasNulls;
   private boolean isDigest;
   private long elements;
@@ -50,6 +62,8 @@ final class ValuePath {
   private @Nullable SnapshotContext context;
   private @Nullable Set<String> uses;
   private @Nullable String firstNull;
+  private @Nullable SilentChanges changes;
+  private boolean isRow;
 
   /**
    * Creates the path of one value.
@@ -80,8 +94,58 @@ final class ValuePath {
     return this;
   }
 
+  /** Limits the bytes of a value that is written as soon as it is captured; returns this path. */
+  ValuePath withBudget(int maxBytes) {
+    budget = maxBytes;
+    return this;
+  }
+
+  int budget() {
+    return budget;
+  }
+
+  boolean hasBudget() {
+    return budget != Integer.MAX_VALUE;
+  }
+
+  /** Throws {@link OverBudget} unless the value may have so many bytes. */
+  void requireRoom(long bytes) {
+    if (bytes > budget && hasBudget()) {
+      throw new OverBudget();
+    }
+  }
+
   boolean isSharing() {
     return isSharing;
+  }
+
+  /** Has the accessors of a command checked, and returns this path. */
+  ValuePath checkingCommand(SilentChanges found) {
+    changes = found;
+    return this;
+  }
+
+  /** Has the accessors and the orders of a row checked, and returns this path. */
+  ValuePath checkingRow(SilentChanges found) {
+    changes = found;
+    isRow = true;
+    return this;
+  }
+
+  /** Returns what collects the findings of these checks; null if there are no checks. */
+  @Nullable SilentChanges changes() {
+    return changes;
+  }
+
+  boolean isCheckingRow() {
+    return isRow;
+  }
+
+  /** Notes that a set or map in the current field is stored in another order than it has. */
+  void onReordered() {
+    if (changes != null) {
+      changes.onReordered(field);
+    }
   }
 
   Order order() {
@@ -133,6 +197,7 @@ final class ValuePath {
     if (thrown instanceof Error error && (!isState || error instanceof VirtualMachineError)) {
       throw error;
     }
+    Overflows.passOn(thrown);
   }
 
   /**

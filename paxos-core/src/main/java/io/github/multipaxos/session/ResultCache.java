@@ -46,6 +46,11 @@ final class ResultCache {
       return;
     }
     lastNumber += result == null ? 1 : 0;
+    putWithoutResult(session, sequence);
+  }
+
+  /** Records only that a command was applied. That takes no number. */
+  void putWithoutResult(SessionState session, long sequence) {
     if (session.results().size() < limits.maxInFlightCommands()) {
       restore(session, sequence, 0, null);
     } else {

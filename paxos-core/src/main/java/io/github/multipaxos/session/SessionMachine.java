@@ -14,6 +14,7 @@ import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.CodecNames;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
@@ -21,7 +22,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -165,13 +165,20 @@ public final class SessionMachine<C, R>
     }
     R result = application.apply(exec, at);
     SessionReply<R> reply = new SessionReply.Applied<>(result);
+    int budget = Math.max(BoundedCodec.ANSWER_BYTES, limits.maxResultBytes());
+    boolean isOversized = false;
     byte[] encoded = null;
     try {
-      encoded = Objects.requireNonNull(resultCodec.encode(result), "encode() returned null");
+      encoded = BoundedCodec.tryEncode(resultCodec, result, budget);
+      isOversized = encoded == null;
     } catch (Throwable e) { // the command has taken effect, and would fail alike on every replica
       lose(reply, "its result cannot be encoded", e);
     }
-    table.putResult(session, sequence, encoded);
+    if (isOversized) {
+      table.putOversized(session, sequence);
+    } else {
+      table.putResult(session, sequence, encoded);
+    }
     return reply;
   }
 

@@ -137,6 +137,11 @@ final class SessionTable {
     cache.put(session, sequence, result);
   }
 
+  /** Has the effect of {@link #putResult} with a result that is too large to be stored. */
+  void putOversized(SessionState session, long sequence) {
+    cache.putWithoutResult(session, sequence);
+  }
+
   void evictResultsTo(long maxBytes) {
     cache.evictTo(maxBytes);
   }

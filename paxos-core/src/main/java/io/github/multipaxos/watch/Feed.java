@@ -1,6 +1,7 @@
 package io.github.multipaxos.watch;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class Feed<E> {
   private transient int countBeforeCall;
   private transient long bytesBeforeCall;
   private transient boolean hadGapBeforeCall;
+  private transient boolean canUndo;
   private transient @Nullable Thread applying;
   private transient volatile boolean isDriven;
 
@@ -98,6 +100,9 @@ public final class Feed<E> {
     try {
       return event == null ? 0 : Math.max(0, size.applyAsInt(event));
     } catch (Throwable e) { // often it encodes the event; an estimate is not worth every replica
+      if (canUndo) {
+        Overflows.passOn(e);
+      }
       sizeWarning.log("the size of an event is guessed; correct the function of Feed.retaining", e);
       return GUESSED_BYTES;
     }
@@ -187,6 +192,7 @@ public final class Feed<E> {
      * @since 0.1.0
      */
     public void beforeCall() {
+      feed.canUndo = true;
       feed.countBeforeCall = feed.published.size();
       feed.bytesBeforeCall = feed.publishedBytes;
       feed.hadGapBeforeCall = feed.hasGap;

@@ -26,7 +26,7 @@ enum Layer {
   /** The API for applications: the root package, except for the entry class. */
   API("", "model", "spi", "text", "files"),
   /** Feeds, which a state machine fills and the node drives. */
-  WATCH("watch", "", "logging"),
+  WATCH("watch", "", "failure", "logging"),
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
   /** What the node knows of the library's own wrappers of state machines. */

@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,7 +64,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   /** Restored with each twin, but not new, like a replica that gets a snapshot from its peers. */
   private final ServedMachine<S, C, R> used;
 
-  private record Event(String key, Bytes value) {}
+  /** An event has no value if it is too large for any feed. */
+  private record Event(String key, @Nullable Bytes value) {}
 
   /**
    * Creates a checked machine.
@@ -93,7 +95,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   }
 
   private void onEvent(String key, Object event) {
-    events.add(new Event(key, Bytes.wrap(types.events().encode(event))));
+    byte[] bytes = types.encodeEvent(event);
+    events.add(new Event(key, bytes == null ? null : Bytes.wrap(bytes)));
   }
 
   @Override
@@ -216,7 +219,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       return Optional.empty();
     }
     if (one != null) {
-      var unused = service().replies().encode(one);
+      var unused = BoundedCodec.tryEncode(service().replies(), one, BoundedCodec.ANSWER_BYTES);
     }
     boolean hasFailed = ApplyFailure.failureOf(one) != null;
     boolean hasOtherFailed = ApplyFailure.failureOf(other) != null;

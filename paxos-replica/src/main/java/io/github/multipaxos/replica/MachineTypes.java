@@ -7,12 +7,14 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
 import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +56,11 @@ record MachineTypes<S, C, R>(
     return new MachineTypes<>(
         state,
         CborState.of(types.get(2), converters),
-        Service.of(machine.name(), commands, ReplyCodec.around(replies), checked(event, events)),
+        Service.of(
+            machine.name(),
+            commands,
+            ReplyCodec.around(replies),
+            new EventCodec(event, events.withNulls())),
         tables);
   }
 
@@ -78,25 +84,39 @@ record MachineTypes<S, C, R>(
     };
   }
 
-  Codec<Object> events() {
-    return service.events();
+  /** Returns the bytes of an event, or null if they exceed all that a feed keeps (rule BD3). */
+  byte @Nullable [] encodeEvent(Object event) {
+    return BoundedCodec.tryEncode(service.events(), event, RecordMachine.FEED_BYTES);
   }
 
-  private static Codec<Object> checked(Class<?> type, Codec<Object> events) {
-    Codec<Object> lenient = events.withNulls();
-    return Codec.of(
-        event -> {
-          if (event != null && !type.isInstance(event)) {
-            throw new IllegalArgumentException(
-                "an event is a "
-                    + event.getClass().getName()
-                    + ", but eventType() returns "
-                    + type.getName()
-                    + "; override that method");
-          }
-          return lenient.encode(event);
-        },
-        lenient::decode);
+  private record EventCodec(Class<?> type, Codec<Object> events) implements BoundedCodec<Object> {
+    @Override
+    public byte[] encode(Object event) {
+      requireType(event);
+      return events.encode(event);
+    }
+
+    @Override
+    public byte @Nullable [] encodeWithin(Object event, int maxBytes) {
+      requireType(event);
+      return BoundedCodec.tryEncode(events, event, maxBytes);
+    }
+
+    @Override
+    public Object decode(ByteBuffer bytes) {
+      return events.decode(bytes);
+    }
+
+    private void requireType(@Nullable Object event) {
+      if (event != null && !type.isInstance(event)) {
+        throw new IllegalArgumentException(
+            "an event is a "
+                + event.getClass().getName()
+                + ", but eventType() returns "
+                + type.getName()
+                + "; override that method");
+      }
+    }
   }
 
   /** Returns S, C and R. A proxy or an intermediate class is just one more step on the way up. */

@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
@@ -50,10 +51,9 @@ import org.jspecify.annotations.Nullable;
 // No method is final, because a proxy of a subclass could not pass it on to its target.
 public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Object> {
 
-  private static final int FEED_BYTES = 16 << 20;
+  static final int FEED_BYTES = 16 << 20;
 
-  private final Feed<Object> feed =
-      Feed.retaining(FEED_BYTES, event -> types().events().encode(event).length);
+  private final Feed<Object> feed = Feed.retaining(FEED_BYTES, event -> sizeOf(event));
   private final @Nullable S initial;
   private @Nullable S state;
   private final transient RareWarning lostEvents = new RareWarning(Replica.class);
@@ -119,11 +119,19 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
     try {
       copy = types().state().detach(event);
     } catch (RuntimeException e) { // it must not interrupt apply(), which has changed the state
+      if (initial == null) { // a TableMachine undoes the call
+        Overflows.passOn(e);
+      }
       lostEvents.log("an event cannot be copied, so all watches get a gap; correct the event", e);
       feed.publishGap();
       return;
     }
     feed.publish(key, copy);
+  }
+
+  private int sizeOf(Object event) {
+    byte[] bytes = types().encodeEvent(event);
+    return bytes == null ? FEED_BYTES + 1 : bytes.length;
   }
 
   /** Returns the type of {@linkplain #publish events}; by default {@code String}. */

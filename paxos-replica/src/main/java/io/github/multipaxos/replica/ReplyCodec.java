@@ -4,16 +4,18 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a result as CBOR, like any service, or a refusal in its place: {@link #REFUSAL}, then the
  * code, a space and the message in UTF-8.
  */
-final class ReplyCodec implements Codec<Object> {
+final class ReplyCodec implements BoundedCodec<Object> {
 
   /** CBOR's "break", with which no value begins. */
   private static final byte REFUSAL = (byte) 0xFF;
@@ -41,6 +43,15 @@ final class ReplyCodec implements Codec<Object> {
       throw uncopied.cause();
     }
     return results.encode(reply);
+  }
+
+  @Override
+  public byte @Nullable [] encodeWithin(Object reply, int maxBytes) {
+    boolean isFailure =
+        reply instanceof RefusedException
+            || reply instanceof ApplyFailure
+            || reply instanceof UncopiedResult;
+    return isFailure ? encode(reply) : BoundedCodec.tryEncode(results, reply, maxBytes);
   }
 
   @Override

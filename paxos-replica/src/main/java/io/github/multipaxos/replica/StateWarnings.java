@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.table.store.SilentChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +68,7 @@ final class StateWarnings {
                                     + " is a view of another collection, but a restarted replica has"
                                     + " a copy, so replicas differ if apply() changes one of the two."
                                     + " Store a copy"))
+            .or(() -> SilentChanges.in(type, state))
             .orElse(""));
   }
 

@@ -11,13 +11,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that is the state of a {@code TableMachine}. Immutable.
+ * The record that is the state of a {@code TableMachine}. Thread-safe.
  *
  * @param type stores a state whose components are read-only versions
  * @param parts the components, in the order of the record's constructor
  * @param create calls that constructor
+ * @param changes where rows were not stored as they were given
  */
-public record Schema<S>(CborState<S> type, List<Part> parts, Function<Object[], S> create) {
+public record Schema<S>(
+    CborState<S> type, List<Part> parts, Function<Object[], S> create, SilentChanges changes) {
 
   /**
    * A component of the state.

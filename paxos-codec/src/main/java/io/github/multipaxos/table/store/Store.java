@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +146,11 @@ public final class Store<S> {
     return caller == Thread.currentThread();
   }
 
+  /** Describes where rows were not stored as they were given. Called by any thread. */
+  public Optional<String> silentChanges() {
+    return schema.changes().warning();
+  }
+
   /** Returns the live state, which is always the same object. */
   public S state() {
     return state;
@@ -218,6 +224,9 @@ public final class Store<S> {
       slot.before = slot.rows; // so that the heap need not keep what the call has removed
     }
     caller = null;
+    if (isGuarded) { // not in put, where the stack may be too full for a logger
+      schema.changes().logNew();
+    }
   }
 
   /** Ends a call, and drops its changes. */

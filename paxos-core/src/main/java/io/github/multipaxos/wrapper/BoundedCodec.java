@@ -1,0 +1,27 @@
+package io.github.multipaxos.wrapper;
+
+import io.github.multipaxos.Codec;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A codec that can give up on a value that is too large, before its bytes fill the heap (rule BD3).
+ * The budget does not pass through a codec of the application, which may compress what it wraps.
+ *
+ * @param <T> the type of results or events
+ */
+public interface BoundedCodec<T> extends Codec<T> {
+
+  /** The largest result or event that a remote client gets. */
+  int ANSWER_BYTES = 2 << 20;
+
+  /** Returns what {@link #encode} does, or may return null if that exceeds {@code maxBytes}. */
+  byte @Nullable [] encodeWithin(T value, int maxBytes);
+
+  /** Works like {@link #encodeWithin}. Any other codec returns all bytes, however many they are. */
+  static <T> byte @Nullable [] tryEncode(Codec<T> codec, T value, int maxBytes) {
+    return codec instanceof BoundedCodec<T> bounded
+        ? bounded.encodeWithin(value, maxBytes)
+        : Objects.requireNonNull(codec.encode(value), "encode() returned null");
+  }
+}
