@@ -63,7 +63,11 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
       reasons.add(blocked(status.sinceIteration()));
     }
     List<String> obstacles =
-        Stream.of(NodeWarning.SHORTAGE, NodeWarning.DOWNLOAD_FAILED, NodeWarning.NOT_JOINED)
+        Stream.of(
+                NodeWarning.STATE_DISPUTED,
+                NodeWarning.SHORTAGE,
+                NodeWarning.DOWNLOAD_FAILED,
+                NodeWarning.NOT_JOINED)
             .flatMap(details::warnings)
             .map(NodeWarning::message)
             .toList();

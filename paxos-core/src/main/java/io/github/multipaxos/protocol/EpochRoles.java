@@ -42,7 +42,8 @@ record EpochRoles(
       LeaderSilence silence,
       ForwardedCommands forwardedCommands) {
     VoterClocks clocks = new VoterClocks(config, outbox, clock);
-    DivergenceDetector states = new DivergenceDetector(config, outbox);
+    DivergenceDetector states =
+        new DivergenceDetector(config, outbox, epoch.configuration().versions());
     Proposer proposer = new Proposer(config, outbox, states, votingRight, clocks, epoch);
     Elections elections =
         new Elections(

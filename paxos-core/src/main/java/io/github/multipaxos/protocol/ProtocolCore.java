@@ -13,6 +13,7 @@ import io.github.multipaxos.protocol.election.LeaderSilence;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.Founding;
 import io.github.multipaxos.protocol.epoch.HashPart;
+import io.github.multipaxos.protocol.epoch.Tie;
 import io.github.multipaxos.protocol.epoch.VotingRight;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.requests.ClientRequests;
@@ -57,6 +58,7 @@ public final class ProtocolCore {
   private final StepEnd stepEnd;
   private final LeaderSilence silence;
   private EpochRoles roles;
+  private boolean isInDoubt;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
   public ProtocolCore(ProtocolConfig config, RecoveredState recovered) {
@@ -111,8 +113,11 @@ public final class ProtocolCore {
 
   private EpochRoles beginEpoch() {
     ProtocolConfig now = config.withMembership(epoch.membership());
-    return EpochRoles.begin(
-        now, outbox, clock, epoch, votingRight, silence, clients.forwardedCommands());
+    EpochRoles next =
+        EpochRoles.begin(
+            now, outbox, clock, epoch, votingRight, silence, clients.forwardedCommands());
+    next.states().setInDoubt(isInDoubt);
+    return next;
   }
 
   /** Handles the events in order, and returns their combined effects. */
@@ -160,6 +165,9 @@ public final class ProtocolCore {
       campaignIfSuccessor();
     } else if (event instanceof Event.StateHashed hashed) {
       roles.states().onHashed(hashed.state());
+    } else if (event instanceof Event.StateInDoubt doubt) {
+      isInDoubt = doubt.isInDoubt();
+      roles.states().setInDoubt(isInDoubt);
     } else if (event instanceof Event.SnapshotTaken taken) {
       retainedLog.onSnapshotTaken(taken);
     } else if (event instanceof Event.SnapshotDue due) {
@@ -291,6 +299,21 @@ public final class ProtocolCore {
   /** Returns the parts of this node's state that are not compared with a majority (rule L10). */
   public Set<HashPart> uncompared() {
     return roles.states().uncompared();
+  }
+
+  /** Returns whether a tie between the replicas opens a dispute (rule BD8). */
+  public boolean logsTies() {
+    return roles.states().logsTies();
+  }
+
+  /** Returns the latest tie that this node has seen in this epoch. */
+  public Tie lastTie() {
+    return roles.states().lastTie();
+  }
+
+  /** Returns whether the present hashes of a slot are a tie. */
+  public boolean isTiedAt(long slot) {
+    return roles.states().isTiedAt(slot);
   }
 
   /** Returns the nodes whose states have another order; {@link NodeId#NOBODY} is the leader. */

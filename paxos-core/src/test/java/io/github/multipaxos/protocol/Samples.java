@@ -166,7 +166,7 @@ public final class Samples {
     return new Proposer(
         config,
         outbox,
-        new DivergenceDetector(config, outbox),
+        new DivergenceDetector(config, outbox, Versions.FIRST),
         new VotingRight(epoch, true, Versions.FIRST),
         new VoterClocks(config, outbox, new Clock()),
         epoch);

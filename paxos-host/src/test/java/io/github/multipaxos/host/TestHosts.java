@@ -42,6 +42,9 @@ class TestHosts implements AutoCloseable {
   /** Ends the command {@link Total#HANG}. */
   final CompletableFuture<Void> release = new CompletableFuture<>();
 
+  /** The host that starts with a faulty release, or 0. */
+  int canary;
+
   private final Path root;
   private final int firstHosts;
   private final Map<Integer, String> addresses = new HashMap<>();
@@ -128,7 +131,7 @@ class TestHosts implements AutoCloseable {
     PaxosNode.Builder<Long, Long> node =
         witnesses.contains(id)
             ? PaxosNode.witness()
-            : PaxosNode.builder(new Total(release, id == 1), Codec.longs());
+            : PaxosNode.builder(new Total(release, id == 1).canaryIf(id == canary), Codec.longs());
     host(id).group(group).accept(node);
     return node.start();
   }

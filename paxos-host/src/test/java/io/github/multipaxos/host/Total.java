@@ -15,9 +15,13 @@ final class Total implements StateMachine<Long, Long> {
   static final long THROW = -1;
   static final long HANG = -2;
 
+  /** The amount that a canary adds twice. */
+  static final long DOUBLED = -3;
+
   private final CompletableFuture<?> release;
   private final boolean isFaulty;
   private long total;
+  private boolean isCanary;
 
   Total(CompletableFuture<?> release) {
     this(release, false);
@@ -29,6 +33,11 @@ final class Total implements StateMachine<Long, Long> {
     this.release = release;
   }
 
+  Total canaryIf(boolean condition) {
+    isCanary = condition;
+    return this;
+  }
+
   @Override
   public Long apply(Long command, Moment at) {
     if (command == THROW && isFaulty) {
@@ -37,7 +46,7 @@ final class Total implements StateMachine<Long, Long> {
       release.join();
       return total;
     }
-    total += command;
+    total += command == DOUBLED && isCanary ? 2 * command : command;
     return total;
   }
 

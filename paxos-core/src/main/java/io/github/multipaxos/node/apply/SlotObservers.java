@@ -21,6 +21,7 @@ public final class SlotObservers {
   private final List<Feed.Driver> feeds;
   private final List<? extends Attachments.WakeUp<?>> wakeUps;
   private final AtomicReferenceArray<Deadline> deadlines;
+  private boolean hasWithheld;
 
   public SlotObservers(Attachments<?> attachments, ReplicatedState<?, ?> state, Ticks ticks) {
     this.state = state;
@@ -52,7 +53,20 @@ public final class SlotObservers {
     if (!feeds.isEmpty() || !wakeUps.isEmpty()) {
       Moment at = state.moment();
       readDeadlines(at);
-      feeds.forEach(feed -> feed.afterSlot(at));
+      if (hasWithheld || state.dispute().isOpen()) {
+        withholdEvents(at);
+      } else {
+        feeds.forEach(feed -> feed.afterSlot(at));
+      }
+    }
+  }
+
+  /** Events of a disputed state may be wrong. Watchers learn of the gap afterwards (rule BD8). */
+  private void withholdEvents(Moment at) {
+    setApplying(false);
+    hasWithheld = state.dispute().isOpen();
+    if (!hasWithheld) {
+      feeds.forEach(feed -> feed.onRestore(at));
     }
   }
 

@@ -91,7 +91,10 @@ final class SnapshotStart {
   void proceed() {
     if (!schedule.isDue()) {
       isObstructed = false;
+    } else if (state.dispute().isOpen()) { // every restart must meet the note (rule BD8)
+      postpone("the state is disputed; settle that first");
     } else if (store == null) {
+      isObstructed = false;
       schedule.begin(state, snapshots);
     } else if (state.isSpared()) {
       postpone("the store on disk is not restored yet; try again when the node has caught up");

@@ -194,6 +194,7 @@ public final class ClientOperations<C, R> {
     Duration timeout = bounded(config.operationTimeout());
     ReadOperation<Moment> operation =
         new ReadOperation<>(at -> at, ticks.nanos(), timeout, userCode, (began, failure) -> {});
+    operation.setInternal();
     limiter.acquire();
     inbox.put(new Event.ReadRequested(reads.add(operation), deadlineTick(timeout)));
     return operation.future();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.node.base.SharedLimits;
@@ -27,6 +28,7 @@ public final class OperationLimiter {
   private final AtomicLong bytes = new AtomicLong();
   private volatile @Nullable String closed;
   private volatile @Nullable String shortage;
+  private volatile @Nullable String dispute;
 
   public OperationLimiter(int maxOperations, long maxBytes, Duration retryAfter) {
     this(maxOperations, maxBytes, retryAfter, null);
@@ -54,6 +56,10 @@ public final class OperationLimiter {
     RejectedException refusal = refusal();
     if (refusal != null) {
       return refusal;
+    }
+    RejectedException disputed = operationBytes > 0 ? disputed() : null;
+    if (disputed != null) {
+      return disputed;
     }
     String lacking = shortage;
     if (lacking != null && operationBytes > 0) {
@@ -112,6 +118,23 @@ public final class OperationLimiter {
    */
   public void onShortage(Optional<String> reason) {
     shortage = reason.orElse(null);
+  }
+
+  /**
+   * Records why the state is disputed, or that it no longer is (rule BD8). Meanwhile a command is
+   * rejected at once. A read is rejected when it is due, because the dispute may end before that.
+   */
+  public void onDispute(Optional<String> reason) {
+    dispute = reason.orElse(null);
+  }
+
+  /** Returns the rejection of an operation on a disputed state, or null if there is no dispute. */
+  public @Nullable RejectedException disputed() {
+    String why = dispute;
+    return why == null
+        ? null
+        : new RejectedException(RejectionReason.OVERLOADED, why, retryAfter)
+            .withCode(ErrorCodes.STATE_DISPUTED);
   }
 
   /** Returns why the log is short of a resource, such as disk space; empty if it is not. */

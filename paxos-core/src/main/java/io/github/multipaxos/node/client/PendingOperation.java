@@ -20,6 +20,7 @@ public class PendingOperation<T> {
   private final EndListener listener;
   private long number;
   private @Nullable Window window;
+  private boolean isInternal;
 
   /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
@@ -62,6 +63,15 @@ public class PendingOperation<T> {
       window.onEnd(this, failure);
     }
     listener.onEnd(beganNanos, failure);
+  }
+
+  /** Marks an operation of the node itself, which shows nothing of the state. */
+  void setInternal() {
+    isInternal = true;
+  }
+
+  boolean isInternal() {
+    return isInternal;
   }
 
   /** Sets where the operation has a place. Called before it is sent. */

@@ -1,6 +1,9 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.UnknownOutcomeReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,8 +98,29 @@ public final class PendingOperations<O extends PendingOperation<?>> {
     return overflow.get(number);
   }
 
-  /** Removes and returns an operation, or returns null if it is completed already. */
+  /**
+   * Removes and returns an operation that is to be answered, or returns null if it is completed
+   * already. A disputed state gives no answer, so the operation fails here instead (rule BD8).
+   */
   public @Nullable O take(long number) {
+    O operation = remove(number);
+    RejectedException disputed = limiter.disputed();
+    if (operation == null || disputed == null || operation.isInternal()) {
+      return operation;
+    }
+    operation.fail(operation instanceof ReadOperation ? disputed : unknownOutcome(disputed));
+    return null;
+  }
+
+  private static PaxosException unknownOutcome(RejectedException disputed) {
+    return new OutcomeUnknownException(
+            UnknownOutcomeReason.DEADLINE,
+            "the command is in the log, but its effect is unknown, because "
+                + disputed.getMessage())
+        .withCodeOf(disputed);
+  }
+
+  private @Nullable O remove(long number) {
     O operation = get(number);
     if (operation == null || !tryRemove(operation)) {
       return null;
@@ -131,7 +155,7 @@ public final class PendingOperations<O extends PendingOperation<?>> {
 
   /** Fails an operation unless it is completed already. */
   public void fail(long number, Supplier<PaxosException> why) {
-    O operation = take(number);
+    O operation = remove(number);
     if (operation != null) {
       operation.fail(why.get());
     }

@@ -222,13 +222,20 @@ public final class Group<C, R> {
             applier,
             inlineApply,
             names);
-    terms = new LeaderTerms(applier::appliedThrough);
+    terms = new LeaderTerms(applier::appliedThrough, state.dispute()::isOpen);
+    state.dispute().listen(limiter::onDispute);
+    DisputeNotes disputes =
+        new DisputeNotes(
+            state, terms, this::sendNote, inbox::put, protocol.timing().electionTicks());
     WakeUps<C> wakeUps =
         new WakeUps<>(
             settings.attachments(),
             observers,
             host.ticks(),
-            command -> operations.propose(command, config.electionTimeout(), true));
+            command ->
+                disputes.isInDoubt(core)
+                    ? CompletableFuture.completedFuture(command)
+                    : operations.propose(command, config.electionTimeout(), true));
     stepper =
         new Stepper(
             host,
@@ -245,6 +252,7 @@ public final class Group<C, R> {
             operations.admissions(),
             applier::appliedThrough);
     stepper.everyTick(this::checkAdmissions);
+    stepper.everyTick(() -> disputes.onTick(core, stepper.tick()));
     StateChecks checks =
         new StateChecks(applier, state::onConfirmed, host.ticks().of(config.electionTimeout()));
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
@@ -385,6 +393,10 @@ public final class Group<C, R> {
     if (settings.isWitness()) {
       return CompletableFuture.failedFuture(operations.noStateMachine());
     }
+    RejectedException disputed = limiter.disputed();
+    if (disputed != null) {
+      return unlessClosed(() -> CompletableFuture.failedFuture(disputed));
+    }
     return unlessClosed(
         () -> {
           CompletableFuture<Long> requested = schedule.request();
@@ -436,7 +448,7 @@ public final class Group<C, R> {
     return names.isSettled()
         && statusView.view().leaderNode().isPresent() // saves the status while a host starts
         && !awaitsHost.getAsBoolean()
-        && status().health().isReady();
+        && details().health().isReady();
   }
 
   /** Completes no future of {@link #whenReady} while a condition of the host holds. */

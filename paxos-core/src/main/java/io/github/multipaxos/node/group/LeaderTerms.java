@@ -7,12 +7,13 @@ import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Notice;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Publishes the term in which this node leads. A term begins when the leader's barrier is applied,
  * and the slot of that barrier is its token: a later leader's barrier comes after every chosen slot
- * (rule P8).
+ * (rule P8). A dispute interrupts the term (rule BD8).
  */
 public final class LeaderTerms {
 
@@ -20,13 +21,15 @@ public final class LeaderTerms {
   public static final long NONE = 0;
 
   private final LongSupplier appliedThrough;
+  private final BooleanSupplier isDisputed;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private Ballot ballot = Ballot.NONE;
   private long barrierSlot = NONE;
   private boolean isClosed;
   private volatile long token = NONE;
 
-  LeaderTerms(LongSupplier appliedThrough) {
+  LeaderTerms(LongSupplier appliedThrough, BooleanSupplier isDisputed) {
+    this.isDisputed = isDisputed;
     this.appliedThrough = appliedThrough;
   }
 
@@ -43,7 +46,8 @@ public final class LeaderTerms {
     boolean isLeading =
         core.role() == Role.LEADER
             && core.servingLeader().equals(ballot)
-            && appliedThrough.getAsLong() >= barrierSlot;
+            && appliedThrough.getAsLong() >= barrierSlot
+            && !isDisputed.getAsBoolean(); // last, so that it covers the slots before the barrier
     long now = isLeading ? barrierSlot : NONE;
     if (now != token) {
       publish(now);

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.protocol.epoch.Tie;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -25,7 +26,13 @@ public record ClusterNote(Kind kind, long value, long detail) {
   /** What a note says. Its letter is stored. */
   public enum Kind {
     /** The member's tables have reached their limit, which is the value, in bytes (rule BD5). */
-    FULL('F');
+    FULL('F'),
+    /** The replicas differ. The value and the detail are those of the {@link Tie} (rule BD8). */
+    DISPUTED('D'),
+    /** The replicas are to compare a new sample. The value is the slot of the tie. */
+    COMPARE('C'),
+    /** The dispute is over. The value is the slot of its tie, the detail that of the agreement. */
+    SETTLED('S');
 
     private final char letter;
 
@@ -52,6 +59,24 @@ public record ClusterNote(Kind kind, long value, long detail) {
   public Forward forward(Ballot leader, Identity member, long number) {
     CommandId id = new CommandId(member.node(), BOOT, (member.boot() << Integer.SIZE) + number);
     return new Forward(leader, CommandList.numbered(id, List.of(encode())));
+  }
+
+  /** Returns whether all replicas take a sample of a large state after this note. */
+  boolean demandsSample() {
+    return kind == Kind.COMPARE;
+  }
+
+  /** Returns the note in words. */
+  public String text() {
+    String meaning =
+        switch (kind) {
+          case FULL -> "the tables have reached " + value + " bytes";
+          case DISPUTED -> "the replicas differ " + new Tie(value, detail).text();
+          case COMPARE -> "the replicas that differed at slot " + value + " compare again";
+          case SETTLED ->
+              "the replicas that differed at slot " + value + " agree at slot " + detail;
+        };
+    return kind + ": " + meaning;
   }
 
   public byte[] encode() {

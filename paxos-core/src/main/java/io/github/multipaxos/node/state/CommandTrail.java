@@ -78,9 +78,22 @@ public final class CommandTrail {
     return command.id().boot() < 0;
   }
 
+  /** Returns a command in words, if it is a {@link ClusterNote}. */
+  public static Optional<String> noteIn(Command command) {
+    if (!ClusterNote.hasId(command.id())) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(ClusterNote.decode(command.payload().buffer()).text());
+    } catch (IllegalArgumentException e) {
+      return Optional.of("a later release has written it");
+    }
+  }
+
   /** Takes the names from an announcement that need not be chosen. */
   public void noteNames(Command announcement) {
-    if (!ErasureNote.hasId(announcement.id())) { // it only has the bytes of an announcement
+    // An erasure note only has the bytes of an announcement.
+    if (!ErasureNote.hasId(announcement.id()) && !ClusterNote.hasId(announcement.id())) {
       decode(announcement).ifPresent(it -> noteNames(announcement.id().origin(), it.names()));
     }
   }

@@ -76,6 +76,7 @@ public final class ReplicatedState<C, R> {
   private final StateHashes hashes;
   private final @Nullable Sampler sampler;
   private final AppliedResults results;
+  private final Dispute dispute;
   private final MachineSnapshots snapshots;
   private final @Nullable AttachedStore store;
   private final BadCommands<C> bad;
@@ -152,6 +153,7 @@ public final class ReplicatedState<C, R> {
     this.codec = settings.codec();
     this.hashes = new StateHashes(settings.machine(), codec.names());
     this.results = hashes.results();
+    this.dispute = new Dispute(results);
     this.sampler = Sampler.inside(settings.machine()).orElse(null);
     this.snapshots =
         snapshots != null ? snapshots : new MachineSnapshots(settings, machine, store != null);
@@ -241,6 +243,11 @@ public final class ReplicatedState<C, R> {
   /** Returns what the members can read. Called by any thread. */
   public MemberNames names() {
     return names;
+  }
+
+  /** Returns what knows whether this state is disputed. Called by any thread. */
+  public Dispute dispute() {
+    return dispute;
   }
 
   /** Returns who has yet to erase old data. Called by any thread. */
@@ -440,13 +447,11 @@ public final class ReplicatedState<C, R> {
     }
 
     private void applyNotes(CommandRun run) {
-      // A replay needs only the sample that it is checked against.
-      boolean isOld = at.slot() <= awaited.slot() && !hashes.namesSample(awaited, at.slot());
       for (int index = 0; index < run.size(); index++) {
         ErasureNote note = ErasureNote.decode(run.payload(index));
         erasures = erasures.after(run.origin(), note, at.slot(), configuration);
-        if (note.kind() == ErasureNote.Kind.SAMPLE && note.slot() >= demandedSlot && !isOld) {
-          demandedSlot = at.slot();
+        if (note.kind() == ErasureNote.Kind.SAMPLE && note.slot() >= demandedSlot) {
+          demandSample(at.slot());
         }
       }
       notedSlot = at.slot();
@@ -540,6 +545,17 @@ public final class ReplicatedState<C, R> {
   private void onNote(NodeId origin, ClusterNote note, Moment at) {
     if (note.kind() == ClusterNote.Kind.FULL) {
       fullness.onNote(origin, note, at.timeMillis());
+    }
+    dispute.onNote(note, at.slot());
+    if (note.demandsSample()) {
+      demandSample(at.slot());
+    }
+  }
+
+  /** A replay needs only the sample that it is checked against. */
+  private void demandSample(long at) {
+    if (at > awaited.slot() || hashes.namesSample(awaited, at)) {
+      demandedSlot = at;
     }
   }
 
@@ -719,6 +735,7 @@ public final class ReplicatedState<C, R> {
       if (digest.slot() != Sampler.PRESENT) {
         sample = new Sample(digest.slot(), own);
       }
+      dispute.onHashed(own, digest.slot());
       return Optional.of(own);
     } catch (RuntimeException | Error e) {
       rethrowFatal(e);
@@ -780,6 +797,7 @@ public final class ReplicatedState<C, R> {
     List<NodeWarning> warnings = new ArrayList<>(bad.warnings());
     snapshots.warning().ifPresent(warnings::add);
     fullness.warning().ifPresent(warnings::add);
+    dispute.reason().ifPresent(it -> warnings.add(NodeWarning.of(NodeWarning.STATE_DISPUTED, it)));
     if (hasUnstoredSkip()) {
       warnings.add(
           NodeWarning.of(
@@ -967,6 +985,7 @@ public final class ReplicatedState<C, R> {
       results.reset(from.results());
       names = from.names();
       erasures = from.erasures();
+      dispute.onRestored(from.slot());
       onStored(from.slot());
       fullness.onState(timeMillis, configuration);
       bad.onRestored(from.slot(), from.skips());

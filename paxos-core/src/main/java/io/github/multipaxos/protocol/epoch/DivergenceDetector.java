@@ -6,6 +6,7 @@ import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
@@ -28,6 +29,9 @@ import java.util.stream.Collectors;
  * reports the divergence. The leader then shuts down, unless a reachable voter can still break the
  * tie. Only the hashes of the latest slots are kept; a lagging node's state is checked once the
  * node has caught up. Each {@linkplain HashPart part} of a hash has a majority of its own.
+ *
+ * <p>Beside a witness, the other replica would go on without the leader. So from level 11 on, the
+ * leader only records the tie there, and the node puts it into the log (rule BD8).
  */
 public final class DivergenceDetector {
 
@@ -58,6 +62,8 @@ public final class DivergenceDetector {
   /** The latest conflicting hashes that no majority has resolved yet. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
 
+  private long undecidedSlot;
+
   /** The last tick in which the replicas' state hashes had no unresolved conflict. */
   private long undecidedTick;
 
@@ -73,7 +79,17 @@ public final class DivergenceDetector {
    */
   private long undecidableTick;
 
-  public DivergenceDetector(ProtocolConfig config, Outbox outbox) {
+  private final boolean logsTies;
+  private boolean isInDoubt;
+  private Tie lastTie = Tie.NONE;
+
+  /** Whether no report has changed since {@link #lastTie}, as one does after a rollback. */
+  private boolean isTied;
+
+  public DivergenceDetector(ProtocolConfig config, Outbox outbox, Versions used) {
+    this.logsTies =
+        used.hasBounds()
+            && config.membership().leaders().size() < config.membership().voters().size();
     this.self = config.self();
     this.membership = config.membership();
     this.outbox = outbox;
@@ -112,6 +128,7 @@ public final class DivergenceDetector {
       return;
     }
     trim(reported);
+    isTied &= hash.slot() != lastTie.slot();
     if (isMajority(hashes, hash::equals)) {
       settle(hash);
       return;
@@ -136,7 +153,8 @@ public final class DivergenceDetector {
     if (mine != null
         && hashes.keySet().equals(membership.leaders())
         && !isMajority(hashes, other -> differing(other, mine).isEmpty())) {
-      throw new SafetyViolation(
+      onTie(
+          Tie.of(hash.slot(), open),
           "at slot "
               + hash.slot()
               + " no majority of the replicas has the same state: "
@@ -148,7 +166,42 @@ public final class DivergenceDetector {
               + " and start all nodes again");
     }
     undecided = hashes;
+    undecidedSlot = hash.slot();
     disputed = open;
+  }
+
+  private void onTie(Tie tie, String whyStop) {
+    if (!logsTies && !isInDoubt) { // the witness may have left during a dispute
+      throw new SafetyViolation(whyStop);
+    }
+    if (tie.slot() >= lastTie.slot()) {
+      lastTie = tie;
+      isTied = true;
+    }
+  }
+
+  /** Returns whether a tie opens a dispute, and does not stop the leader. */
+  public boolean logsTies() {
+    return logsTies;
+  }
+
+  /** Returns the latest tie, even if the replicas agree again. */
+  public Tie lastTie() {
+    return lastTie;
+  }
+
+  /** Returns whether the present reports for a slot are a tie. */
+  public boolean isTiedAt(long slot) {
+    return isTied && lastTie.slot() == slot;
+  }
+
+  public void setInDoubt(boolean isInDoubt) {
+    this.isInDoubt = isInDoubt;
+  }
+
+  /** Returns whether the node has said that its state is disputed, or may be. */
+  public boolean isInDoubt() {
+    return isInDoubt;
   }
 
   /** Returns the parts that a majority has in common, if the hashes have parts. */
@@ -185,14 +238,15 @@ public final class DivergenceDetector {
       isReported = false;
       return;
     }
-    if (!isReported && tick - undecidedTick >= maxUndecidableTicks / 2) {
+    if (!isReported && !isInDoubt && tick - undecidedTick >= maxUndecidableTicks / 2) {
       isReported = true;
       outbox.notice(new MachineNotice.StatesDiffer(new TreeMap<>(undecided)));
     }
     if (canBeDecided(isActive)) {
       undecidableTick = tick;
-    } else if (tick - undecidableTick >= maxUndecidableTicks) {
-      throw new SafetyViolation(
+    } else if (tick - undecidableTick >= maxUndecidableTicks && undecidedSlot > lastTie.slot()) {
+      onTie(
+          Tie.of(undecidedSlot, disputed),
           "the states of the reachable replicas differ, and no majority can be reached to decide: "
               + undecided
               + ". Start the missing members; a majority then decides. If that is not possible,"
@@ -207,7 +261,7 @@ public final class DivergenceDetector {
    * witness.
    */
   public void confirmIfUnopposed(long chosenThrough, Predicate<NodeId> isActive) {
-    if (confirmedSlot >= chosenThrough || !undecided.isEmpty()) {
+    if (confirmedSlot >= chosenThrough || !undecided.isEmpty() || isInDoubt) {
       return;
     }
     Set<NodeId> active = new TreeSet<>(membership.voters());

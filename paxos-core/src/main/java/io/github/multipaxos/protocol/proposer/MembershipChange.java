@@ -7,6 +7,7 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.epoch.DivergenceDetector;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
@@ -31,10 +32,15 @@ final class MembershipChange {
    */
   private static final int STEADY_HEARTBEATS = 3;
 
+  private static final String IN_DOUBT =
+      "the state is disputed, or the leader is still applying its log, and an upgrade would"
+          + " prevent a rollback; repeat the request when the leader is ready";
+
   private final ProtocolConfig config;
   private final Outbox outbox;
   private final CurrentEpoch epoch;
   private final PeerProgress peers;
+  private final DivergenceDetector states;
   private final VersionUpgrade upgrade;
 
   /** The latest refusal for each requester. It is final, also for earlier requests of that node. */
@@ -53,7 +59,13 @@ final class MembershipChange {
   private record PendingChange(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(
-      ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, PeerProgress peers, long tick) {
+      ProtocolConfig config,
+      Outbox outbox,
+      CurrentEpoch epoch,
+      PeerProgress peers,
+      DivergenceDetector states,
+      long tick) {
+    this.states = states;
     this.config = config;
     this.outbox = outbox;
     this.epoch = epoch;
@@ -135,13 +147,22 @@ final class MembershipChange {
       return Optional.empty();
     }
     PendingChange request = pending;
-    if (request != null) {
+    if (request != null
+        && states.isInDoubt()
+        && !request.next.versions().equals(epoch.configuration().versions())) {
+      if (tick - request.tick >= config.timing().electionTicks()) {
+        pending = null;
+        refuse(request, IN_DOUBT);
+      }
+      return Optional.empty();
+    } else if (request != null) {
       return decide(request, tick);
     }
     long answeredTick = tick - config.timing().electionTicks();
     if (!epoch.configuration().isChanging()) {
       return upgrade
           .due(tick)
+          .filter(next -> !states.isInDoubt()) // rule BD8
           .filter(next -> missing(next, answeredTick).isEmpty()) // wait for all voters
           .map(next -> stopSign(next, tick));
     }

@@ -47,6 +47,13 @@ public sealed interface Event {
   record StateHashed(StateHash state) implements Event {}
 
   /**
+   * The state is disputed, or a new leader has yet to learn that from its log (rule BD8).
+   *
+   * @param isInDoubt false when that has ended
+   */
+  record StateInDoubt(boolean isInDoubt) implements Event {}
+
+  /**
    * A message arrived. A node's own promises and votes also arrive as messages from itself, once
    * they are durable.
    *

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.SafetyViolation;
@@ -24,7 +25,8 @@ class DivergenceDetectorTest {
   private static final StateHash OTHER = new StateHash(64, 0, 8);
 
   private final Outbox outbox = new Outbox(NODE_1);
-  private final DivergenceDetector states = new DivergenceDetector(config(1, 3), outbox);
+  private final DivergenceDetector states =
+      new DivergenceDetector(config(1, 3), outbox, Versions.FIRST);
 
   @Test
   void reportsTheHashOfAMajority() {
@@ -70,7 +72,7 @@ class DivergenceDetectorTest {
     states.onHashed(OTHER);
     assertThatThrownBy(() -> states.onAgreed(SAME)).isInstanceOf(SafetyViolation.class);
 
-    DivergenceDetector behind = new DivergenceDetector(config(1, 3), outbox);
+    DivergenceDetector behind = new DivergenceDetector(config(1, 3), outbox, Versions.FIRST);
     behind.onAgreed(SAME);
     assertThatThrownBy(() -> behind.onHashed(OTHER)).isInstanceOf(SafetyViolation.class);
   }
@@ -176,7 +178,7 @@ class DivergenceDetectorTest {
     states.onHashed(parts(64, 1, 1, 5));
     states.onReported(NODE_3, parts(64, 1, 2, 6));
     assertThat(states.uncompared()).containsExactly(HashPart.RESULTS);
-    DivergenceDetector follower = new DivergenceDetector(config(2, 3), outbox);
+    DivergenceDetector follower = new DivergenceDetector(config(2, 3), outbox, Versions.FIRST);
     follower.onHashed(parts(64, 1, 1, 5));
     follower.onAgreed(states.agreed());
 
@@ -232,7 +234,7 @@ class DivergenceDetectorTest {
     states.onReported(NODE_3, SAME);
     assertThat(states.agreed()).isEqualTo(SAME);
 
-    DivergenceDetector leader = new DivergenceDetector(config(1, 3), outbox);
+    DivergenceDetector leader = new DivergenceDetector(config(1, 3), outbox, Versions.FIRST);
     leader.onHashed(SAME);
     leader.onReported(NODE_2, upgraded);
     leader.onReported(NODE_3, new StateHash(64, 4, 11)); // three releases at once
@@ -316,7 +318,7 @@ class DivergenceDetectorTest {
 
   @Test
   void confirmsTheStateOfASoleReplicaAtOnce() {
-    DivergenceDetector sole = new DivergenceDetector(config(1, 1), outbox);
+    DivergenceDetector sole = new DivergenceDetector(config(1, 1), outbox, Versions.FIRST);
     sole.confirmIfUnopposed(70, any -> false);
 
     assertThat(sole.confirmedSlot()).isEqualTo(70);

@@ -25,6 +25,7 @@ import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.epoch.DivergenceDetector;
@@ -48,7 +49,7 @@ class LeadershipTest {
     return new Leadership(
         config(1, members(3), windowSlots, windowBytes),
         outbox,
-        new DivergenceDetector(config(1, 3), outbox),
+        new DivergenceDetector(config(1, 3), outbox, Versions.FIRST),
         BALLOT,
         1,
         Samples.epoch(1, 3),
@@ -121,7 +122,7 @@ class LeadershipTest {
         new Leadership(
             config(1, 3),
             outbox,
-            new DivergenceDetector(config(1, 3), outbox),
+            new DivergenceDetector(config(1, 3), outbox, Versions.FIRST),
             BALLOT,
             3,
             Samples.epoch(1, 3),

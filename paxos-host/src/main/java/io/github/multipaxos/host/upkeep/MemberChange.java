@@ -1,6 +1,7 @@
 package io.github.multipaxos.host.upkeep;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.NodeStatus;
@@ -256,7 +257,7 @@ public final class MemberChange {
         .read(Consistency.LINEARIZABLE, () -> true)
         .handleAsync(
             (read, failure) -> {
-              if (failure != null) {
+              if (failure != null && !isDispute(failure)) {
                 failures.put(it.group(), failure);
               } else if (it.node().status().members().epoch() != it.epoch()) {
                 failures.put(it.group(), unchanged(OUTDATED));
@@ -264,6 +265,12 @@ public final class MemberChange {
               return true;
             },
             thread);
+  }
+
+  /** A dispute rejects a read only after the leader has confirmed it (rule BD8). */
+  private static boolean isDispute(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof RejectedException it && it.code().equals(ErrorCodes.STATE_DISPUTED);
   }
 
   private void proceed(Executor thread) {

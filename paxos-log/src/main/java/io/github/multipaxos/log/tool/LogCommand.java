@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -219,7 +220,9 @@ final class LogCommand implements Callable<Integer> {
       return command -> {
         if (CommandTrail.isAnnouncement(command)) {
           trail.noteNames(command);
-          return Map.of();
+          Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+          CommandTrail.noteIn(command).ifPresent(it -> fields.put("note", it));
+          return fields;
         }
         Map<String, @Nullable Object> fields =
             contents

@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.state.ClusterNote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Installed;
@@ -52,12 +53,16 @@ class DumpCommandsTest {
   }
 
   private List<String> dump(String... options) {
+    return dumpAs("--commands", options);
+  }
+
+  private List<String> dumpAs(String form, String... options) {
     StringWriter out = new StringWriter();
     CommandLine paxos =
         FileCommands.addTo(new CommandLine(CommandSpec.create()), String::valueOf)
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(new StringWriter()));
-    Stream<String> words = Stream.of("log", "dump", data.toString(), "--commands");
+    Stream<String> words = Stream.of("log", "dump", data.toString(), form);
     assertThat(
             FileCommands.execute(
                 paxos, Stream.concat(words, Stream.of(options)).toArray(String[]::new)))
@@ -96,6 +101,27 @@ class DumpCommandsTest {
         .singleElement()
         .asString()
         .endsWith("upkeep=tick}");
+  }
+
+  @Test
+  void showsTheNotesOfMembersAmongTheRecordsOnly() throws IOException {
+    List<Command> notes = new ArrayList<>();
+    for (ClusterNote.Kind kind : ClusterNote.Kind.values()) {
+      CommandId id = new CommandId(NODE, Long.MIN_VALUE + 1, notes.size() + 1);
+      notes.add(new Command(id, Bytes.wrap(new ClusterNote(kind, 5, 6).encode())));
+    }
+    write(
+        new LogRecord.Learnt(1, new Decree.CommandBatch(1000, 0, notes)),
+        chosen(2, 1, exec(1, 0)),
+        new ChosenThrough(2));
+
+    assertThat(dump()).singleElement().asString().contains("slot=2", "status=chosen");
+    assertThat(dumpAs("--payload").toString())
+        .contains(
+            "FULL: the tables have reached 5 bytes",
+            "DISPUTED: the replicas differ at slot 5 in the digest and the results",
+            "COMPARE: the replicas that differed at slot 5 compare again",
+            "SETTLED: the replicas that differed at slot 5 agree at slot 6");
   }
 
   @Test

@@ -85,6 +85,7 @@ public final class NodeFormats {
             checkpointWithKind(),
             checkpointWithErasures(),
             erasureNote(),
+            clusterNote(),
             kindFact(),
             namesWithState(),
             backup(),
@@ -292,6 +293,18 @@ public final class NodeFormats {
             assertThat(ErasureNote.decode(ByteBuffer.wrap(it))).isEqualTo(note);
             assertThat(Announcement.decode(ByteBuffer.wrap(it)).names()).hasSize(1);
           });
+    }
+    return format;
+  }
+
+  private static Format clusterNote() {
+    Format format = new Format("note", Format.number(ClusterNote.class, "FORMAT"));
+    for (ClusterNote.Kind kind : ClusterNote.Kind.values()) {
+      ClusterNote note = new ClusterNote(kind, 812, 6);
+      format.example(
+          kind.name().toLowerCase(Locale.ROOT),
+          note::encode,
+          it -> assertThat(ClusterNote.decode(ByteBuffer.wrap(it))).isEqualTo(note));
     }
     return format;
   }

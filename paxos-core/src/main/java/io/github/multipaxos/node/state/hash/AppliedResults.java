@@ -23,6 +23,9 @@ public final class AppliedResults {
   private final RollingHash hash = new RollingHash();
   private boolean isComplete = true;
   private boolean isRecent;
+  private long retainedSlot;
+  private long endedSlot; // the last slot before a reset, and the hash after it
+  private long endedHash;
 
   /**
    * Creates the result hash of a state machine that has applied nothing yet.
@@ -73,12 +76,32 @@ public final class AppliedResults {
    */
   public void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {
-      hash.reset(0);
+      endAfter(slot - 1);
       isComplete = true;
     } else if (!isComplete && slot % StateHash.EVERY_SLOTS == 1 && isSparse()) {
-      hash.reset(0);
+      endAfter(slot - 1);
       isRecent = true;
     }
+  }
+
+  private void endAfter(long slot) {
+    if (!isRetaining()) {
+      endedSlot = slot;
+      endedHash = hash.value();
+    }
+    hash.reset(0);
+  }
+
+  /**
+   * Keeps the results up to a slot in the compared hash, so that no reset settles a dispute about
+   * them (rule BD8). The slot 0 ends that.
+   */
+  public void retain(long slot) {
+    retainedSlot = slot;
+  }
+
+  private boolean isRetaining() {
+    return retainedSlot > 0 && endedSlot >= retainedSlot;
   }
 
   /**
@@ -100,7 +123,7 @@ public final class AppliedResults {
   }
 
   long value() {
-    return hash.value();
+    return isRetaining() ? hash.value() ^ RollingHash.mix(endedHash) : hash.value();
   }
 
   public Mark mark() {

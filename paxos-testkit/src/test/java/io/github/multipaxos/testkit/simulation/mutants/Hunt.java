@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.mutants;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
+import io.github.multipaxos.testkit.simulation.dispute.DisputeSearch;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.store.StoreSearch;
 import io.github.multipaxos.testkit.simulation.suite.SessionSearch;
@@ -69,6 +70,7 @@ final class Hunt {
       case IDENTITY -> IdentitySearch.run(seed).failure().map(Throwable::getMessage);
       case STORE -> StoreSearch.run(seed).failure().map(Throwable::getMessage);
       case "sessions" -> SessionSearch.run(seed);
+      case "dispute" -> DisputeSearch.run(seed);
       case COORDINATION -> coordination().apply(seed);
       case HostTests.PROFILE -> HostTests.run(expected);
       case "" -> expected.equals("I25") ? countWork(seed) : run(simulation(expected, tier, seed));

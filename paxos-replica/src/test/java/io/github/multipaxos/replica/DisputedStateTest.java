@@ -1,0 +1,118 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Rule BD8 with tables and records. Member 2 is the canary, and member 3 the witness. */
+class DisputedStateTest {
+
+  record Numbers(Map<Integer, Integer> all) {}
+
+  record Fill(int count) {}
+
+  /** Its results do not show its error. */
+  static final class Filler extends RecordMachine<Numbers, Fill, Boolean> {
+    private final int error;
+
+    Filler(int error) {
+      super(new Numbers(Map.of()));
+      this.error = error;
+    }
+
+    @Override
+    public Boolean apply(Fill fill, Moment at) {
+      for (int i = 0; i < fill.count(); i++) {
+        state().all().put(i, fill.count() == 1 ? error : 0);
+      }
+      return true;
+    }
+  }
+
+  private static void addWitness(Replicas cluster) {
+    cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))).join();
+  }
+
+  private static boolean isDisputed(Replicas cluster, int id) {
+    return cluster.warnings(id).stream().anyMatch(it -> it.startsWith(NodeWarning.STATE_DISPUTED));
+  }
+
+  private static void restart(Replicas cluster, int id) {
+    cluster.kill(id);
+    cluster.start(id);
+  }
+
+  @Test
+  void aCanaryThatIsLeftAloneAcknowledgesAndDeliversNothing() {
+    try (Replicas cluster = new Replicas(3, id -> new OutboxTest.Office(true, id == 2 ? 1 : -1))) {
+      addWitness(cluster);
+      Replica<OutboxTest.State, Object, Object> canary = cluster.replica(2);
+      List<Integer> mails = new CopyOnWriteArrayList<>();
+      canary.deliver(
+          OutboxTest.State::mails,
+          OutboxTest.Sent::new,
+          (batch, grant) -> mails.addAll(batch.values()));
+      canary.client().exec(new OutboxTest.Add(0, 3)).join();
+      cluster.restUntil(() -> isDisputed(cluster, 2));
+
+      cluster.kill(1);
+      cluster.restUntil(() -> canary.node().status().role() == Role.LEADER);
+      var ofClient = canary.client().exec(new OutboxTest.Add(3, 4));
+      cluster.rest();
+
+      assertThatThrownBy(canary.propose(new OutboxTest.Add(4, 5))::join)
+          .hasMessageContaining("the state is disputed");
+      assertThat(ofClient.exceptionally(failure -> null).getNow(null)).isNull();
+      assertThat(mails).isEmpty();
+
+      cluster.deploy(id -> new OutboxTest.Office(true, -1));
+      restart(cluster, 2);
+      cluster.start(1);
+      cluster.restUntil(() -> cluster.node(2).details().health().isReady());
+      assertThat(
+              cluster
+                  .<OutboxTest.State>replica(2)
+                  .read(it -> List.copyOf(it.mails().values()))
+                  .join())
+          .containsExactly(0, 1, 2);
+      assertThat(cluster.failures()).isEmpty();
+    }
+  }
+
+  /** After their restarts, both replicas have the sample that their replays were checked with. */
+  @Test
+  @Tag("full")
+  void onlyANewSampleSettlesADisputeAboutALargeState() {
+    try (Replicas cluster = new Replicas(3, id -> new Filler(id == 2 ? 1 : 0))) {
+      addWitness(cluster);
+      cluster.propose(new Fill(1000));
+      cluster.rest();
+      cluster.propose(new Fill(1));
+      cluster.restUntil(() -> isDisputed(cluster, 2));
+
+      restart(cluster, 1);
+      restart(cluster, 2);
+      var ready =
+          CompletableFuture.anyOf(cluster.replica(1).whenReady(), cluster.replica(2).whenReady());
+      for (int i = 0; i < 4; i++) {
+        cluster.rest();
+      }
+      assertThat(ready).isNotDone();
+
+      cluster.deploy(id -> new Filler(0));
+      restart(cluster, 2);
+      cluster.restUntil(() -> cluster.node(2).details().health().isReady());
+      assertThat(cluster.<Numbers>replica(2).read(it -> it.all().get(0)).join()).isZero();
+      assertThat(cluster.failures()).isEmpty();
+    }
+  }
+}
