@@ -2,16 +2,23 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rule BD8 with tables and records. Member 2 is the canary, and member 3 the witness. */
 class DisputedStateTest {
@@ -38,12 +45,13 @@ class DisputedStateTest {
     }
   }
 
-  private static void addWitness(Replicas cluster) {
+  private static void addWitness(ClusterFixture<?> cluster) {
     cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))).join();
   }
 
-  private static boolean isDisputed(Replicas cluster, int id) {
-    return cluster.warnings(id).stream().anyMatch(it -> it.startsWith(NodeWarning.STATE_DISPUTED));
+  private static boolean isDisputed(ClusterFixture<?> cluster, int id) {
+    return cluster.node(id).details().warnings().stream()
+        .anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED));
   }
 
   private static void restart(Replicas cluster, int id) {
@@ -113,6 +121,31 @@ class DisputedStateTest {
       cluster.restUntil(() -> cluster.node(2).details().health().isReady());
       assertThat(cluster.<Numbers>replica(2).read(it -> it.all().get(0)).join()).isZero();
       assertThat(cluster.failures()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aDisputedLogCanBeReplayed(@TempDir Path root) throws IOException {
+    AtomicInteger starts = new AtomicInteger();
+    Path data;
+    try (Production cluster =
+        new Production(root, 3, () -> new Filler(starts.incrementAndGet() == 2 ? 1 : 0))) {
+      addWitness(cluster);
+      cluster.propose(new Fill(1));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () -> {
+                cluster.rest(Duration.ofSeconds(1));
+                return isDisputed(cluster, 2);
+              });
+      data = cluster.directory(2);
+    }
+
+    try (var copy = TestCluster.from(data, () -> new Filler(0))) {
+      assertThat(copy.replay().state().all()).isEqualTo(Map.of(0, 0));
+      assertThat(copy.replica(1).propose(new Fill(2)).join()).isTrue();
     }
   }
 }

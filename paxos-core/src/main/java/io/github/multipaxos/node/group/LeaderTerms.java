@@ -47,7 +47,7 @@ public final class LeaderTerms {
         core.role() == Role.LEADER
             && core.servingLeader().equals(ballot)
             && appliedThrough.getAsLong() >= barrierSlot
-            && !isDisputed.getAsBoolean(); // last, so that it covers the slots before the barrier
+            && !isDisputed.getAsBoolean(); // last, to cover the slots before the barrier
     long now = isLeading ? barrierSlot : NONE;
     if (now != token) {
       publish(now);
