@@ -96,10 +96,9 @@ class DisputedStateTest {
     }
   }
 
-  /** After their restarts, both replicas have the sample that their replays were checked with. */
   @Test
   @Tag("full")
-  void onlyANewSampleSettlesADisputeAboutALargeState() {
+  void aDisputeAboutASampledStateOutlastsRestartsButNotTheRollback() {
     try (Replicas cluster = new Replicas(3, id -> new Filler(id == 2 ? 1 : 0))) {
       addWitness(cluster);
       cluster.propose(new Fill(1000));

@@ -16,7 +16,7 @@ class DisputeSearchTest {
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
       Integer.getInteger(
-          "sim.seeds", Boolean.getBoolean("tests.full") ? DisputeSearch.COMBINATIONS : 8);
+          "sim.seeds", Boolean.getBoolean("tests.full") ? DisputeSearch.COMBINATIONS : 4);
 
   @Test
   void findsNothingAlthoughThePowerFailsAtEachStep() {

@@ -98,6 +98,7 @@ class DisputeTest {
   }
 
   @Test
+  @Tag("full")
   void proposesNoTickAndFinalizesNoUpgrade() {
     CanaryCluster cluster = disputed();
     cluster.deadlineMillis = Driver.BEGIN_MILLIS;
@@ -121,6 +122,7 @@ class DisputeTest {
   }
 
   @Test
+  @Tag("full")
   void outlastsARollbackToASnapshotOfTheWrongState() {
     CanaryCluster cluster = new CanaryCluster(2, true);
     cluster.node(2).propose(CanaryCluster.FAULTY).join();
@@ -136,6 +138,7 @@ class DisputeTest {
   }
 
   @Test
+  @Tag("full")
   void isDecidedByAReplicaThatJoins() {
     CanaryCluster cluster = disputed();
     cluster.nodes.process(2).stopOn(SafetyViolation.class);
@@ -148,6 +151,22 @@ class DisputeTest {
   }
 
   @Test
+  @Tag("full")
+  void isDecidedByAReplicaThatWasDown() {
+    CanaryCluster cluster = new CanaryCluster(2, true);
+    cluster.nodes.process(2).stopOn(SafetyViolation.class);
+    cluster.start(4);
+    cluster.node(1).changeMembers(to -> to.add(4, "memory:4")).join();
+    cluster.crash(4);
+
+    disputed(cluster).start(4);
+
+    assertSettlesAt(cluster, 1, 2);
+    cluster.driver.await(() -> cluster.node(2).status().failure().isPresent());
+  }
+
+  @Test
+  @Tag("full")
   void outlastsTheWitness() {
     CanaryCluster cluster = disputed();
 
@@ -160,6 +179,7 @@ class DisputeTest {
   }
 
   @Test
+  @Tag("full")
   void endsForAMemberThatGetsASnapshotInPlaceOfTheSettlement() {
     CanaryCluster cluster = disputed();
     cluster.nodes.isolate(CanaryCluster.WITNESS);
