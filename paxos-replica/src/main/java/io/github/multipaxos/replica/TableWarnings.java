@@ -41,6 +41,13 @@ final class TableWarnings {
   private static final Set<TableWarnings> RUNNING =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+  /**
+   * Every group asks for the size of all, so the answer holds for a millisecond per other group.
+   */
+  private static volatile Sized sized = new Sized(Optional.empty(), System.nanoTime());
+
+  private record Sized(Optional<NodeWarning> warning, long untilNanos) {}
+
   private record Kind(String call, Class<?> exception) {}
 
   private record Label(String command, String exception) {}
@@ -175,10 +182,16 @@ final class TableWarnings {
   }
 
   private static void addSize(List<NodeWarning> all, List<Store.Size> own) {
-    List<TableWarnings> running = List.of(RUNNING.toArray(new TableWarnings[0]));
-    List<Store.Size> ofProcess = running.stream().flatMap(it -> it.sizes.get().stream()).toList();
+    Sized known = sized;
+    if (System.nanoTime() - known.untilNanos >= 0) {
+      List<TableWarnings> running = List.of(RUNNING.toArray(new TableWarnings[0]));
+      List<Store.Size> ofProcess = running.stream().flatMap(it -> it.sizes.get().stream()).toList();
+      long until = System.nanoTime() + Duration.ofMillis(running.size() - 1).toNanos();
+      known = new Sized(aboutSize(ofProcess, Runtime.getRuntime().maxMemory()), until);
+      sized = known;
+    }
     if (!own.isEmpty()) {
-      aboutSize(ofProcess, Runtime.getRuntime().maxMemory()).ifPresent(all::add);
+      known.warning.ifPresent(all::add);
     }
   }
 
