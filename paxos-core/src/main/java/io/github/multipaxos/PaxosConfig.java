@@ -394,8 +394,8 @@ public record PaxosConfig(
 
     /**
      * Sets whether the state machine always runs on the apply thread; default false. If true, a
-     * state machine or query that blocks never delays the protocol. If false, quick calls run on
-     * the protocol thread, which saves two thread switches.
+     * command that blocks never delays the protocol. If false, quick commands run on the protocol
+     * thread, which saves two thread switches.
      */
     public Builder applyApart(boolean applyApart) {
       this.applyApart = applyApart;
