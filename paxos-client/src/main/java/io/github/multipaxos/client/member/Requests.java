@@ -18,6 +18,7 @@ import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Wakeups;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -319,24 +320,25 @@ final class Requests<C, R> {
   }
 
   private ByteString encode(R result) {
-    ByteString encoded;
+    byte[] encoded;
     try {
-      encoded = UnsafeByteOperations.unsafeWrap(gate.endpoint().service().replies().encode(result));
+      encoded =
+          BoundedCodec.tryEncode(
+              gate.endpoint().service().replies(), result, Protocol.MAX_RESULT_BYTES);
     } catch (Throwable e) {
       throw gate.notEncoded(
           "the server cannot encode the result; correct it or the codec of results", e);
     }
-    if (encoded.size() > Protocol.MAX_RESULT_BYTES) {
+    if (encoded == null || encoded.length > Protocol.MAX_RESULT_BYTES) {
+      // The Spring starter tells this from an oversized request by the words "ask for less".
       String problem =
-          "the result has "
-              + encoded.size()
-              + " bytes, and the limit is "
+          "the result exceeds the fixed limit of "
               + Protocol.MAX_RESULT_BYTES
-              + "; ask for less at once";
+              + " bytes; ask for less at once";
       gate.onTooLarge(problem);
       throw new RejectedException(RejectionReason.TOO_LARGE, problem);
     }
-    return encoded;
+    return UnsafeByteOperations.unsafeWrap(encoded);
   }
 
   private void hold(Wire.Reply.Builder reply) {

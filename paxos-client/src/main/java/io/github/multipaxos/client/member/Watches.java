@@ -9,6 +9,7 @@ import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.watch.FeedReader;
 import io.github.multipaxos.watch.Update;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -277,17 +278,22 @@ final class Watches<E> {
     private boolean add(E event, Wire.Events.Builder part) {
       byte[] bytes;
       try {
-        bytes = gate.endpoint().service().events().encode(event);
-        part.addEvents(UnsafeByteOperations.unsafeWrap(bytes));
+        bytes =
+            BoundedCodec.tryEncode(
+                gate.endpoint().service().events(), event, Protocol.MAX_RESULT_BYTES);
       } catch (Throwable e) {
         throw gate.notEncoded(
             "the server cannot encode an event; query the state and watch after its slot, and"
                 + " correct the event or the codec of events",
             e);
       }
-      boolean fits = bytes.length <= Protocol.MAX_RESULT_BYTES;
-      slotBytes += Protocol.EVENT_BYTES + (fits ? bytes.length : Protocol.MAX_SLOT_BYTES);
-      return fits;
+      if (bytes == null || bytes.length > Protocol.MAX_RESULT_BYTES) {
+        slotBytes += Protocol.EVENT_BYTES + Protocol.MAX_SLOT_BYTES;
+        return false;
+      }
+      part.addEvents(UnsafeByteOperations.unsafeWrap(bytes));
+      slotBytes += Protocol.EVENT_BYTES + bytes.length;
+      return true;
     }
   }
 }

@@ -6,6 +6,7 @@ import io.github.multipaxos.client.logic.MeanSize;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +153,14 @@ final class WindowOffer {
     return inNode.containsKey(session);
   }
 
-  private record Measuring<T>(Codec<T> codec, IntConsumer sizes) implements Codec<T> {
+  private record Measuring<T>(Codec<T> codec, IntConsumer sizes) implements BoundedCodec<T> {
+    @Override
+    public byte @Nullable [] encodeWithin(T value, int maxBytes) {
+      byte[] bytes = BoundedCodec.tryEncode(codec, value, maxBytes);
+      sizes.accept(bytes == null ? maxBytes : bytes.length);
+      return bytes;
+    }
+
     @Override
     public byte[] encode(T value) {
       byte[] bytes = codec.encode(value);

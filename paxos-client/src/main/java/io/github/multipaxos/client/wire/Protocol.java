@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.wrapper.BoundedCodec;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public final class Protocol {
   public static final int ENVELOPE_BYTES = 8192;
 
   /** The largest result or event: a value of 1 MiB with room for what describes it. */
-  public static final int MAX_RESULT_BYTES = 2 << 20;
+  public static final int MAX_RESULT_BYTES = BoundedCodec.ANSWER_BYTES;
 
   public static final int MAX_SLOT_BYTES = 16 << 20;
 
