@@ -11,6 +11,7 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.Sampler;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -113,7 +114,12 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public List<NodeWarning> warnings() {
-    return transactions.warnings().all();
+    List<NodeWarning> all = new ArrayList<>(transactions.warnings().all());
+    transactions
+        .store()
+        .silentChanges()
+        .ifPresent(it -> all.add(NodeWarning.of(NodeWarning.UNSAFE_STATE, it)));
+    return all;
   }
 
   @Override

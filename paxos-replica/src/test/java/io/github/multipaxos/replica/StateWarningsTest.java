@@ -2,7 +2,9 @@ package io.github.multipaxos.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,5 +51,25 @@ class StateWarningsTest {
         .singleElement()
         .asString()
         .contains("Card.number()");
+  }
+
+  record Wallet(Cell<Card> card) {}
+
+  static class Wallets extends TableMachine<Wallet, String, Integer> {
+    @Override
+    public Integer apply(String number, Moment at) {
+      state().card().set(new Card(number));
+      return 0;
+    }
+  }
+
+  @Test
+  void theStatusShowsWhatARowHasLost() {
+    try (var cluster = new Replicas(1, id -> new Wallets())) {
+      cluster.propose("12345678");
+
+      assertThat(cluster.warnings(1))
+          .anyMatch(it -> it.startsWith("UNSAFE_STATE the accessor Card.number()"));
+    }
   }
 }
