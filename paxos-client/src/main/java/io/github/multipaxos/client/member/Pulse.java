@@ -1,9 +1,11 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.RejectedException;
@@ -105,7 +107,11 @@ final class Pulse {
         details.status().failure().isPresent()
             ? "the node has stopped, and its log says why"
             : details.health().reasons().stream().findFirst().orElse("it reaches no quorum");
-    return new RejectedException(RejectionReason.NO_QUORUM, "the member cannot serve: " + why);
+    RejectedException refusal =
+        new RejectedException(RejectionReason.NO_QUORUM, "the member cannot serve: " + why);
+    boolean isDisputed =
+        details.warnings().stream().anyMatch(it -> it.code().equals(NodeWarning.STATE_DISPUTED));
+    return isDisputed ? refusal.withCode(ErrorCodes.STATE_DISPUTED) : refusal;
   }
 
   private Wire.Cluster cluster(NodeStatus status, int port) {
