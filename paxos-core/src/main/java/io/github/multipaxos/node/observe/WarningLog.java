@@ -27,6 +27,7 @@ public final class WarningLog {
           NodeWarning.SHORTAGE,
           NodeWarning.SKIP_REFUSED,
           NodeWarning.SNAPSHOT_FAILED,
+          NodeWarning.STATE_DISPUTED,
           NodeWarning.TWO_HISTORIES,
           NodeWarning.UNSAFE_STATE);
 

@@ -29,18 +29,33 @@ class WarningLogTest {
 
   /** The warnings that have a line of their own. */
   private static final Map<String, Line> OWN_LINES =
-      Map.of(
-          "APPLY_FAILED", new Line("replica", "replica/TableWarnings", "has thrown and is undone"),
-          "COMMAND_HANGS", new Line("core", "node/state/skip/HangWatch", "LOG.warn(\"{}\", text"),
-          "DOWNLOAD_FAILED",
-              new Line("core", "node/storage/SnapshotDownload", "warn(\"cannot store"),
-          "NOT_ERASED", new Line("core", "node/erase/OwnErasure", "warn(\"cannot erase"),
-          "NOT_JOINED", new Line("host", "host/upkeep/Upkeep", "warn(\"{}\", warning.text())"),
-          "SHORTAGE", new Line("core", "node/storage/LogAlarm", "error(\"rejects new commands"),
-          "SKIP_REFUSED", new Line("core", "node/state/skip/SkipSetting", "warn(\"{}\", refusalOf"),
-          "SNAPSHOT_FAILED", new Line("core", "node/storage/Snapshots", "cannot write a snapshot"),
-          "TWO_HISTORIES", new Line("host", "host/inquiry/GroupKeeper", "error(\"{}\", why.get())"),
-          "UNSAFE_STATE", new Line("replica", "replica/StateWarnings", "log.accept("));
+      Map.ofEntries(
+          Map.entry("STATE_DISPUTED", new Line("core", "node/group/DisputeNotes", "LOG.error(")),
+          Map.entry(
+              "APPLY_FAILED",
+              new Line("replica", "replica/TableWarnings", "has thrown and is undone")),
+          Map.entry(
+              "COMMAND_HANGS",
+              new Line("core", "node/state/skip/HangWatch", "LOG.warn(\"{}\", text")),
+          Map.entry(
+              "DOWNLOAD_FAILED",
+              new Line("core", "node/storage/SnapshotDownload", "warn(\"cannot store")),
+          Map.entry("NOT_ERASED", new Line("core", "node/erase/OwnErasure", "warn(\"cannot erase")),
+          Map.entry(
+              "NOT_JOINED", new Line("host", "host/upkeep/Upkeep", "warn(\"{}\", warning.text())")),
+          Map.entry(
+              "SHORTAGE",
+              new Line("core", "node/storage/LogAlarm", "error(\"rejects new commands")),
+          Map.entry(
+              "SKIP_REFUSED",
+              new Line("core", "node/state/skip/SkipSetting", "warn(\"{}\", refusalOf")),
+          Map.entry(
+              "SNAPSHOT_FAILED",
+              new Line("core", "node/storage/Snapshots", "cannot write a snapshot")),
+          Map.entry(
+              "TWO_HISTORIES",
+              new Line("host", "host/inquiry/GroupKeeper", "error(\"{}\", why.get())")),
+          Map.entry("UNSAFE_STATE", new Line("replica", "replica/StateWarnings", "log.accept(")));
 
   private static final NodeWarning LARGE = NodeWarning.of(NodeWarning.LARGE_STATE, "40 MiB");
 
