@@ -1,27 +1,36 @@
 package io.github.multipaxos.failure;
 
 /**
- * Keeps a stack overflow from being swallowed (rule BD2). It runs where the stack is nearly full,
- * so it has no initializer, lambda or concatenation: if their first use overflows, they may fail
- * for good.
+ * Keeps an overflow from being swallowed if the caller had nearly used up the stack (rule BD2). The
+ * endless recursion of one value is an ordinary failure of that value, as existing logs require.
+ * This runs where the stack is nearly full, so it has no initializer, lambda or concatenation: if
+ * their first use overflows, they may fail for good.
  */
 public final class Overflows {
 
   /** The causes of an exception can form a circle. */
   private static final int MAX_CAUSES = 20;
 
+  /** These take some dozens of KiB, which is room enough to log a failure. */
+  private static final int SPARE_FRAMES = 1500;
+
   private Overflows() {}
 
-  /** If a stack overflow is or has caused what was thrown, throws an exception with that cause. */
+  /** Overflows the stack if an overflow has caused what was thrown, and little stack is left. */
   public static void passOn(Throwable thrown) {
     Throwable cause = thrown;
     for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
       if (cause instanceof StackOverflowError) {
-        throw new IllegalArgumentException(
-            "a StackOverflowError has ended the copying or encoding of a value; look for a recursion in its stack trace",
-            cause);
+        descend(SPARE_FRAMES);
+        return;
       }
       cause = cause.getCause();
+    }
+  }
+
+  private static void descend(int frames) {
+    if (frames > 0) {
+      descend(frames - 1);
     }
   }
 }

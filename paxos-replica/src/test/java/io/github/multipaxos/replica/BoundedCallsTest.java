@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
@@ -58,6 +59,20 @@ class BoundedCallsTest {
       cluster.propose("good").join();
 
       assertThat(cluster.state(3).rows()).containsOnlyKeys("good");
+    }
+  }
+
+  @Test
+  void anAssertionRefusesTheQueryOfAClient() {
+    class Asserting extends Ledger {
+      @Override
+      public Long query(Ledger.Command query, Moment at) {
+        throw new AssertionError("broken");
+      }
+    }
+    try (var cluster = new Replicas(1, id -> new Asserting())) {
+      assertThatThrownBy(cluster.replica(1).client().query(new Ledger.Add("ann", 1))::join)
+          .hasCauseInstanceOf(RefusedException.class);
     }
   }
 

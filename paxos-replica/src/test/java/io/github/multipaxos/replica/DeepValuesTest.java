@@ -1,10 +1,13 @@
 package io.github.multipaxos.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.watch.Update;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -79,15 +82,33 @@ class DeepValuesTest {
   }
 
   @Test
-  void anOverflowLeavesPutPublishAndTheCopyOfAResult() {
+  void aValueThatOverflowsByItselfFailsAPutButNotTheCallThatPublishesIt() {
     Value converted = new Converted(new Tree(List.of(new Copied(List.of()))));
     for (Value value : List.of(new Encoded(""), new Copied(List.of()), converted)) {
       assertThatThrownBy(() -> machine.state().rows().put(1, value))
-          .hasCauseInstanceOf(StackOverflowError.class);
-      assertThatThrownBy(() -> publish(value)).hasCauseInstanceOf(StackOverflowError.class);
+          .hasRootCauseInstanceOf(StackOverflowError.class);
+      assertThatNoException().isThrownBy(() -> publish(value));
     }
-    assertThatThrownBy(() -> machine.types().state().detach(converted))
-        .hasCauseInstanceOf(StackOverflowError.class);
+  }
+
+  @Test
+  void anEventThatIsPublishedOnAFullStackCausesNoGap() {
+    var reader = machine.feed().reader("", 1, () -> {});
+    machine.feed().driver().beforeSlot();
+    machine.publish("key", new Tree(List.of()));
+
+    assertThatThrownBy(() -> publishEverDeeper(Integer.MAX_VALUE))
+        .isInstanceOf(StackOverflowError.class);
+    machine.feed().driver().afterSlot(new Moment(2, 1));
+
+    assertThat(reader.poll(it -> true)).isInstanceOf(Update.Events.class);
+  }
+
+  private void publishEverDeeper(int levels) {
+    machine.publish("key", new Tree(List.of()));
+    if (levels > 0) {
+      publishEverDeeper(levels - 1);
+    }
   }
 
   @ParameterizedTest

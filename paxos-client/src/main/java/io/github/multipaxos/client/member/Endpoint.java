@@ -237,7 +237,11 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   private R run(C query, Moment at) {
     try {
       return machine.query(query, at);
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (RuntimeException | Error e) {
+      if (e instanceof LinkageError
+          || (e instanceof VirtualMachineError && !(e instanceof StackOverflowError))) {
+        throw e; // It describes this process, so another member may answer (rule BD1).
+      }
       throw RefusedException.causedBy(e);
     }
   }

@@ -132,13 +132,10 @@ final class HttpAnswers {
     if (rejected.code().equals(ErrorCodes.STATE_DISPUTED)) {
       return later("The service is unavailable until an operator has repaired it.", rejected);
     }
-    if (isAnswerTooLarge(rejected)) {
-      String detail = "The answer is too large. Ask for less at once.";
-      return problem(HttpStatus.INTERNAL_SERVER_ERROR, detail, rejected).build();
-    }
     return switch (rejected.reason()) {
       case TOO_LARGE ->
-          problem(HttpStatus.valueOf(413), "The request is too large.", rejected).build();
+          problem(HttpStatus.valueOf(413), "The request or its answer is too large.", rejected)
+              .build();
       case MEMBERS_UNCHANGED ->
           problem(
                   HttpStatus.CONFLICT,
@@ -150,12 +147,6 @@ final class HttpAnswers {
       case STOPPED, STORAGE -> later(ELSEWHERE, rejected);
       default -> later("The cluster has rejected the request. Retry.", rejected);
     };
-  }
-
-  /** Programs rely on the code {@code TOO_LARGE} for an answer too, so only these words tell. */
-  private static boolean isAnswerTooLarge(RejectedException rejected) {
-    return rejected.reason() == RejectionReason.TOO_LARGE
-        && String.valueOf(rejected.getMessage()).contains("ask for less");
   }
 
   private static ResponseEntity<ProblemDetail> later(String detail, RejectedException rejected) {

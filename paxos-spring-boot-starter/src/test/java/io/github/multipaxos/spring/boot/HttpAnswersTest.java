@@ -86,7 +86,7 @@ class HttpAnswersTest {
   @CsvSource({
     "TOO_LARGE, STATE_FULL, member 2 is full, 507",
     "OVERLOADED, STATE_DISPUTED, member 2 differs, 503",
-    "TOO_LARGE, TOO_LARGE, the result has 3000000 bytes; ask for less at once, 500",
+    "TOO_LARGE, TOO_LARGE, the result has 3000000 bytes; ask for less at once, 413",
     "TOO_LARGE, TOO_LARGE, the request has 3000000 bytes, 413"
   })
   void answersEachBoundWithItsStatus(
