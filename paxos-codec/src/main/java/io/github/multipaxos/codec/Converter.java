@@ -1,5 +1,7 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.LargeStack;
+import io.github.multipaxos.failure.Overflows;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -96,7 +98,7 @@ public final class Converter<T> {
 
       @Override
       public Object read(CborReader in) {
-        return convert(fromStored, stored.read(in), in.path());
+        return convert(Converter.this::restore, stored.read(in), in.path());
       }
 
       @Override
@@ -109,6 +111,21 @@ public final class Converter<T> {
         return stored.describe(names);
       }
     };
+  }
+
+  private Object restore(Object stored) {
+    try {
+      return fromStored.apply(stored);
+    } catch (StackOverflowError first) {
+      Overflows.passOn(first);
+      try {
+        return LargeStack.repeat(() -> fromStored.apply(stored), first);
+      } catch (RuntimeException | Error e) {
+        throw e;
+      } catch (Throwable e) { // Kotlin throws checked ones too.
+        throw new IllegalArgumentException(e);
+      }
+    }
   }
 
   private Object convert(Function<Object, ?> function, Object value, ValuePath path) {

@@ -1,5 +1,7 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.failure.LargeStack;
+import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.store.SilentChanges;
 import java.lang.invoke.MethodHandle;
@@ -280,9 +282,18 @@ final class RecordType implements StoredType {
     return type.getSimpleName();
   }
 
-  private Object create(@Nullable Object[] values, ValuePath path) {
+  private Object construct(@Nullable Object[] values) throws Throwable {
     try {
       return (Object) constructor.invokeExact(values);
+    } catch (StackOverflowError e) {
+      Overflows.passOn(e);
+      return LargeStack.repeat(() -> (Object) constructor.invokeExact(values), e);
+    }
+  }
+
+  private Object create(@Nullable Object[] values, ValuePath path) {
+    try {
+      return construct(values);
     } catch (Throwable e) {
       path.rethrowIfFatal(e);
       throw path.error(

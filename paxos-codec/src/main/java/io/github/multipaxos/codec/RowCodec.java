@@ -51,9 +51,19 @@ record RowCodec(
 
   @Override
   public byte[] encodeValue(Object live) {
-    byte[] bytes = encode(value, live, path().checkingRow(changes));
-    if (!isPlain(value) && !Arrays.equals(bytes, encode(value, decode(value, bytes), path()))) {
+    ValuePath given = path().checkingRow(changes);
+    byte[] bytes = encode(value, live, given);
+    if (isPlain(value)) {
+      return bytes;
+    }
+    ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
+    if (!Arrays.equals(bytes, encode(value, decode(value, bytes), copy))) {
       throw changedByRestore("value");
+    }
+    for (String field : given.reordered()) {
+      if (!copy.reordered().contains(field)) { // Otherwise a constructor brings the order back.
+        changes.onReordered(field);
+      }
     }
     return bytes;
   }

@@ -6,6 +6,7 @@ import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.store.SilentChanges;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ final class ValuePath {
   private @Nullable String firstNull;
   private @Nullable SilentChanges changes;
   private boolean isRow;
+  private Set<String> reordered = Set.of();
 
   /**
    * Creates the path of one value.
@@ -143,9 +145,15 @@ final class ValuePath {
 
   /** Notes that a set or map in the current field is stored in another order than it has. */
   void onReordered() {
-    if (changes != null) {
-      changes.onReordered(field);
+    if (reordered.isEmpty()) {
+      reordered = new HashSet<>();
     }
+    reordered.add(field);
+  }
+
+  /** Returns the fields for which {@link #onReordered} was called. */
+  Set<String> reordered() {
+    return reordered;
   }
 
   Order order() {

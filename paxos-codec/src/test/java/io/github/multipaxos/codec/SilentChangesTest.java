@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class SilentChangesTest {
@@ -95,6 +96,21 @@ class SilentChangesTest {
         .satisfiesExactly(
             it -> assertThat(it).contains("Course.bids has lost its order"),
             it -> assertThat(it).contains("Course.waiting has lost its order"));
+  }
+
+  @Test
+  void acceptsAnOrderThatTheConstructorBringsBack() {
+    record Tags(Set<String> all) {
+      Tags {
+        all = new TreeSet<>(all);
+      }
+    }
+    record Tagged(Cell<Tags> tags) {}
+    Schema<Tagged> schema = Schema.of(Tagged.class);
+
+    new Store<>(schema).state().tags().set(new Tags(Set.of("aa", "b")));
+
+    assertThat(schema.changes().messages()).isEmpty();
   }
 
   @Test

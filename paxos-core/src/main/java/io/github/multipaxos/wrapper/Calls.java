@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Calls {
 
-  /** The default of the setting {@code tables.stack}. */
-  long DEFAULT_STACK_BYTES = 16 << 20;
-
   /** The {@link Sampler} of such a state machine implements this too. */
   interface Maker {
     /** Called before the first request. */
@@ -42,21 +39,4 @@ public interface Calls {
 
   /** Returns whether rule BD7 applies to the present slot. */
   boolean mustTimersAdvance();
-
-  /** Starts a thread, and waits for its end in spite of interrupts, because it uses the state. */
-  static void runToEnd(Thread thread) {
-    boolean isInterrupted = false;
-    thread.setDaemon(true);
-    thread.start();
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        isInterrupted = true;
-      }
-    }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
-    }
-  }
 }

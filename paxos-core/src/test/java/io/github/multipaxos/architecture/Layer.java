@@ -34,6 +34,7 @@ enum Layer {
   /** The only layer that runs threads of the library. */
   NODE(
       "node",
+      "failure",
       "wrapper",
       "watch",
       "task",

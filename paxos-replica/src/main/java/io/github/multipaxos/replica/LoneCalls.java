@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica;
 
+import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.Calls;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +20,11 @@ record LoneCalls(boolean mustTimersAdvance) implements Calls {
 
   @Override
   public long stackBytes() {
-    return DEFAULT_STACK_BYTES;
+    return LargeStack.DEFAULT_CALL_BYTES;
   }
 
   @Override
   public void onLargeStack(Runnable task) {
-    Calls.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
+    LargeStack.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
   }
 }

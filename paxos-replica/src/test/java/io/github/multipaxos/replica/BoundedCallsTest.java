@@ -11,6 +11,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import java.time.Duration;
 import java.util.List;
@@ -151,6 +152,32 @@ class BoundedCallsTest {
         assertThat(cluster.state(1)).isEqualTo(before);
       }
       assertThat(cluster.events(1)).isEmpty();
+    }
+  }
+
+  @Test
+  void aRowThatNeededTheLargeStackCanBeReturnedRestoredReadAndProposed() {
+    record Note(String text) {
+      Note {
+        assertThat(text).matches(WORDS);
+      }
+    }
+    record Notes(Table<Integer, Note> all) {}
+    record Page(Map<Integer, Note> all) {}
+    class Noting extends TableMachine<Notes, Note, Page> {
+      @Override
+      public Page apply(Note note, Moment at) {
+        state().all().put(note.text().length(), new Note("word ".repeat(2000)));
+        return new Page(state().all());
+      }
+    }
+    try (var cluster = new Replicas(1, id -> new Noting())) {
+      cluster.propose(new Note(""));
+      cluster.restartFromSnapshot(1);
+
+      Note note = cluster.<Notes>replica(1).read(it -> it.all().get(0)).join();
+
+      assertThat(((Page) cluster.propose(note)).all().keySet()).containsExactly(0, 10_000);
     }
   }
 

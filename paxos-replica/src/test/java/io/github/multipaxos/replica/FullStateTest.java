@@ -20,6 +20,7 @@ import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +101,25 @@ class FullStateTest {
           .forEach(CompletableFuture::join);
 
       assertThat(cluster.events(1)).containsExactly("a", "b", "a", "urgent", "b");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "urgent"})
+  void aCommandBehindAnotherKeepsItsOwnTimeout(String command) {
+    try (var cluster = withFullMember(1)) {
+      cluster.kill(2);
+      cluster.kill(3);
+      var patient = cluster.replica(1).propose("a", Duration.ofMinutes(1));
+      var hasty = cluster.replica(1).propose(command, Duration.ofMillis(200));
+
+      cluster.rest(1);
+      assertThat(hasty).isCompletedExceptionally();
+      cluster.start(2, Map.of());
+      patient.join();
+      cluster.rest(1);
+
+      assertThat(cluster.events(1)).containsExactly("a", "b", "a");
     }
   }
 

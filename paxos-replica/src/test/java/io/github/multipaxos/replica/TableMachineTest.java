@@ -126,7 +126,7 @@ class TableMachineTest {
     TableWarnings warnings = new TableWarnings(List::of);
 
     for (int i = 0; i < 300; i++) {
-      warnings.onFailure("call " + i % 150, new IllegalStateException(), new Moment(1, 1));
+      warnings.onFailure("call " + i % 150, "", new IllegalStateException(), new Moment(1, 1));
     }
 
     assertThat(warnings.failures()).hasSize(101);

@@ -16,8 +16,8 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.Sampler;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,14 +52,22 @@ public final class Trials<C, T> {
       long bytes,
       Duration timeout,
       long beganNanos,
-      CompletableFuture<?> verdict,
-      CompletableFuture<T> result) {}
+      @Nullable CompletableFuture<?> trial,
+      CompletableFuture<T> result) {
+
+    boolean hasPassed() {
+      return trial == null || (trial.isDone() && !trial.isCompletedExceptionally());
+    }
+  }
 
   private final PaxosNode<SessionRequest<C>, T> node;
   private final Service<C, ?, ?> service;
   private final @Nullable Subject<C> subject;
   private final Predicate<? super SessionRequest<C>> isNew;
-  private final Deque<Waiting<C, T>> queue = new ArrayDeque<>(); // guarded by itself
+
+  /** The requests in their order, each under its result. Guarded by itself. */
+  private final Map<CompletableFuture<T>, Waiting<C, T>> queue = new LinkedHashMap<>();
+
   private volatile long waitingBytes;
   private boolean isDraining; // guarded by the queue
 
@@ -159,47 +167,64 @@ public final class Trials<C, T> {
     return at;
   }
 
-  /** A request without a trial waits only for those before it. */
+  /**
+   * A request without a trial waits only for those before it. An empty read tells it when its time
+   * is up, or when the node has stopped.
+   */
   private CompletableFuture<T> enqueue(
       SessionRequest<C> request,
       long bytes,
       Duration timeout,
       @Nullable CompletableFuture<?> trial,
       Capacity capacity) {
-    if (trial != null && trial.isCompletedExceptionally()) {
-      return CompletableFuture.failedFuture(trial.handle((any, failure) -> failure).join());
-    }
-    CompletableFuture<?> verdict = trial != null ? trial : CompletableFuture.completedFuture(null);
-    CompletableFuture<T> result = null;
-    synchronized (queue) {
-      if (trial != null || !queue.isEmpty()) {
-        // A future that is derived from one of the node has the node's check for deadlocks.
-        result = (trial != null ? trial : queue.getLast().result).newIncompleteFuture();
-        queue.add(new Waiting<>(request, bytes, timeout, capacity.nanos(), verdict, result));
-        waitingBytes += bytes;
-      }
-    }
-    if (result == null) {
+    if (trial == null && waitingBytes == 0) {
       return node.propose(request, timeout);
     }
-    var unused = verdict.whenComplete((any, failure) -> drain(capacity));
-    return result;
+    CompletableFuture<?> read =
+        trial != null ? trial : node.urgent().read(Consistency.LINEARIZABLE, at -> at, timeout);
+    // A future that is derived from one of the node has the node's check for deadlocks.
+    Waiting<C, T> waiting =
+        new Waiting<>(request, bytes, timeout, capacity.nanos(), trial, read.newIncompleteFuture());
+    synchronized (queue) {
+      queue.put(waiting.result, waiting);
+      waitingBytes += bytes;
+    }
+    var unused =
+        read.whenComplete(
+            (any, failure) -> {
+              if (failure != null && withdraw(waiting)) {
+                waiting.result.completeExceptionally(failure);
+              }
+              drain(capacity);
+            });
+    drain(capacity);
+    return waiting.result;
   }
 
-  /** A request leaves the queue only after it is proposed, so that no new one overtakes it. */
+  /** Returns false if the request has been taken to be proposed. */
+  private boolean withdraw(Waiting<C, T> waiting) {
+    synchronized (queue) {
+      boolean wasWaiting = queue.remove(waiting.result) != null;
+      waitingBytes -= wasWaiting ? waiting.bytes : 0;
+      return wasWaiting;
+    }
+  }
+
+  /** A request counts as waiting until it is proposed, so that no new one overtakes it. */
   private void drain(Capacity capacity) {
     while (true) {
       Waiting<C, T> next;
       synchronized (queue) {
-        next = queue.peek();
-        if (isDraining || next == null || !next.verdict.isDone()) {
+        next = isDraining || queue.isEmpty() ? null : queue.values().iterator().next();
+        if (next == null || !next.hasPassed()) {
           return;
         }
+        queue.remove(next.result);
         isDraining = true;
       }
       CompletableFuture<T> outcome = outcomeOf(next, capacity);
       synchronized (queue) {
-        waitingBytes -= queue.remove().bytes;
+        waitingBytes -= next.bytes;
         isDraining = false;
       }
       var unused =
@@ -211,13 +236,10 @@ public final class Trials<C, T> {
     }
   }
 
-  private CompletableFuture<T> outcomeOf(Waiting<C, T> tried, Capacity capacity) {
-    Throwable rejection = tried.verdict.handle((any, failure) -> failure).join();
+  private CompletableFuture<T> outcomeOf(Waiting<C, T> passed, Capacity capacity) {
     try {
-      return rejection != null
-          ? CompletableFuture.failedFuture(rejection)
-          : node.propose(
-              tried.request, tried.timeout.minusNanos(capacity.nanos() - tried.beganNanos));
+      return node.propose(
+          passed.request, passed.timeout.minusNanos(capacity.nanos() - passed.beganNanos));
     } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.
       return CompletableFuture.failedFuture(e);
     }

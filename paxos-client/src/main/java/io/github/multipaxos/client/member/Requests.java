@@ -330,7 +330,6 @@ final class Requests<C, R> {
           "the server cannot encode the result; correct it or the codec of results", e);
     }
     if (encoded == null || encoded.length > Protocol.MAX_RESULT_BYTES) {
-      // The Spring starter tells this from an oversized request by the words "ask for less".
       String problem =
           "the result exceeds the fixed limit of "
               + Protocol.MAX_RESULT_BYTES

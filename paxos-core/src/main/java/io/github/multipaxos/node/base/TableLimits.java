@@ -1,6 +1,6 @@
 package io.github.multipaxos.node.base;
 
-import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.failure.LargeStack;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
 public record TableLimits(long stackBytes, long maxBytes, List<CallName> failedCalls) {
 
   public static final TableLimits DEFAULT =
-      new TableLimits(Calls.DEFAULT_STACK_BYTES, 0, List.of());
+      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, 0, List.of());
 
   /** Returns the size if a thread can have such a stack, and throws otherwise. */
   public static long checkedStack(long bytes) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.HostedWork;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 record NodeCalls(
     NodeSettings<?, ?> settings, UserCode userCode, BadCommands<?> bad, Supplier<Versions> versions)
     implements Calls {
+
+  NodeCalls {
+    LargeStack.expectCallsWith(settings.attachments().tables().stackBytes());
+  }
 
   @Override
   public boolean begin(@Nullable String handler) {
@@ -46,7 +51,7 @@ record NodeCalls(
           takeOver(activity);
           task.run();
         };
-    Calls.runToEnd(new NodeThread(settings, "stack", HostedWork.inherit(moved), stackBytes()));
+    LargeStack.runToEnd(new NodeThread(settings, "stack", HostedWork.inherit(moved), stackBytes()));
     takeOver(activity);
   }
 

@@ -386,7 +386,8 @@ public final class ReplicatedState<C, R> {
     if (store != null) {
       store.endSlot(next, hash.value(), results, hasUnstoredSkip());
     }
-    if (notedSlot == next && erasures.slot() == next) {
+    // Only a Replica has a sampler. The lock service needs its results, which quote no data.
+    if (sampler != null && notedSlot == next && erasures.slot() == next) {
       Wrapper.of(settings.machine()).ifPresent(it -> it.onErasure().run());
     }
     fullness.onState(timeMillis, configuration);

@@ -1,0 +1,79 @@
+package io.github.multipaxos.failure;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats a constructor or a converter that has overflowed the stack while a stored value was read
+ * (rule BD2). Compiled code may have made that value on the stack of a second run, and now any
+ * thread of a new process must be able to read it, also in a restore.
+ */
+public final class LargeStack extends Thread {
+
+  /** The default of the setting {@code tables.stack}. */
+  public static final long DEFAULT_CALL_BYTES = 16 << 20;
+
+  /** Interpreted code needs several times the stack of compiled code. */
+  private static final int FACTOR = 8;
+
+  private static final AtomicLong CALL_BYTES = new AtomicLong(DEFAULT_CALL_BYTES);
+
+  /** Code of the application that makes a value. */
+  public interface Maker {
+    Object make() throws Throwable;
+  }
+
+  private final Maker maker;
+  private @Nullable Object value;
+  private @Nullable Throwable thrown;
+
+  private LargeStack(Maker maker) {
+    super(null, null, "paxos-reading", Math.min(FACTOR * CALL_BYTES.get(), 1 << 30));
+    this.maker = maker;
+  }
+
+  /** Reports the setting {@code tables.stack} of a node. The largest in the process counts. */
+  public static void expectCallsWith(long stackBytes) {
+    CALL_BYTES.accumulateAndGet(stackBytes, Math::max);
+  }
+
+  /** Makes the value on a new thread, and throws what that throws. */
+  @SuppressWarnings("NullAway") // the caller checks what the application returns
+  public static Object repeat(Maker maker, StackOverflowError first) throws Throwable {
+    if (currentThread() instanceof LargeStack) {
+      throw first;
+    }
+    LargeStack thread = new LargeStack(maker);
+    runToEnd(thread);
+    if (thread.thrown != null) {
+      throw thread.thrown;
+    }
+    return thread.value;
+  }
+
+  @Override
+  public void run() {
+    try {
+      value = maker.make();
+    } catch (Throwable e) {
+      thrown = e;
+    }
+  }
+
+  /** Starts a thread, and waits for its end in spite of interrupts, because it uses the state. */
+  public static void runToEnd(Thread thread) {
+    boolean isInterrupted = false;
+    thread.setDaemon(true);
+    thread.start();
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        isInterrupted = true;
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
