@@ -1,0 +1,219 @@
+package io.github.multipaxos.system.tables;
+
+import static io.github.multipaxos.system.tables.Depot.outcome;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.system.compatibility.EarlierRelease;
+import io.github.multipaxos.system.tables.Depot.Op;
+import io.github.multipaxos.system.tables.Depot.Request;
+import io.github.multipaxos.system.tables.Depot.Result;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.File;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Three processes that serve the requests of a {@link Depot}, and a client of them. */
+final class DepotCluster implements AutoCloseable {
+
+  static final String EXIT_FLAG = "-XX:+ExitOnOutOfMemoryError";
+
+  /** One member. Changes of its fields take effect at its next start. */
+  final class Member {
+    final List<String> options = new ArrayList<>(List.of(EXIT_FLAG));
+    final List<String> settings = new ArrayList<>();
+    final String address = "127.0.0.1:" + Loopback.freePort();
+    Class<?> program = Depot.class;
+    boolean isEarlier;
+    Child process;
+    private final String status = "127.0.0.1:" + Loopback.freePort();
+
+    private Member(int id, String all) {
+      settings.addAll(
+          List.of(
+              "id=" + id,
+              "members=" + all,
+              "data=" + directory.resolve("data-" + id),
+              "serve.listen=" + address,
+              "status.listen=" + status,
+              "status.changes=true",
+              "segment-bytes=1MiB"));
+    }
+
+    private void kill() {
+      if (process != null) {
+        process.close();
+      }
+    }
+
+    /** Starts a new process in place of the present one, and does not wait for it. */
+    void launch() throws IOException {
+      kill();
+      process = run(jvm(isEarlier).addAll(options).main(program).addAll(settings));
+    }
+
+    void restart() throws IOException {
+      launch();
+      awaitOutput("READY");
+    }
+
+    /** Waits until the present process has printed a match, and returns the first. */
+    String awaitOutput(String regex) {
+      Pattern pattern = Pattern.compile(regex);
+      try {
+        await(() -> !process.isAlive() || pattern.matcher(process.output()).find());
+      } catch (ConditionTimeoutException e) {
+        throw new AssertionError("no " + regex + " in:\n" + process.output(), e);
+      }
+      assertThat(process.output()).containsPattern(pattern);
+      return pattern.matcher(process.output()).results().findFirst().orElseThrow().group();
+    }
+
+    /** Returns what {@code paxos status} prints, without the cost of its JVM. */
+    String status() throws IOException {
+      return answerOf(open("/status.txt"));
+    }
+
+    /** Sends the request of a subcommand of {@code paxos}. */
+    String post(String path, String arguments) throws IOException {
+      HttpURLConnection request = open(path);
+      request.setRequestProperty("Content-Type", "application/x-paxos");
+      request.setDoOutput(true);
+      request.getOutputStream().write(arguments.getBytes(UTF_8));
+      return answerOf(request);
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+      return (HttpURLConnection) URI.create("http://" + status + path).toURL().openConnection();
+    }
+
+    private static String answerOf(HttpURLConnection request) throws IOException {
+      int code = request.getResponseCode();
+      try (var body = code < 400 ? request.getInputStream() : request.getErrorStream()) {
+        String text = new String(body.readAllBytes(), UTF_8);
+        assertThat(code).as(text).isEqualTo(200);
+        return text;
+      }
+    }
+  }
+
+  final List<Member> members;
+  private final Path directory;
+  private PaxosClient<Request, Result, Object> client;
+
+  DepotCluster(Path directory) {
+    this.directory = directory;
+    String all = Loopback.members(3).toString();
+    members = Stream.of(1, 2, 3).map(id -> new Member(id, all)).toList();
+  }
+
+  static void await(Callable<Boolean> condition) {
+    Awaitility.await().atMost(Duration.ofMinutes(2)).until(condition);
+  }
+
+  /**
+   * Returns a JVM with the classes of the tests, and the library of this or the earlier release.
+   */
+  static Jvm jvm(boolean isEarlier) {
+    Jvm jvm = Jvm.small(96);
+    return isEarlier
+        ? jvm.add(
+            "-cp", EarlierRelease.jar("kv-server") + File.pathSeparator + locationOf(Depot.class))
+        : jvm;
+  }
+
+  private static Path locationOf(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
+
+  private Child run(Jvm jvm) throws IOException {
+    return jvm.start(Files.createTempFile(directory, "output", ".txt"));
+  }
+
+  /** Runs a program that must succeed. */
+  String outputOf(Jvm jvm) throws IOException {
+    try (Child child = run(jvm)) {
+      assertThat(child.awaitExit()).as(child::output).isZero();
+      return child.output();
+    }
+  }
+
+  Member member(int id) {
+    return members.get(id - 1);
+  }
+
+  /** Kills all members and the client, and starts the members without waiting for them. */
+  void launch() throws IOException {
+    close();
+    for (Member member : members) {
+      member.launch();
+    }
+  }
+
+  void restart() throws IOException {
+    launch();
+    members.forEach(it -> it.awaitOutput("READY"));
+  }
+
+  String servers() {
+    return String.join(",", members.stream().map(it -> it.address).toList());
+  }
+
+  PaxosClient<Request, Result, Object> client() {
+    if (client == null) {
+      client = Depot.connect(servers());
+    }
+    return client;
+  }
+
+  long exec(Request command) {
+    return client().exec(command).join().number();
+  }
+
+  long query(Op op) {
+    return client().query(op.of(0)).join().value().number();
+  }
+
+  /** Adds so many rows with each command until one is rejected, and returns how many it added. */
+  long fill(int rows) {
+    for (long added = 0; ; added += rows) {
+      String outcome = outcome(client().exec(Op.ADD.of(rows)));
+      if (!outcome.equals("OK")) {
+        assertThat(outcome).startsWith("STATE_FULL").contains("tables.max-bytes");
+        return added;
+      }
+    }
+  }
+
+  /** Erases, which succeeds only if every member has applied the whole log. */
+  void erase() throws IOException {
+    assertThat(member(1).post("/erase", "")).contains("the members [1, 2, 3] have erased");
+  }
+
+  void assertAllRun() {
+    members.forEach(it -> assertThat(it.process.isAlive()).as(it.process::output).isTrue());
+  }
+
+  @Override
+  public void close() {
+    members.forEach(Member::kill);
+    if (client != null) {
+      var unused = client.closeAsync();
+      client = null;
+    }
+  }
+}
