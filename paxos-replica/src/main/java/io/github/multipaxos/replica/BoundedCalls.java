@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Trials.Effect;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Calls;
@@ -105,13 +106,17 @@ final class BoundedCalls {
     return new Thrown(explained);
   }
 
-  /** Makes a call between two slots, undoes it, and returns whether it had added to the tables. */
-  boolean grows(Runnable call) {
+  /** Makes a call between two slots, undoes it, and returns what it had done to the tables. */
+  Effect tryOut(Runnable call) {
     long before = store.heapBytes();
+    long digest = store.digest();
     Supplier<Object> trial =
         () -> {
           call.run();
-          return store.heapBytes() > before;
+          if (store.heapBytes() > before) {
+            return Effect.GROWTH;
+          }
+          return store.digest() == digest ? Effect.NOTHING : Effect.CHANGE;
         };
     events.setApplying(true);
     try {
@@ -123,7 +128,7 @@ final class BoundedCalls {
           && errorOfProcess(thrown.cause) instanceof OutOfMemoryError lack) {
         throw lack;
       }
-      return outcome.equals(true);
+      return outcome instanceof Effect effect ? effect : Effect.NOTHING;
     } finally {
       events.setApplying(false);
     }

@@ -69,8 +69,8 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   }
 
   @Override
-  public boolean grows(Supplier<C> command, @Nullable SessionId session, Moment at) {
-    return transactions.calls().grows(() -> apply(command.get(), session, at));
+  public Trials.Effect tryOut(Supplier<C> command, @Nullable SessionId session, Moment at) {
+    return transactions.calls().tryOut(() -> apply(command.get(), session, at));
   }
 
   @Override

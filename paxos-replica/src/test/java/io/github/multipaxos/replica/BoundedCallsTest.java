@@ -234,12 +234,14 @@ class BoundedCallsTest {
     record Nothing(Tokens ids) {}
     CompletableFuture<Replicas> started = new CompletableFuture<>();
     CompletableFuture<CompletableFuture<?>> inside = new CompletableFuture<>();
+    CompletableFuture<Thread> secondRun = new CompletableFuture<>();
     Semaphore goOn = new Semaphore(0);
     class Changing extends TableMachine<Nothing, byte[], Integer> {
       @Override
       public Integer apply(byte[] command, Moment at) {
         if (command[0]++ > 0) {
           overflowOnce();
+          secondRun.complete(Thread.currentThread());
           inside.complete(started.join().replica(1).propose(new byte[1]));
           goOn.acquireUninterruptibly();
         }
@@ -254,6 +256,7 @@ class BoundedCallsTest {
       var result = cluster.replica(1).propose(new byte[] {1});
       try {
         assertThat(inside.join()).isCompletedExceptionally();
+        assertThat(secondRun.join().getStackTrace()).as("what the watchdog would walk").hasSize(1);
         long chosen = cluster.node(1).status().appliedSlot() + 1;
         var unused = cluster.replica(1).propose(new byte[1]);
         Awaitility.await()

@@ -42,7 +42,8 @@ class FullStateTest {
         } else if (step.equals("timer")) {
           it.state().timers().schedule("t" + it.state().ids().next(at), 0);
           it.publish(step, step);
-        } else if (step.equals("refuse")) {
+        } else if (step.equals("refuse")
+            || (step.equals("book") && it.state().rows().get("a").equals("1"))) {
           throw new RefusedException("no");
         } else if (!step.equals("end")) {
           it.count(step);
@@ -87,8 +88,7 @@ class FullStateTest {
           .hasCauseInstanceOf(RefusedException.class);
       cluster.propose("a").join();
       cluster.propose("-b").join();
-      cluster.rest(1);
-      assertThat(cluster.warnings(2)).isEmpty();
+      assertThat(cluster.warnings(1)).isEmpty();
       cluster.propose("c").join();
       assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-b", "c");
     }
@@ -120,6 +120,22 @@ class FullStateTest {
       cluster.rest(1);
 
       assertThat(cluster.events(1)).containsExactly("a", "b", "a");
+    }
+  }
+
+  @Test
+  void aCommandThatGrowsOnlyAfterTheOneBeforeItIsRejected() {
+    try (var cluster = withFullMember(1)) {
+      var results =
+          List.of(
+              cluster.propose("a"),
+              cluster.propose("book"),
+              cluster.propose("-none"),
+              cluster.propose("b"));
+
+      assertFull(results.get(1), 1);
+      results.get(3).join();
+      assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-none", "b");
     }
   }
 

@@ -16,8 +16,8 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.Sampler;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,25 +38,44 @@ public final class Trials<C, T> {
   /** About what a waiting request takes of the heap besides its command. */
   private static final int REQUEST_BYTES = 256;
 
+  /** What a trial has done to the tables. A command that throws has done nothing. */
+  public enum Effect {
+    NOTHING,
+    CHANGE,
+    GROWTH
+  }
+
   /** The {@link Sampler} of a state machine that can try a command implements this too. */
   public interface Subject<C> {
     /** Returns null until a node has started the state machine. */
     @Nullable Capacity capacity();
 
-    /** Runs a command inside a query, undoes it, and returns whether the tables had grown. */
-    boolean grows(Supplier<C> command, @Nullable SessionId session, Moment at);
+    /** Runs a command inside a query, undoes it, and returns what it had done to the tables. */
+    Effect tryOut(Supplier<C> command, @Nullable SessionId session, Moment at);
   }
 
-  private record Waiting<C, T>(
-      SessionRequest<C> request,
-      long bytes,
-      Duration timeout,
-      long beganNanos,
-      @Nullable CompletableFuture<?> trial,
-      CompletableFuture<T> result) {
+  /** A request in the queue. The queue guards the fields that change. */
+  private final class Waiting {
+    final SessionRequest<C> request;
+    final long bytes;
+    final Supplier<Duration> timeLeft;
+    final CompletableFuture<T> result;
+    CompletableFuture<Effect> trial;
 
-    boolean hasPassed() {
-      return trial == null || (trial.isDone() && !trial.isCompletedExceptionally());
+    /** Repeats the trial; null if no earlier request could have been missing from it. */
+    @Nullable Supplier<CompletableFuture<Effect>> retrial;
+
+    Waiting(
+        SessionRequest<C> request,
+        long bytes,
+        Supplier<Duration> timeLeft,
+        CompletableFuture<Effect> trial,
+        CompletableFuture<T> result) {
+      this.request = request;
+      this.bytes = bytes;
+      this.timeLeft = timeLeft;
+      this.trial = trial;
+      this.result = result;
     }
   }
 
@@ -65,9 +84,8 @@ public final class Trials<C, T> {
   private final @Nullable Subject<C> subject;
   private final Predicate<? super SessionRequest<C>> isNew;
 
-  /** The requests in their order, each under its result. Guarded by itself. */
-  private final Map<CompletableFuture<T>, Waiting<C, T>> queue = new LinkedHashMap<>();
-
+  private final Set<Waiting> queue = new LinkedHashSet<>(); // guarded by itself
+  private volatile CompletableFuture<?> lastProposal = CompletableFuture.completedFuture(null);
   private volatile long waitingBytes;
   private boolean isDraining; // guarded by the queue
 
@@ -106,9 +124,11 @@ public final class Trials<C, T> {
         || capacity.isInside()) { // The node rejects that.
       return node.propose(request, timeout);
     }
+    long began = capacity.nanos();
+    Supplier<Duration> timeLeft = () -> timeout.minusNanos(capacity.nanos() - began);
     C command = commandOf(request);
     if (command == null) {
-      return enqueue(request, REQUEST_BYTES, timeout, null, capacity);
+      return enqueue(request, REQUEST_BYTES, timeLeft, null);
     } else if (waitingBytes > MAX_BYTES) {
       return CompletableFuture.failedFuture(
           new RejectedException(
@@ -124,15 +144,15 @@ public final class Trials<C, T> {
             .encoded()
             .orElseGet(() -> Bytes.wrap(InvalidCommandException.encodeOrThrow(codec, command)));
     Subject<C> tables = subject;
-    CompletableFuture<?> trial =
+    Supplier<CompletableFuture<Effect>> trial =
         capacity.whyFull() == null || service.isUrgent(command)
             ? null
-            : node.read(
-                Consistency.LINEARIZABLE,
-                at -> tryOut(tables, capacity, request, bytes, at),
-                timeout);
-    return enqueue(
-        copyOf(request, bytes), (long) REQUEST_BYTES + bytes.size(), timeout, trial, capacity);
+            : () ->
+                node.read(
+                    Consistency.LINEARIZABLE,
+                    at -> tryOut(tables, capacity, request, bytes, at),
+                    timeLeft.get());
+    return enqueue(copyOf(request, bytes), (long) REQUEST_BYTES + bytes.size(), timeLeft, trial);
   }
 
   private SessionRequest<C> copyOf(SessionRequest<C> request, Bytes command) {
@@ -151,7 +171,7 @@ public final class Trials<C, T> {
   }
 
   /** Throws the rejection of a command that must not be proposed. */
-  private Moment tryOut(
+  private Effect tryOut(
       Subject<C> tables, Capacity capacity, SessionRequest<C> request, Bytes bytes, Moment at) {
     String why = capacity.whyFull();
     SessionId session =
@@ -159,12 +179,14 @@ public final class Trials<C, T> {
             ? exec.session()
             : null;
     Moment next = new Moment(at.slot() + 1, at.timeMillis(), at.commandVersion());
-    if (why != null
-        && isNew.test(request)
-        && tables.grows(() -> service.requests().decode(bytes.buffer()), session, next)) {
+    if (why == null || !isNew.test(request)) {
+      return Effect.CHANGE;
+    }
+    Effect effect = tables.tryOut(() -> service.requests().decode(bytes.buffer()), session, next);
+    if (effect == Effect.GROWTH) {
       throw new RejectedException(RejectionReason.TOO_LARGE, why).withCode(ErrorCodes.STATE_FULL);
     }
-    return at;
+    return effect;
   }
 
   /**
@@ -174,74 +196,103 @@ public final class Trials<C, T> {
   private CompletableFuture<T> enqueue(
       SessionRequest<C> request,
       long bytes,
-      Duration timeout,
-      @Nullable CompletableFuture<?> trial,
-      Capacity capacity) {
+      Supplier<Duration> timeLeft,
+      @Nullable Supplier<CompletableFuture<Effect>> trial) {
     if (trial == null && waitingBytes == 0) {
-      return node.propose(request, timeout);
+      return node.propose(request, timeLeft.get());
     }
-    CompletableFuture<?> read =
-        trial != null ? trial : node.urgent().read(Consistency.LINEARIZABLE, at -> at, timeout);
+    boolean isBehind = waitingBytes > 0 || !lastProposal.isDone();
+    CompletableFuture<Effect> read =
+        trial != null
+            ? trial.get()
+            : node.urgent().read(Consistency.LINEARIZABLE, at -> Effect.CHANGE, timeLeft.get());
+    var verdict = trial != null ? read : CompletableFuture.completedFuture(Effect.CHANGE);
     // A future that is derived from one of the node has the node's check for deadlocks.
-    Waiting<C, T> waiting =
-        new Waiting<>(request, bytes, timeout, capacity.nanos(), trial, read.newIncompleteFuture());
+    Waiting waiting = new Waiting(request, bytes, timeLeft, verdict, read.newIncompleteFuture());
     synchronized (queue) {
-      queue.put(waiting.result, waiting);
+      waiting.retrial = isBehind ? trial : null;
+      queue.add(waiting);
       waitingBytes += bytes;
     }
+    follow(read, waiting);
+    drain();
+    return waiting.result;
+  }
+
+  private void follow(CompletableFuture<Effect> read, Waiting waiting) {
     var unused =
         read.whenComplete(
             (any, failure) -> {
               if (failure != null && withdraw(waiting)) {
                 waiting.result.completeExceptionally(failure);
               }
-              drain(capacity);
+              drain();
             });
-    drain(capacity);
-    return waiting.result;
   }
 
   /** Returns false if the request has been taken to be proposed. */
-  private boolean withdraw(Waiting<C, T> waiting) {
+  private boolean withdraw(Waiting waiting) {
     synchronized (queue) {
-      boolean wasWaiting = queue.remove(waiting.result) != null;
+      boolean wasWaiting = queue.remove(waiting);
       waitingBytes -= wasWaiting ? waiting.bytes : 0;
       return wasWaiting;
     }
   }
 
-  /** A request counts as waiting until it is proposed, so that no new one overtakes it. */
-  private void drain(Capacity capacity) {
-    while (true) {
-      Waiting<C, T> next;
-      synchronized (queue) {
-        next = isDraining || queue.isEmpty() ? null : queue.values().iterator().next();
-        if (next == null || !next.hasPassed()) {
-          return;
-        }
-        queue.remove(next.result);
-        isDraining = true;
-      }
-      CompletableFuture<T> outcome = outcomeOf(next, capacity);
-      synchronized (queue) {
-        waitingBytes -= next.bytes;
-        isDraining = false;
-      }
-      var unused =
-          outcome.handle(
-              (value, failure) ->
-                  failure == null
-                      ? next.result.complete(value)
-                      : next.result.completeExceptionally(failure));
+  /** Passes on the requests at the head of the queue, on one thread at a time. */
+  private void drain() {
+    Runnable step = nextStep(false);
+    while (step != null) {
+      step.run();
+      step = nextStep(true);
     }
   }
 
-  private CompletableFuture<T> outcomeOf(Waiting<C, T> passed, Capacity capacity) {
-    try {
-      return node.propose(
-          passed.request, passed.timeout.minusNanos(capacity.nanos() - passed.beganNanos));
-    } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.
-      return CompletableFuture.failedFuture(e);
+  private @Nullable Runnable nextStep(boolean isDrainer) {
+    synchronized (queue) {
+      if (isDraining && !isDrainer) {
+        return null;
+      }
+      Waiting next = queue.isEmpty() ? null : queue.iterator().next();
+      isDraining = next != null && next.trial.isDone() && !next.trial.isCompletedExceptionally();
+      if (next == null || !isDraining) {
+        return null;
+      }
+      Supplier<CompletableFuture<Effect>> retrial = next.retrial;
+      if (retrial == null || next.trial.join() != Effect.NOTHING) {
+        queue.remove(next);
+        return () -> send(next);
+      }
+      // The command may depend on those before it, so it is tried again when they are applied.
+      CompletableFuture<Effect> second = new CompletableFuture<>();
+      next.retrial = null;
+      next.trial = second;
+      return () -> {
+        follow(second, next);
+        var unused = lastProposal.whenComplete((any, failure) -> pass(retrial.get(), second));
+      };
     }
+  }
+
+  /** A request counts as waiting until it is proposed, so that no new one overtakes it. */
+  private void send(Waiting passed) {
+    CompletableFuture<T> outcome;
+    try {
+      outcome = node.propose(passed.request, passed.timeLeft.get());
+    } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.
+      outcome = CompletableFuture.failedFuture(e);
+    }
+    lastProposal = outcome.handle((any, failure) -> true); // This keeps no result in the heap.
+    synchronized (queue) {
+      waitingBytes -= passed.bytes;
+    }
+    pass(outcome, passed.result);
+  }
+
+  private static <V> void pass(CompletableFuture<V> from, CompletableFuture<V> to) {
+    var unused =
+        from.handle(
+            (value, failure) ->
+                failure == null ? to.complete(value) : to.completeExceptionally(failure));
   }
 }

@@ -7,6 +7,7 @@ package io.github.multipaxos.node.base;
 public final class NodeThread extends Thread {
 
   private final NodeSettings<?, ?> node;
+  private final boolean hasLargeStack;
 
   public NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task) {
     this(node, threadRole, task, 0);
@@ -16,9 +17,22 @@ public final class NodeThread extends Thread {
   public NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task, long stackBytes) {
     super(null, task, node.threadName(threadRole), stackBytes);
     this.node = node;
+    this.hasLargeStack = stackBytes > 0;
   }
 
   public boolean isOf(NodeSettings<?, ?> other) {
     return node == other;
+  }
+
+  /**
+   * Returns a placeholder for a large stack, because the JVM would pause all threads to walk it.
+   */
+  @Override
+  public StackTraceElement[] getStackTrace() {
+    return hasLargeStack
+        ? new StackTraceElement[] {
+          new StackTraceElement("a second run after a stack overflow", "", "too deep to show", -1)
+        }
+        : super.getStackTrace();
   }
 }

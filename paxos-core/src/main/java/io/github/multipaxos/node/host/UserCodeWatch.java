@@ -129,7 +129,8 @@ final class UserCodeWatch {
       @Nullable Thread worker = activity.worker();
       if (checks >= nextReport && worker != null) {
         nextReport *= 2;
-        String seconds = String.format("%.1f", (nanos.getAsLong() - sinceNanos) / 1e9);
+        long tenths = Math.round((nanos.getAsLong() - sinceNanos) / 1e8);
+        String seconds = tenths / 10 + "." + tenths % 10;
         Throwable stack = new Throwable("stack trace of " + worker.getName());
         stack.setStackTrace(worker.getStackTrace());
         String advice = isWaitingForFuture(stack) ? WAITS_FOR_FUTURE : "";

@@ -22,8 +22,10 @@ public final class Fullness implements Capacity {
   private static final Duration REPEAT = Duration.ofSeconds(3);
   private static final Duration FRESH = Duration.ofSeconds(10);
 
-  /** A member's last note, with the replicated time of its slot and this node's time then. */
-  private record Noted(long limit, long slotMillis, long appliedNanos) {}
+  /**
+   * A member's last note, with the replicated time of its slot and this node's time and size then.
+   */
+  private record Noted(long limit, long slotMillis, long appliedNanos, long ownBytes) {}
 
   private final NodeSettings<?, ?> settings;
   private final UserCode userCode;
@@ -47,7 +49,7 @@ public final class Fullness implements Capacity {
     if (note.value() == 0) {
       notes.remove(origin);
     } else if (tables != null) {
-      notes.put(origin, new Noted(note.value(), slotMillis, nanos()));
+      notes.put(origin, new Noted(note.value(), slotMillis, nanos(), tables.bytes()));
     }
   }
 
@@ -55,6 +57,17 @@ public final class Fullness implements Capacity {
   void measure() {
     if (limit > 0 && tables != null && isFull != (tables.bytes() >= limit)) {
       isFull = tables.bytes() >= limit;
+    }
+    if (tables != null && !notes.isEmpty()) {
+      // If the own estimate has confirmed a note, it also tells when that member has room again.
+      long bytes = tables.bytes();
+      notes
+          .entrySet()
+          .removeIf(
+              it ->
+                  !it.getKey().equals(settings.self())
+                      && it.getValue().ownBytes >= it.getValue().limit
+                      && bytes < it.getValue().limit);
     }
   }
 
