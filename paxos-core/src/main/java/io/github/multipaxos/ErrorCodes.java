@@ -81,8 +81,8 @@ public final class ErrorCodes {
 
   /**
    * The replicas have different states, and none serves until an operator has settled which one is
-   * right. A rejection has the reason {@code OVERLOADED}, or {@code NO_QUORUM} if a remote client
-   * cannot connect: retry after a pause.
+   * right. A rejection has the reason {@code OVERLOADED}, or {@code DEADLINE} if a client has tried
+   * until its timeout: retry after a pause.
    *
    * @since 0.1.0
    */

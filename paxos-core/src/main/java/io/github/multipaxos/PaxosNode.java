@@ -743,7 +743,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
         UnusedSettings.ofLoneNode(given, config.leaseDuration(), EventLogger::warn);
       }
       var unused = options(); // so that a missing one is reported before any warning
-      List<String> warnings = missedCalls();
+      List<String> warnings = new ArrayList<>(missedCalls());
+      tables.warning(Runtime.getRuntime().maxMemory()).ifPresent(warnings::add);
       warnings.forEach(EventLogger::warn);
       PaxosNode<C, R> started =
           new PaxosNode<>(

@@ -184,7 +184,7 @@ final class SettingKeys {
           Values.quoted(name)
               + " is no setting: the limits of sessions decide what the commands in the log do, so"
               + " they belong to the state machine and never change. Leave it out; a state machine"
-              + " of your own takes SessionLimits in its code");
+              + " of your own takes SessionLimits in its code. The limit of tables is tables.max-bytes");
     }
     Matcher group = OF_GROUP.matcher(name);
     return group.matches() ? findOfGroup(name, group.group(1)) : findPlain(name);

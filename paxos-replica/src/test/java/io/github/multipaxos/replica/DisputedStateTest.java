@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,6 +100,40 @@ class DisputedStateTest {
                   .join())
           .containsExactly(0, 1, 2);
       assertThat(cluster.failures()).isEmpty();
+    }
+  }
+
+  /** Clients time out by the real clock. */
+  @Test
+  @Tag("full")
+  void newClientsGetTheCodeOfTheDispute() throws IOException {
+    try (Replicas cluster = new Replicas(3, id -> new OutboxTest.Office(true, id == 2 ? 1 : -1))) {
+      addWitness(cluster);
+      cluster.propose(new OutboxTest.Add(0, 3));
+      cluster.restUntil(() -> isDisputed(cluster, 2));
+      var endpoint = cluster.replica(2).endpoint();
+      String address = "127.0.0.1:" + Loopback.freePort();
+      cluster.own(
+          ClientServer.builder(endpoint)
+              .settings(Settings.of(Map.of("serve.listen", address)))
+              .start());
+      var patient = ClientOptions.defaults().withTimeout(Duration.ofSeconds(15));
+      var remote =
+          cluster.own(
+              RemoteClient.builder(endpoint.service()).options(patient).seeds(address).start());
+      Object add = new OutboxTest.Add(3, 4);
+
+      var results =
+          List.of(
+              remote.exec(add), remote.query(add), cluster.own(endpoint.client(patient)).exec(add));
+
+      assertThat(results)
+          .allSatisfy(
+              it ->
+                  assertThatThrownBy(it::join)
+                      .cause()
+                      .extracting(why -> ((Coded) why).code())
+                      .isEqualTo(ErrorCodes.STATE_DISPUTED));
     }
   }
 

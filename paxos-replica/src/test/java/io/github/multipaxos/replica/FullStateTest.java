@@ -140,6 +140,15 @@ class FullStateTest {
   }
 
   @Test
+  void aLimitAboveTheHeapIsWarnedOf() {
+    try (var cluster = new ScriptedCluster(1, SCRIPT)) {
+      cluster.start(1, Map.of("tables.max-bytes", "100TiB"));
+
+      assertThat(cluster.node(1).warnings()).anyMatch(it -> it.contains("would be full first"));
+    }
+  }
+
+  @Test
   void aNoteEndsTenSecondsAfterItsMemberAndAReplayDoesNotRenewIt() {
     try (var cluster = withFullMember(3)) {
       cluster.kill(3);

@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
@@ -59,6 +60,7 @@ final class LiveSession<C, R> {
   private boolean isRenewalDue;
   private long renewNotBeforeNanos;
   private volatile String lastFailure = "no member has answered";
+  private volatile boolean isDisputed;
   private volatile long ttlNanos;
   private volatile int granted;
 
@@ -85,6 +87,11 @@ final class LiveSession<C, R> {
     this.graceNanos = options.grace().toNanos();
     this.ttlNanos = options.ttl().toNanos();
     this.commands = new SessionCommands<>(context, this, () -> lastFailure);
+  }
+
+  /** Returns whether the last failure was caused by a disputed state (rule BD8). */
+  boolean isDisputed() {
+    return isDisputed;
   }
 
   void open() {
@@ -143,6 +150,8 @@ final class LiveSession<C, R> {
         },
         failure -> {
           lastFailure = String.valueOf(failure.getMessage());
+          isDisputed =
+              failure instanceof Coded coded && coded.code().equals(ErrorCodes.STATE_DISPUTED);
           if (Retry.isOverload(failure)
               && command instanceof SessionCommand.Exec<C> it
               && isWide(it)) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
@@ -122,7 +123,13 @@ final class SessionCommands<C, R> {
     @Override
     protected void reject(RuntimeException why) {
       held.stopWaiting();
-      fail(why);
+      fail(
+          session == null
+                  && owner.isDisputed()
+                  && why instanceof RejectedException late
+                  && late.reason() == RejectionReason.DEADLINE
+              ? late.withCode(ErrorCodes.STATE_DISPUTED)
+              : why);
     }
 
     /** Leaves the thread of the member or the connection at once, with the replies that follow. */

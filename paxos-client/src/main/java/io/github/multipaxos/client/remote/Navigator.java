@@ -114,6 +114,10 @@ final class Navigator implements ServerConnection.Listener, Scout.Guide {
     return routes.toString();
   }
 
+  boolean isDisputed() {
+    return routes.isAnyDisputed();
+  }
+
   /**
    * Returns the refusal of the servers while it is fresh. A refused client dials only when it has a
    * request, so that a wrong password is not tried for ever.

@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.remote;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
@@ -183,6 +184,10 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
       call.onOverdue();
     } else if (navigator.current() != null) {
       call.abandon("the request timed out behind earlier requests of this client");
+    } else if (navigator.isDisputed()) {
+      call.fail(
+          new RejectedException(RejectionReason.DEADLINE, unreachable())
+              .withCode(ErrorCodes.STATE_DISPUTED));
     } else {
       call.abandon(unreachable());
     }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.client.remote;
 
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
@@ -128,6 +130,15 @@ final class Routes {
   /** Returns false while an address is untried, or its first attempt goes on. */
   boolean haveAllFailed() {
     return all().stream().allMatch(it -> it.failure != null);
+  }
+
+  /** Returns whether a member has refused the connection because of a dispute (rule BD8). */
+  boolean isAnyDisputed() {
+    return all().stream()
+        .anyMatch(
+            it ->
+                it.failure instanceof RejectedException why
+                    && why.code().equals(ErrorCodes.STATE_DISPUTED));
   }
 
   boolean isAnyBusy() {

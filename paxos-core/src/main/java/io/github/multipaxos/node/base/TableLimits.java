@@ -2,6 +2,7 @@ package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.failure.LargeStack;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings that bound a state machine of tables.
@@ -21,5 +22,17 @@ public record TableLimits(long stackBytes, long maxBytes, List<CallName> failedC
       throw new IllegalArgumentException("expected a size from 1MiB to 1GiB, such as 16MiB");
     }
     return bytes;
+  }
+
+  /** Returns a warning if the limit would not protect a heap of this size. */
+  public Optional<String> warning(long heapBytes) {
+    return maxBytes <= heapBytes / 10 * 7
+        ? Optional.empty()
+        : Optional.of(
+            "tables.max-bytes is "
+                + (maxBytes >> 20)
+                + " MiB, so the heap of "
+                + (heapBytes >> 20)
+                + " MiB would be full first; set it to about a third of the heap, or raise -Xmx");
   }
 }
