@@ -65,6 +65,11 @@ final class TableTypes {
   }
 
   static Schema<Object> schema(Type type, Converter<?>[] converters) {
+    Rehearsal.ensure();
+    return resolve(type, converters);
+  }
+
+  static Schema<Object> resolve(Type type, Converter<?>[] converters) {
     Class<?> raw = Declared.erased(type);
     if (!raw.isRecord() || Arrays.stream(converters).anyMatch(it -> it.type() == raw)) {
       throw rejected(

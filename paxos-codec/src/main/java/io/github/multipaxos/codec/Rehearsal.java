@@ -1,0 +1,60 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.store.Store;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Uses a store once in each JVM, before an application can do so at the bottom of a recursion (rule
+ * BD2). A class whose initializer overflows the stack stays unusable, also for a second run.
+ */
+final class Rehearsal {
+
+  private record Row(
+      List<String> list,
+      Set<Long> set,
+      Map<String, Double> map,
+      Optional<BigDecimal> number,
+      LocalDate day,
+      ZonedDateTime time) {}
+
+  private record State(Table<Long, Row> rows, Deadlines<Long> timers) {}
+
+  private static volatile boolean isDone;
+
+  private Rehearsal() {}
+
+  /** Threads that arrive together each rehearse, which does no harm. */
+  static void ensure() {
+    if (isDone) {
+      return;
+    }
+    Schema<Object> schema = TableTypes.resolve(State.class, new Converter<?>[0]);
+    State state = (State) new Store<>(schema).state();
+    Row row =
+        new Row(
+            List.of("a", "€"),
+            Set.of(1L, 2L),
+            Map.of("a", 0.5, "b", 0.1),
+            Optional.of(BigDecimal.TEN),
+            LocalDate.EPOCH,
+            Instant.EPOCH.atZone(ZoneOffset.UTC));
+    state.rows().put(1L, row);
+    state.rows().put(2L, schema.type().detach(row));
+    state.rows().tailMap(1L).forEach((key, value) -> state.timers().schedule(key, 1));
+    state.rows().remove(1L);
+    // The JVM reads a stack trace when it records an overflow in the linking of a lambda.
+    var unused = Thread.currentThread().getStackTrace();
+    isDone = true;
+  }
+}
