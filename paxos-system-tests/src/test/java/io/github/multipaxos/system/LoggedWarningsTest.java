@@ -43,12 +43,13 @@ class LoggedWarningsTest {
     try (CapturedLog log = CapturedLog.begin();
         PaxosHost host =
             PaxosHost.builder().self(1).members(Loopback.members(1)).data(data).start();
-        var unused =
+        var replica =
             Replica.start(
                 new Post(),
                 it ->
                     host.main()
                         .accept(it.warnings(() -> List.of(NodeWarning.of("MINE", "words")))))) {
+      replica.whenReady().join();
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> log.take().stream().anyMatch(it -> it.startsWith("WARN MINE: words")));
