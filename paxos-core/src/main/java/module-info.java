@@ -14,6 +14,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.failure to
+      io.github.multipaxos.client,
       io.github.multipaxos.codec,
       io.github.multipaxos.replica;
   exports io.github.multipaxos.files to

@@ -1,6 +1,7 @@
 package io.github.multipaxos.failure;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ public final class LargeStack extends Thread {
   private static final int FACTOR = 8;
 
   private static final AtomicLong CALL_BYTES = new AtomicLong(DEFAULT_CALL_BYTES);
+
+  private static final ThreadLocal<Boolean> IS_ADMITTING = ThreadLocal.withInitial(() -> false);
 
   /** Code of the application that makes a value. */
   public interface Maker {
@@ -37,10 +40,20 @@ public final class LargeStack extends Thread {
     CALL_BYTES.accumulateAndGet(stackBytes, Math::max);
   }
 
+  /** Reads a request of a client without a repetition, so that every later reader has more room. */
+  public static <T> T without(Supplier<T> reading) {
+    IS_ADMITTING.set(true);
+    try {
+      return reading.get();
+    } finally {
+      IS_ADMITTING.set(false);
+    }
+  }
+
   /** Makes the value on a new thread, and throws what that throws. */
   @SuppressWarnings("NullAway") // the caller checks what the application returns
   public static Object repeat(Maker maker, StackOverflowError first) throws Throwable {
-    if (currentThread() instanceof LargeStack) {
+    if (currentThread() instanceof LargeStack || IS_ADMITTING.get()) {
       throw first;
     }
     LargeStack thread = new LargeStack(maker);

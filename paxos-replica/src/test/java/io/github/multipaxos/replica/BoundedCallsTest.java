@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +161,8 @@ class BoundedCallsTest {
   }
 
   @Test
-  void aRowThatNeededTheLargeStackCanBeReturnedRestoredReadAndProposed() {
+  void aRowThatNeededTheLargeStackCanBeReturnedRestoredReadAndProposedButIsNotAdmitted()
+      throws IOException {
     record Note(String text) {
       Note {
         assertThat(text).matches(WORDS);
@@ -178,6 +184,21 @@ class BoundedCallsTest {
       Note note = cluster.<Notes>replica(1).read(it -> it.all().get(0)).join();
 
       assertThat(((Page) cluster.propose(note)).all().keySet()).containsExactly(0, 10_000);
+
+      var endpoint = cluster.replica(1).endpoint();
+      String address = "127.0.0.1:" + Loopback.freePort();
+      cluster.own(
+          ClientServer.builder(endpoint)
+              .settings(Settings.of(Map.of("serve.listen", address)))
+              .start());
+      var patient =
+          ClientOptions.defaults()
+              .withTimeout(Duration.ofMinutes(1))
+              .withTtl(Duration.ofMinutes(1));
+      var remote =
+          cluster.own(
+              RemoteClient.builder(endpoint.service()).options(patient).seeds(address).start());
+      assertThatThrownBy(remote.exec(note)::join).hasCauseInstanceOf(RefusedException.class);
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,20 @@ class FullStateTest {
       cluster.start(1, Map.of("tables.max-bytes", "100TiB"));
 
       assertThat(cluster.node(1).warnings()).anyMatch(it -> it.contains("would be full first"));
+    }
+  }
+
+  @Test
+  void commandsThatChangeNothingAreTriedOnceAndShareSlots() {
+    try (var cluster = withFullMember(1)) {
+      long before = cluster.node(1).status().appliedSlot();
+
+      Stream.generate(() -> cluster.propose("-none"))
+          .limit(100)
+          .toList()
+          .forEach(CompletableFuture::join);
+
+      assertThat(cluster.node(1).status().appliedSlot() - before).isLessThan(50);
     }
   }
 

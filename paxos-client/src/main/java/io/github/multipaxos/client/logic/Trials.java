@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +63,11 @@ public final class Trials<C, T> {
     final CompletableFuture<T> result;
     CompletableFuture<Effect> trial;
 
-    /** Repeats the trial; null if no earlier request could have been missing from it. */
+    /** Repeats the trial; null if there is none, or after the repetition. */
     @Nullable Supplier<CompletableFuture<Effect>> retrial;
+
+    /** How many changes had ended when the trial began. */
+    long seenChanges;
 
     Waiting(
         SessionRequest<C> request,
@@ -85,9 +89,13 @@ public final class Trials<C, T> {
   private final Predicate<? super SessionRequest<C>> isNew;
 
   private final Set<Waiting> queue = new LinkedHashSet<>(); // guarded by itself
-  private volatile CompletableFuture<?> lastProposal = CompletableFuture.completedFuture(null);
   private volatile long waitingBytes;
   private boolean isDraining; // guarded by the queue
+
+  // A change is a request from the queue whose trial has not shown that it does nothing.
+  private final AtomicLong sentChanges = new AtomicLong();
+  private final AtomicLong endedChanges = new AtomicLong();
+  private volatile CompletableFuture<?> lastChange = CompletableFuture.completedFuture(null);
 
   /**
    * Creates the trials for a state machine. Only one of tables ever has any.
@@ -201,7 +209,7 @@ public final class Trials<C, T> {
     if (trial == null && waitingBytes == 0) {
       return node.propose(request, timeLeft.get());
     }
-    boolean isBehind = waitingBytes > 0 || !lastProposal.isDone();
+    long seenChanges = endedChanges.get();
     CompletableFuture<Effect> read =
         trial != null
             ? trial.get()
@@ -210,7 +218,8 @@ public final class Trials<C, T> {
     // A future that is derived from one of the node has the node's check for deadlocks.
     Waiting waiting = new Waiting(request, bytes, timeLeft, verdict, read.newIncompleteFuture());
     synchronized (queue) {
-      waiting.retrial = isBehind ? trial : null;
+      waiting.retrial = trial;
+      waiting.seenChanges = seenChanges;
       queue.add(waiting);
       waitingBytes += bytes;
     }
@@ -259,7 +268,9 @@ public final class Trials<C, T> {
         return null;
       }
       Supplier<CompletableFuture<Effect>> retrial = next.retrial;
-      if (retrial == null || next.trial.join() != Effect.NOTHING) {
+      if (retrial == null
+          || next.seenChanges == sentChanges.get()
+          || next.trial.join() != Effect.NOTHING) {
         queue.remove(next);
         return () -> send(next);
       }
@@ -269,7 +280,7 @@ public final class Trials<C, T> {
       next.trial = second;
       return () -> {
         follow(second, next);
-        var unused = lastProposal.whenComplete((any, failure) -> pass(retrial.get(), second));
+        var unused = lastChange.whenComplete((any, failure) -> pass(retrial.get(), second));
       };
     }
   }
@@ -278,11 +289,21 @@ public final class Trials<C, T> {
   private void send(Waiting passed) {
     CompletableFuture<T> outcome;
     try {
-      outcome = node.propose(passed.request, passed.timeLeft.get());
+      Duration left = passed.timeLeft.get();
+      outcome =
+          left.isNegative()
+              ? CompletableFuture.failedFuture(
+                  new RejectedException(
+                      RejectionReason.DEADLINE,
+                      "the request timed out behind the trials of a full cluster; retry"))
+              : node.propose(passed.request, left);
     } catch (RuntimeException | Error e) { // The requests behind it must not wait for ever.
       outcome = CompletableFuture.failedFuture(e);
     }
-    lastProposal = outcome.handle((any, failure) -> true); // This keeps no result in the heap.
+    if (passed.trial.join() != Effect.NOTHING) {
+      sentChanges.incrementAndGet();
+      lastChange = outcome.handle((any, failure) -> endedChanges.incrementAndGet());
+    }
     synchronized (queue) {
       waitingBytes -= passed.bytes;
     }

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.model.Bytes;
@@ -145,7 +146,8 @@ final class Gate<C, R, E> {
   private C decode(ByteString payload) {
     try {
       return Objects.requireNonNull(
-          endpoint.service().requests().decode(payload.asReadOnlyByteBuffer().slice()));
+          LargeStack.without(
+              () -> endpoint.service().requests().decode(payload.asReadOnlyByteBuffer().slice())));
     } catch (Throwable e) { // a forged length or depth causes an Error
       throw RefusedException.invalid(
           "the server cannot decode the request; if the client is newer, upgrade all servers first."
