@@ -23,7 +23,10 @@ import io.github.multipaxos.replica.Shop.Reply;
 import io.github.multipaxos.replica.Shop.Sell;
 import io.github.multipaxos.replica.Shop.State;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -177,20 +180,36 @@ class ReplicaTest {
         .contains("sold out", "only a RefusedException");
   }
 
+  /** This runs in virtual time, because on threads a wake-up may be repeated, which adds a slot. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1_000})
   void needsNoSessionSoThatAnIdleClusterWritesNothing(int items) throws Exception {
-    found();
-    propose(new Shop.Fill(items));
-    propose(new Sell("salt"));
-    // A result can come before the status shows its slot.
-    long last = cluster.node(1).read(Consistency.LINEARIZABLE, Moment::slot).join();
+    Driver driver = new Driver();
+    // A replica whose log is behind the real clock would take itself to be replaying.
+    driver.shiftWallClocks(Duration.ofDays(100 * 365));
+    List<Replica<?, Shop.Command, ?>> replicas = new ArrayList<>();
+    for (int id : List.of(1, 2, 3)) {
+      replicas.add(
+          Replica.start(
+              new Shop(),
+              node -> {
+                node.self(id).members(DrivenCluster.members(3));
+                driver.place(
+                    node.log(driver.newLog(id, new MemoryDisk())).transport(driver.newTransport()));
+              }));
+    }
+    driver.elect(1);
+    replicas.forEach(it -> it.whenReady().join()); // Each has then logged its names.
+    var first = replicas.get(0);
+    first.propose(new Shop.Fill(items)).join();
+    first.propose(new Sell("salt")).join();
+    long last = first.node().read(Consistency.LINEARIZABLE, Moment::slot).join();
 
-    clock.advance(Duration.ofSeconds(15));
+    driver.advance(Duration.ofSeconds(15));
 
-    assertThat(cluster.member(1).endpoint().sessions().get()).isZero();
+    assertThat(first.endpoint().sessions().get()).isZero();
     int toCompare = items == 0 ? 0 : 2;
-    assertThat(cluster.node(1).status().appliedSlot()).isEqualTo(last + toCompare);
+    assertThat(first.node().status().appliedSlot()).isEqualTo(last + toCompare);
   }
 
   @ParameterizedTest
