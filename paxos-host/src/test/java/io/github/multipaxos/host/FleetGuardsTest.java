@@ -137,6 +137,7 @@ class FleetGuardsTest {
   }
 
   @Test
+  @Tag("full")
   void isReadyInNoGroupWhileItWaitsForItsVoteInOne() throws IOException {
     try (VirtualFleet fleet = found(5, "main", "orders")) {
       fleet.detach(3);

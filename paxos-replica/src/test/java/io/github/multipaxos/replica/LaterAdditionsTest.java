@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -167,6 +168,7 @@ class LaterAdditionsTest {
   }
 
   @Test
+  @Tag("full")
   void aStartThatFailsFreesThePortAndTheDirectory() throws Exception {
     String members = Loopback.members(1).toString();
     First used = new First();

@@ -448,6 +448,7 @@ class TableReleasesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("full")
   void aBackupMovesToTablesUnlessTheRestoredClusterHasAppliedCommands(
       boolean isMoved, @TempDir Path directory) throws IOException {
     try (var cluster = new Replicas(3, id -> new InPlace())) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class FileJsonTest {
   }
 
   @Test
+  @Tag("full")
   void ofWhatIsLeftOfACluster() {
     assertThat(objects(66, "recover", data, "--json"))
         .singleElement()

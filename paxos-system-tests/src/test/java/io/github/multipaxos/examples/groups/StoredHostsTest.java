@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class StoredHostsTest {
   }
 
   @Test
+  @Tag("full")
   void theBackupsRestoreEveryGroup() throws IOException {
     Path data = directory.resolve("restored");
     String saved = directory.resolve("saved").toString();

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class StoredFleetTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   @SuppressWarnings("unchecked") // the types of the frozen class are unknown to the compiler
+  @Tag("full")
   void replaysInATestCluster(int ordinal) throws Exception {
     Class<?> lending = loader.loadClass("Lending");
     Supplier<RecordMachine<Object, Object, Object>> machines =

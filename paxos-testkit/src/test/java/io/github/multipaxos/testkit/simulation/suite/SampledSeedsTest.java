@@ -36,6 +36,7 @@ class SampledSeedsTest {
   }
 
   @Test
+  @Tag("full")
   void findNothingInTheBusyProfile() {
     run(Suite::busy, Math.max(1, SEEDS / 4));
   }

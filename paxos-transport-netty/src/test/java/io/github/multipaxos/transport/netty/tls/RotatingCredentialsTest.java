@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +178,7 @@ class RotatingCredentialsTest {
   }
 
   @Test
+  @Tag("full")
   void readsKeysOfEveryCommonKind() throws Exception {
     for (var kind :
         new io.netty.pkitesting.CertificateBuilder.Algorithm[] {
