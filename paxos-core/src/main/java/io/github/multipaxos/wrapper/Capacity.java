@@ -9,6 +9,9 @@ public interface Capacity {
   /** Returns which member is full, and what to do about it; null if all have room. */
   @Nullable String whyFull();
 
+  /** Returns whether the tables have gone on growing in spite of the trials. */
+  boolean isOverrun();
+
   /** Returns whether the calling thread is in a state machine or a query, and must not propose. */
   boolean isInside();
 

@@ -113,8 +113,8 @@ final class BoundedCalls {
     Supplier<Object> trial =
         () -> {
           call.run();
-          if (store.heapBytes() > before) {
-            return Effect.GROWTH;
+          if (store.heapBytes() != before) {
+            return store.heapBytes() > before ? Effect.GROWTH : Effect.SHRINKAGE;
           }
           return store.digest() == digest ? Effect.NOTHING : Effect.CHANGE;
         };

@@ -43,6 +43,12 @@ class FullStateTest {
         } else if (step.equals("timer")) {
           it.state().timers().schedule("t" + it.state().ids().next(at), 0);
           it.publish(step, step);
+        } else if (step.equals("flip")) {
+          boolean wasOn = it.state().rows().get("a").equals("2");
+          it.state().rows().put("a", wasOn ? "1" : "2");
+          if (wasOn) {
+            it.state().rows().put("large" + it.state().rows().size(), "x".repeat(400_000));
+          }
         } else if (step.equals("refuse")
             || (step.equals("book") && it.state().rows().get("a").equals("1"))) {
           throw new RefusedException("no");
@@ -137,6 +143,51 @@ class FullStateTest {
       assertFull(results.get(1), 1);
       results.get(3).join();
       assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-none", "b");
+    }
+  }
+
+  /** Both commands of a pair pass their trials, and then the later one adds a large row. */
+  private static CompletableFuture<?> flipTwice(ScriptedCluster cluster, int secondProposer) {
+    var both =
+        CompletableFuture.allOf(
+            cluster.replica(2).propose("flip"), cluster.replica(secondProposer).propose("flip"));
+    cluster.rest(1);
+    return both;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void tablesThatGrowInSpiteOfTheTrialsMayOnlyShrink(int secondProposer) {
+    try (var cluster = withFullMember(3)) {
+      cluster.rest(3);
+      for (int pair = 0; pair < 3; pair++) {
+        assertThat(flipTwice(cluster, secondProposer)).isCompleted();
+      }
+
+      var rejected = flipTwice(cluster, secondProposer);
+      assertFull(rejected, 3);
+      assertThatThrownBy(rejected::join).hasMessageContaining("only commands that shrink");
+      assertThat(cluster.state(1).rows()).hasSize(5);
+
+      cluster.propose("urgent").join();
+      cluster.propose("-large4").join();
+      assertThat(cluster.propose("b").join()).isEqualTo("b");
+    }
+  }
+
+  @Test
+  void aBurstThatFillsTheTablesDoesNotEndUpdates() {
+    try (var cluster = new ScriptedCluster(1, SCRIPT)) {
+      cluster.start(1, LIMIT);
+      cluster.propose("a").join();
+      Stream.generate(() -> cluster.propose("flip"))
+          .limit(10)
+          .toList()
+          .forEach(CompletableFuture::join);
+      cluster.rest(5);
+
+      assertFull(cluster.propose("c"), 1);
+      assertThat(cluster.propose("a").join()).isEqualTo("a");
     }
   }
 

@@ -43,7 +43,8 @@ public final class Trials<C, T> {
   public enum Effect {
     NOTHING,
     CHANGE,
-    GROWTH
+    GROWTH,
+    SHRINKAGE
   }
 
   /** The {@link Sampler} of a state machine that can try a command implements this too. */
@@ -191,7 +192,7 @@ public final class Trials<C, T> {
       return Effect.CHANGE;
     }
     Effect effect = tables.tryOut(() -> service.requests().decode(bytes.buffer()), session, next);
-    if (effect == Effect.GROWTH) {
+    if (effect == Effect.GROWTH || (effect != Effect.SHRINKAGE && capacity.isOverrun())) {
       throw new RejectedException(RejectionReason.TOO_LARGE, why).withCode(ErrorCodes.STATE_FULL);
     }
     return effect;
