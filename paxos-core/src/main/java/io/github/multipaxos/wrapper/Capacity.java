@@ -9,6 +9,9 @@ public interface Capacity {
   /** Returns which member is full, and what to do about it; null if all have room. */
   @Nullable String whyFull();
 
+  /** Called inside the read of each trial, which shows that the member has caught up. */
+  void onTrial();
+
   /** Returns whether the tables have gone on growing in spite of the trials. */
   boolean isOverrun();
 

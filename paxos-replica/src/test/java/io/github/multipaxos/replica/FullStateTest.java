@@ -49,6 +49,10 @@ class FullStateTest {
           if (wasOn) {
             it.state().rows().put("large" + it.state().rows().size(), "x".repeat(400_000));
           }
+        } else if (step.endsWith("toggle")) {
+          if (it.state().rows().remove("huge") == null) {
+            it.state().rows().put("huge", "x".repeat(2 << 20));
+          }
         } else if (step.equals("refuse")
             || (step.equals("book") && it.state().rows().get("a").equals("1"))) {
           throw new RefusedException("no");
@@ -172,6 +176,31 @@ class FullStateTest {
       cluster.propose("urgent").join();
       cluster.propose("-large4").join();
       assertThat(cluster.propose("b").join()).isEqualTo("b");
+    }
+  }
+
+  @Test
+  void overrunTablesAreShrunkByOneCommandAtATime() {
+    try (var cluster = withFullMember(1)) {
+      cluster.rest(3);
+      cluster.propose("a").join();
+      cluster.propose("urgent toggle").join();
+
+      var results = List.of(cluster.propose("toggle"), cluster.propose("toggle"));
+      assertFull(results.get(1), 1);
+      assertThat(cluster.state(1).rows()).containsOnlyKeys("a", "b");
+    }
+  }
+
+  @Test
+  void growthCountsOnlyFromTheFirstTrialSinceTheTablesHadRoom() {
+    try (var cluster = withFullMember(1)) {
+      cluster.rest(3);
+      cluster.propose("urgent toggle").join();
+      assertThat(cluster.propose("a").join()).isEqualTo("a");
+
+      Stream.of("toggle", "-b", "toggle").forEach(it -> cluster.propose(it).join());
+      assertThat(cluster.propose("a").join()).isEqualTo("a");
     }
   }
 

@@ -191,6 +191,7 @@ public final class Trials<C, T> {
     if (why == null || !isNew.test(request)) {
       return Effect.CHANGE;
     }
+    capacity.onTrial();
     Effect effect = tables.tryOut(() -> service.requests().decode(bytes.buffer()), session, next);
     if (effect == Effect.GROWTH || (effect != Effect.SHRINKAGE && capacity.isOverrun())) {
       throw new RejectedException(RejectionReason.TOO_LARGE, why).withCode(ErrorCodes.STATE_FULL);
@@ -271,7 +272,7 @@ public final class Trials<C, T> {
       Supplier<CompletableFuture<Effect>> retrial = next.retrial;
       if (retrial == null
           || next.seenChanges == sentChanges.get()
-          || next.trial.join() != Effect.NOTHING) {
+          || !needsRetrial(next.trial.join())) {
         queue.remove(next);
         return () -> send(next);
       }
@@ -284,6 +285,11 @@ public final class Trials<C, T> {
         var unused = lastChange.whenComplete((any, failure) -> pass(retrial.get(), second));
       };
     }
+  }
+
+  private boolean needsRetrial(Effect effect) {
+    Capacity capacity = subject == null ? null : subject.capacity();
+    return effect == Effect.NOTHING || (capacity != null && capacity.isOverrun());
   }
 
   /** A request counts as waiting until it is proposed, so that no new one overtakes it. */

@@ -41,9 +41,11 @@ public final class Fullness implements Capacity {
   private volatile boolean isFull;
   private volatile boolean isOverrun;
 
-  // Only the thread that applies uses these two. The size is negative while all members have room.
+  // Only the thread that applies uses these three. The size is negative while all members have
+  // room.
   private long leastFullBytes = -1;
   private long fullSinceNanos;
+  private boolean hasTried;
 
   // Only the protocol thread uses these two.
   private @Nullable ClusterNote sent;
@@ -80,12 +82,22 @@ public final class Fullness implements Capacity {
                       && it.getValue().ownBytes >= it.getValue().limit
                       && bytes < it.getValue().limit);
     }
-    if (tables != null && (isFull || !notes.isEmpty())) {
+    if (tables != null && (isFull || isAnotherFull())) {
       watchGrowth(tables.bytes());
     } else if (leastFullBytes >= 0) {
       leastFullBytes = -1;
+      hasTried = false;
       isOverrun = false;
     }
+  }
+
+  private boolean isAnotherFull() {
+    return !notes.isEmpty() && notes.keySet().stream().anyMatch(it -> !it.equals(settings.self()));
+  }
+
+  @Override
+  public void onTrial() {
+    hasTried = leastFullBytes >= 0;
   }
 
   /** A trial cannot foresee what other commands will make a command do, so this is the backstop. */
@@ -93,7 +105,7 @@ public final class Fullness implements Capacity {
     if (leastFullBytes < 0) {
       fullSinceNanos = nanos();
     }
-    if (bytes < leastFullBytes || nanos() - fullSinceNanos < GRACE.toNanos()) {
+    if (!hasTried || bytes < leastFullBytes || nanos() - fullSinceNanos < GRACE.toNanos()) {
       leastFullBytes = bytes;
     }
     isOverrun = bytes - leastFullBytes > Math.max(leastFullBytes / 10, MIN_SLACK);
