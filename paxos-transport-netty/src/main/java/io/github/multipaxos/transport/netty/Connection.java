@@ -219,7 +219,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (isOpen() && context.channel().isWritable()) {
+    // Netty also calls this inside a flush. Writing on from there would encrypt a whole backlog for
+    // one peer in one go, and a leader with little CPU time would lose its followers meanwhile.
+    // Unlike an ordinary task, a scheduled one lets the event loop read first.
+    if (isWritable()) {
+      var unused = context.executor().schedule(this::writeOn, 0, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void writeOn() {
+    if (isWritable()) {
       handler.writable(this);
     }
   }

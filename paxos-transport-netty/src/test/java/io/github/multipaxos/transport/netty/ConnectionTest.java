@@ -50,6 +50,7 @@ class ConnectionTest {
     private final List<Frame> frames = new ArrayList<>();
     private final List<CloseReason> closeReasons = new ArrayList<>();
     private Peer peer;
+    private int wakeUps;
 
     @Override
     public void established(Connection connection, Peer peer) {
@@ -62,7 +63,9 @@ class ConnectionTest {
     }
 
     @Override
-    public void writable(Connection connection) {}
+    public void writable(Connection connection) {
+      wakeUps++;
+    }
 
     @Override
     public void closed(Connection connection, CloseReason reason) {
@@ -123,6 +126,20 @@ class ConnectionTest {
                   .oneOfEach().stream().<Frame>map(Frame.MessageFrame::new).toList());
       channel.finishAndReleaseAll();
     }
+  }
+
+  @Test
+  void asksForMoreMessagesOnlyInTheNextTurnOfTheLoop() throws Exception {
+    Recorder recorder = new Recorder();
+    Connection connection = answering(recorder);
+    EmbeddedChannel channel = new EmbeddedChannel(connection);
+    feed(channel, hello(), new SplittableRandom(1));
+
+    connection.channelWritabilityChanged(channel.pipeline().context(connection));
+    assertThat(recorder.wakeUps).isZero();
+    channel.runScheduledPendingTasks();
+    assertThat(recorder.wakeUps).isOne();
+    channel.finishAndReleaseAll();
   }
 
   @Test
