@@ -93,6 +93,8 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     return String.format(
         "note: do not repeat this command for the other members: each directory that it writes is"
             + " a separate cluster%n"
+            + "note: if the service runs as another user than the owner of this directory, give it"
+            + " the directory with 'chown -R'%n"
             + "note: certificates with a paxos:// URI must be issued again, as paxos://%s/ID%n"
             + "note: kv-server and the coordination server take these settings as flags, such as"
             + " --existing and --join-as",

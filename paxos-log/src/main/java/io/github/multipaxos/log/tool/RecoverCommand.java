@@ -174,4 +174,12 @@ final class RecoverCommand extends SurvivorsCommand {
         + hosts.forHost()
         + "--to, --cluster and --accept-data-loss, or --in-place instead of --to";
   }
+
+  @Override
+  String caution() {
+    return String.format(
+        "caution: recover on one survivor only, and let the others join it on empty directories."
+            + " Two recovered survivors serve two histories, unless they are hosts that list and"
+            + " reach each other%n");
+  }
 }

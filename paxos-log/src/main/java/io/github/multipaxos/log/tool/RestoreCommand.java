@@ -108,6 +108,7 @@ final class RestoreCommand implements Callable<Integer> {
               hosts.forHost()));
     } else {
       json.printText(out, hosts.write(spec, newName(name), target, parts, this::nextSteps));
+      Ownership.keep(target, spec.commandLine().getErr());
     }
     json.print(out, hosts.json(data));
     return 0;

@@ -88,6 +88,11 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   /** Returns the sentence that tells how to write the new directory, for a dry run. */
   abstract String howToWrite(SurvivingHistory history);
 
+  /** Returns the lines that the operator must read before anything is written. */
+  String caution() {
+    return "";
+  }
+
   /** Returns the options for hosts; none is set if the command does not take them. */
   HostOptions hosts() {
     return new HostOptions();
@@ -128,7 +133,13 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   @Override
   public final Integer call() throws IOException, Failure {
     checkOptions(target != null, name != null, isConfirmed);
-    run(newName());
+    try {
+      run(newName());
+    } finally {
+      if (name != null) {
+        Ownership.keep(target == null ? directories.get(0) : target, spec.commandLine().getErr());
+      }
+    }
     return 0;
   }
 
@@ -176,6 +187,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
       json.print(out, hosts.json(data));
       throw e;
     }
+    json.printText(out, caution());
     if (destination == null) {
       json.printText(out, String.format("nothing was written; %s%n", howToWrite(history)));
     } else {

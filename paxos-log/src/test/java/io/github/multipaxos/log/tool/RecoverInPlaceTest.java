@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -414,5 +415,29 @@ class RecoverInPlaceTest {
 
     Files.move(path(inner), Files.createDirectory(path("host/.retired")).resolve("kv"));
     succeed("recover /host --all");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @EnabledIfSystemProperty(named = "user.name", matches = "root")
+  void leavesTheFilesToTheUserOfTheService(boolean isMountPoint) throws IOException {
+    try (Stream<Path> files = Files.walk(path("host"))) {
+      for (Path file : files.skip(isMountPoint ? 1 : 0).toList()) {
+        Files.setAttribute(file, "unix:uid", 1234);
+        Files.setAttribute(file, "unix:gid", 2345);
+      }
+    }
+    Path foreign = Files.createFile(path("host/.key"));
+
+    succeed(ALL + WRITE);
+
+    try (Stream<Path> files = Files.walk(path("host"))) {
+      for (Path file : files.skip(1).filter(it -> !it.equals(foreign)).toList()) {
+        assertThat(Files.readAttributes(file, "unix:uid,gid"))
+            .as("%s", file)
+            .containsValues(1234, 2345);
+      }
+    }
+    assertThat(Files.getAttribute(foreign, "unix:uid")).isEqualTo(0);
   }
 }
