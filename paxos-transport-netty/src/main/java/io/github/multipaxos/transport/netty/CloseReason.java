@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.node.identity.HandshakeRules;
 import io.github.multipaxos.node.identity.RefusalReason;
 import io.netty.channel.unix.Errors;
 import java.io.IOException;
@@ -34,6 +35,11 @@ record CloseReason(Kind kind, String detail) {
     return error instanceof Errors.NativeIoException failed
         ? failed.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE
         : error instanceof IOException && textOf(error).startsWith("Connection reset");
+  }
+
+  /** Returns whether the called host is being added, and has yet to learn its replica's id. */
+  boolean isEarlyCall() {
+    return detail.contains(HandshakeRules.TAKES_THE_ID);
   }
 
   /** The kinds of reasons. */

@@ -513,7 +513,8 @@ final class Dialler implements ConnectionEvents {
     boolean isOwn = reason.kind() == CloseReason.Kind.REFUSED;
     link.setProblem(
         new ConnectionProblem(isOwn ? Kind.REFUSED : Kind.REFUSED_BY_PEER, reason.detail()));
-    log.warn(
+    log.closed(
+        reason,
         reason.kind() + " " + member.id(),
         (isOwn ? "refuses" : "is refused by")
             + " peer="

@@ -176,7 +176,8 @@ final class Listener implements ConnectionEvents {
         };
     if (!isExpected) {
       String who = peer == null ? "unknown" : peer.node().toString();
-      log.warn(
+      log.closed(
+          reason,
           reason.kind() + " from " + who,
           "closes a connection peer="
               + who

@@ -72,6 +72,15 @@ final class RateLimitedLog {
     write(isRepeated(kind) ? Level.WARN : Level.INFO, kind, line);
   }
 
+  /** Logs the end of a connection. One that belongs to adding a host warns only if it goes on. */
+  void closed(CloseReason reason, String kind, String line) {
+    if (reason.isEarlyCall()) {
+      infoThenWarn("early " + kind, line);
+    } else {
+      warn(kind, line);
+    }
+  }
+
   /** Returns whether {@link #infoThenWarn} would log at WARN. */
   boolean isRepeated(String kind) {
     synchronized (kinds) {

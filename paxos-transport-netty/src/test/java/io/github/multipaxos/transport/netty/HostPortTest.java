@@ -262,4 +262,13 @@ class HostPortTest {
     one.close();
     assertThatThrownBy(() -> hosts.group(one, "late", 1)).hasMessageContaining("host is closed");
   }
+
+  @Test
+  void warnsOnNeitherSideWhileAHostHasYetToLearnItsId() throws Exception {
+    hosts.main(hosts.open(2), hosts.replicas(2), 2);
+    hosts.main(hosts.open(1), hosts.replicas(10_001, 10_002), 10_001);
+
+    TestHosts.until(() -> log.lines("meant for node 10002").size() >= 2);
+    assertThat(log.lines("meant for node 10002")).allMatch(it -> it.contains("INFO"));
+  }
 }
