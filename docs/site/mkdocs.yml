@@ -43,6 +43,7 @@ nav:
       - operate/runbook.md
       - operate/members.md
       - operate/backup.md
+      - operate/recover.md
       - operate/upgrading.md
       - operate/zones.md
       - operate/data.md

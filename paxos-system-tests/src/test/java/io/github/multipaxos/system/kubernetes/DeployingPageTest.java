@@ -50,7 +50,8 @@ class DeployingPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {DEPLOYING, "operate/kv-server.md", "reference/chart.md"})
+  @ValueSource(
+      strings = {DEPLOYING, "operate/recover.md", "operate/kv-server.md", "reference/chart.md"})
   void givesHelmFilesAndValuesThatExist(String page) throws IOException {
     String commands = String.join("\n", find("(?m)^ *(helm .*)", read(page)));
 

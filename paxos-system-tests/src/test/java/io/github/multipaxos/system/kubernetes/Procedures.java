@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The procedures of deploying.md, with real servers under load. */
+/** The procedures of deploying.md and recover.md, with real servers under load. */
 abstract class Procedures extends OnControlPlane {
 
   private static final Duration NAME_CACHE = Duration.ofSeconds(30);
@@ -58,13 +58,13 @@ abstract class Procedures extends OnControlPlane {
       }
       assertThat(load.acknowledged()).isZero();
 
-      follow("Recover", data, values, "kv-second");
+      follow("Recover a fleet", data, values, "kv-second");
       load.check(3);
     }
 
     // A second recovery must keep what was written since the first.
     Waits.until("a last command", () -> client.write(release.pod(2)));
-    follow("Recover", data, values, "kv-third");
+    follow("Recover a fleet", data, values, "kv-third");
     try (Load load = new Load(release, client)) {
       load.check(3);
     }
@@ -73,7 +73,8 @@ abstract class Procedures extends OnControlPlane {
   /** Runs the commands of a section, for the release kv with its directory and a new name. */
   final void follow(String section, String data, String values, String name) throws IOException {
     String recipe =
-        Files.readString(Programs.OPERATIONS.resolve("../operate/deploying.md"))
+        (Files.readString(Programs.OPERATIONS.resolve("../operate/deploying.md"))
+                + Files.readString(Programs.OPERATIONS.resolve("../operate/recover.md")))
             .replaceFirst("(?s).*\n## " + section + "\n.*?```sh\n(.*?)```.*", "$1")
             .replace(" --values bank.yaml", "")
             .replace("bank", "kv")

@@ -185,7 +185,7 @@ class DocumentedProceduresIT {
     c.program().kill();
     stop(a);
 
-    try (Section steps = new Section(BACKUP, "Recover from a lost majority")) {
+    try (Section steps = new Section("operate/recover.md", "Recover listed servers")) {
       assertThat(a.run(steps.next("sh"))).contains("may be lost");
       String hint = a.run(steps.next("sh"));
       String first = steps.next("properties");
