@@ -307,7 +307,12 @@ class ListedHostsTest {
       var change = hosts.host(1).changeMembers(to -> to.replace(2, 4, hosts.address(4)));
       if (listsMembers) { // it has called them, and its state machine has applied their log
         hosts.until(() -> hosts.host(4).warnings().toString().contains("restart this host"));
+        // This start ends after it has retired the log, and before it has created the next.
+        Path stray = Files.createFile(hosts.data(4).resolve("groups/a/stray"));
+        assertThatThrownBy(() -> hosts.start(4, "main a")).hasMessageContaining("stray");
+        Files.delete(stray);
         hosts.start(4, "main a");
+        assertThat(hosts.data(4).resolve("host/a.anew")).doesNotExist();
       }
       change.join();
 
@@ -332,6 +337,21 @@ class ListedHostsTest {
       change.join();
 
       assertThat(hosts.voters(1, "a")).containsExactly(1, 2, 10_003, 10_004);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file", "file/below", ""})
+  void throwsAtTheStartOfANewGroupWhoseDirectoryIsUnusable(String name) throws IOException {
+    Path disk = Files.createDirectory(root.resolve("disk"));
+    Files.createFile(disk.resolve("file"));
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.start(1, "main b", "groups.a.data=" + disk.resolve(name));
+
+      assertThatThrownBy(() -> hosts.add(1, "a"))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining(disk.toString());
+      assertThat(hosts.data(1).resolve("groups/b")).doesNotExist();
     }
   }
 

@@ -7,15 +7,12 @@ import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.log.tool.FileCommands;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Hosts start with what {@code paxos restore} and {@code recover} write, and grow as they say. */
 @Tag("full")
@@ -53,17 +48,7 @@ class RestoredHostTest {
   }
 
   private String paxos(int exitCode, String line) {
-    StringWriter output = new StringWriter();
-    CommandLine command =
-        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
-            .setOut(new PrintWriter(output, true))
-            .setErr(new PrintWriter(output, true));
-    String[] words =
-        Stream.of(line.split(" ", -1))
-            .map(it -> it.startsWith("/") ? root.resolve(it.substring(1)).toString() : it)
-            .toArray(String[]::new);
-    assertThat(FileCommands.execute(command, words)).as("%s", output).isEqualTo(exitCode);
-    return output.toString();
+    return hosts.paxos(exitCode, line);
   }
 
   private void backUp() throws IOException {

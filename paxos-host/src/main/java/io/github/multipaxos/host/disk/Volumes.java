@@ -95,6 +95,20 @@ public final class Volumes {
     }
   }
 
+  /** Throws if no log could be created in a directory later. Leaves it absent if it was. */
+  public static void requireUsable(Path directory) throws IOException {
+    boolean wasThere = Files.exists(directory);
+    new DiskDirectory(directory).create();
+    if (!wasThere) {
+      Files.delete(directory);
+    } else if (!Files.isWritable(directory)) {
+      throw new IOException(
+          "cannot write to " + directory + "; check its owner, its permissions and its mount");
+    } else {
+      StoredReplica.requireNoForeignFiles(directory);
+    }
+  }
+
   private static boolean hasData(Optional<Path> store) throws IOException {
     return store.isPresent() && FileTrees.anyDataIn(store.get()).isPresent();
   }

@@ -5,6 +5,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.host.options.HostOptions;
+import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.host.platform.HostClock;
 import io.github.multipaxos.host.platform.Platform;
 import io.github.multipaxos.model.Ballot;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -103,6 +105,13 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
   /** Returns how the latest replica was started. */
   public Starts.Start start() {
     return Objects.requireNonNull(start);
+  }
+
+  /** Returns whether a restore or a recovery has written the replica. */
+  public boolean isRestored() {
+    Starts.Start now = start();
+    return !now.joins()
+        && ReplicaIds.isRestored(now.note().replica(), Set.copyOf(now.members().ids()));
   }
 
   @Override
@@ -215,6 +224,7 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
     try {
       if (!isDeferred()) {
         directory.note(group, start().note());
+        directory.clearExchange(group);
       }
     } catch (IOException e) {
       started.close();

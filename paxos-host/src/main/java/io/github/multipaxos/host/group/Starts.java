@@ -79,7 +79,11 @@ public final class Starts {
         || note.filter(it -> options.isLost(group, it.replica())).isPresent()) {
       return ask(group);
     }
-    return note.isPresent() ? replace(group, note.get()) : create(group);
+    Start start = note.isPresent() ? replace(group, note.get()) : create(group);
+    if (start.isDeferred()) {
+      Volumes.requireUsable(path);
+    }
+    return start;
   }
 
   /** Returns the start of a node that waits for the answers of the other hosts. */
@@ -98,7 +102,6 @@ public final class Starts {
     if (exchange == null) {
       return 0;
     }
-    directory.clearExchange(group);
     if (HostDirectory.hasLog(path)) {
       Identity old = StoredReplica.in(path, false).identity();
       if (exchange.isOf(old) && !exchange.isRemoved()) {
@@ -108,6 +111,10 @@ public final class Starts {
           && (exchange.hadState() || StoredReplica.clusterIdIn(path).isEmpty())) {
         Volumes.retire(path, old);
       }
+    }
+    // Until the next log exists, only this note has its id.
+    if (exchange.next() == 0 || HostDirectory.hasLog(path)) {
+      directory.clearExchange(group);
     }
     return exchange.next();
   }
@@ -199,7 +206,7 @@ public final class Starts {
     Optional<GroupNote> note = given.filter(it -> it.replica().equals(replica));
     boolean isExisting = options.neverFounds() || options.own(group).isOn("existing");
     Set<NodeId> voters = firstVotersOf(group);
-    if (ReplicaIds.generationOf(replica) > 0 && voters.equals(Set.of(replica))) {
+    if (ReplicaIds.isRestored(replica, voters)) {
       requireAloneAfterRestore(group);
     }
     Members listed = options.firstMembersOf(group).orElse(options.members());
@@ -239,10 +246,15 @@ public final class Starts {
   /**
    * Checks the first start of a host whose directory a restore or a recovery has written. Such a
    * directory is a whole cluster, so two hosts that were both restored would serve two histories.
+   * Where one group was restored, the host asks the listed hosts instead (rule F10).
    */
   private void requireAloneAfterRestore(String group) throws IOException {
-    boolean expectsOthers = options.joins() || options.hosts().size() > 1;
-    if (expectsOthers && !stored.hadNotes() && !options.own(group).has("cluster")) {
+    Settings own = options.own(group);
+    boolean listsOthers = options.hosts().size() > 1;
+    boolean joins = own.isOn("join") || (options.joins() && !own.has("cluster"));
+    boolean isWholeHost = !stored.hadNotes() && !own.has("cluster");
+    boolean isUnused = StoredReplica.in(options.directoryOf(group), true).identity().boot() <= 1;
+    if (isWholeHost ? joins || listsOthers : isUnused && joins && !listsOthers) {
       throw new IOException(
           ("%s was restored or recovered, so it holds a new cluster whose only member is this host,"
                   + " but the settings %s. Start only one host on restored data. If that is another"
@@ -251,7 +263,7 @@ public final class Starts {
                   + " without join and join-as")
               .formatted(
                   options.directoryOf(group),
-                  options.joins() ? "say that it joins a cluster" : "list other members",
+                  joins ? "say that it joins a cluster" : "list other members",
                   options.id(),
                   options.self().address()));
     }

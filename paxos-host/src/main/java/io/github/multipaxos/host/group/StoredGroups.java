@@ -4,6 +4,7 @@ import io.github.multipaxos.host.disk.HostDirectory;
 import io.github.multipaxos.host.disk.Volumes;
 import io.github.multipaxos.host.options.GroupNames;
 import io.github.multipaxos.host.options.HostOptions;
+import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.log.shared.SharedLogs;
 import io.github.multipaxos.log.tool.StoredReplica;
 import java.io.IOException;
@@ -72,6 +73,16 @@ public final class StoredGroups {
   /** Returns whether the host has a restored or recovered group, or has joined one (rule G2). */
   public boolean isRestored() {
     return hadRestoredGroup || directory.hasJoinedRestored();
+  }
+
+  /** Returns the replica of a group if a restore or a recovery has written it. It may be open. */
+  public Optional<StoredReplica> restored(String group) {
+    try {
+      return Optional.of(StoredReplica.in(options.directoryOf(group), true))
+          .filter(it -> ReplicaIds.isRestored(it.identity().node(), it.firstMembers()));
+    } catch (IOException e) { // There is no log, or the start of that group reports the damage.
+      return Optional.empty();
+    }
   }
 
   /** Returns why a restored host founds no group of a name; empty if the settings ask for that. */

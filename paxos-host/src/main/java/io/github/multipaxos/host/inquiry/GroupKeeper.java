@@ -33,6 +33,7 @@ import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -189,13 +190,17 @@ final class GroupKeeper {
     }
     leader.observe(status, now);
     Set<Integer> absent = leader.absentHosts(status, heard);
-    if (!(state instanceof Member) || !absent.isEmpty() || status.members().isChanging()) {
+    Situation facts = situation(status, Optional.empty(), Findings.NONE, false);
+    if (!(state instanceof Member)
+        || !absent.isEmpty()
+        || status.members().isChanging()
+        || !GroupRules.unjoined(facts).isEmpty()) {
       isQuiet = false;
     }
     SortedSet<Integer> hosts =
         GroupRules.hostsToAsk(
             state,
-            situation(status, Optional.empty(), Findings.NONE, false),
+            facts,
             firstHosts.isEmpty() && state instanceof Outside ? options.hosts() : firstHosts,
             heard);
     if (hosted.slot().ledMembers().isPresent()) {
@@ -220,7 +225,8 @@ final class GroupKeeper {
             options.fleet().map(Fleet::size).orElse(0),
             isEmpty && starts.isAsked(group),
             mayJoin,
-            veto),
+            veto,
+            listed().keySet()),
         new Situation.Notes(
             state.isWaiting() && directory.noteOf(group).isPresent(),
             directory.isElsewhere(group),
@@ -406,6 +412,12 @@ final class GroupKeeper {
   }
 
   Optional<String> addressOf(int host) {
-    return founders.addressOf(host, group, hosted.slot().members());
+    return founders
+        .addressOf(host, group, hosted.slot().members())
+        .or(() -> Optional.ofNullable(listed().get(host)));
+  }
+
+  private Map<Integer, String> listed() {
+    return hosted.isRestored() ? options.othersOf(group) : Map.of();
   }
 }

@@ -127,14 +127,14 @@ public final class Inquiries {
     this.roundNanos = clock.nanos();
   }
 
-  /** Begins to answer. A fleet first asks about its directories, before any opens (rule F6). */
+  /** Begins to answer. First asks about its directories, before any opens (rules F6 and F10). */
   public void start() throws IOException {
     platform.answerWith(
         (host, question) -> CompletableFuture.supplyAsync(() -> answer(host, question), thread));
-    Fleet hosts = fleet;
-    if (hosts != null) {
+    if (fleet != null
+        || stored.except(Set.of()).stream().anyMatch(it -> stored.restored(it).isPresent())) {
       CompletableFuture<?> asked =
-          CompletableFuture.supplyAsync(() -> startCheck.questions(hosts), thread)
+          CompletableFuture.supplyAsync(startCheck::questions, thread)
               .thenCompose(this::ask)
               .thenAcceptAsync(this::onStartAnswers, thread);
       while (!asked.isDone()) {
@@ -155,8 +155,10 @@ public final class Inquiries {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    round.answers.values().forEach(this::noteHistories);
-    checkJoined();
+    if (fleet != null) {
+      round.answers.values().forEach(this::noteHistories);
+      checkJoined();
+    }
   }
 
   // What the host calls, on any thread

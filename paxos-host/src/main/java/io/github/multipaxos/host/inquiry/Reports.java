@@ -13,6 +13,7 @@ import io.github.multipaxos.host.rules.GroupState;
 import io.github.multipaxos.host.rules.GroupState.Divided;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,40 +72,33 @@ final class Reports {
   }
 
   /**
-   * Returns the entry of a group; empty while its replica opens or closes.
+   * Returns the entry of a group; empty while a replica that was not restored opens or closes.
    *
    * @param withPeers whether it must name the directories that the replica has met
    */
   Optional<Entry> entryOf(
       String group, Map<String, GroupKeeper> keepers, List<Integer> founders, boolean withPeers) {
     GroupKeeper keeper = keepers.get(group);
-    if (keeper == null ? replicas.isTaken(group) : keeper.state() instanceof GroupState.Vacating) {
+    if (keeper == null && replicas.isTaken(group)) {
+      return whileOpening(group, founders);
+    } else if (keeper != null && keeper.state() instanceof GroupState.Vacating) {
       return Optional.empty();
     }
+    boolean isRestored = keeper != null && keeper.hosted().isRestored();
     NodeStatus status = keeper == null ? null : keeper.hosted().node().status();
     Path path = options.directoryOf(group);
     Optional<StoredReplica> replica;
     try {
       replica =
           status != null && !HostedGroup.isWaiting(status)
-              ? Optional.of(running(status, path, withPeers))
+              ? Optional.of(running(status, path, withPeers, isRestored))
               : HostDirectory.hasLog(path)
                   ? Optional.of(StoredReplica.in(path, false))
                   : Optional.empty();
     } catch (IOException e) {
       return keeper != null || replicas.isTaken(group)
-          ? Optional.empty() // it was read while it changed
-          : Optional.of(
-              new Entry(
-                  State.DATA,
-                  false,
-                  founders,
-                  0,
-                  Optional.empty(),
-                  Optional.empty(),
-                  Map.of(),
-                  false,
-                  Optional.empty()));
+          ? whileOpening(group, founders) // it was read while it changed
+          : Optional.of(unstarted(founders, Optional.empty()));
     }
     Optional<ClusterConfiguration> led =
         keeper == null ? Optional.empty() : keeper.hosted().slot().ledMembers();
@@ -124,15 +118,34 @@ final class Reports {
                 : Optional.empty()));
   }
 
-  private static StoredReplica running(NodeStatus status, Path path, boolean withPeers)
-      throws IOException {
+  /** A restored replica must be seen at any moment by another that starts (rule F10). */
+  private Optional<Entry> whileOpening(String group, List<Integer> founders) {
+    return stored.restored(group).map(it -> unstarted(founders, Optional.of(it)));
+  }
+
+  private static Entry unstarted(List<Integer> founders, Optional<StoredReplica> replica) {
+    return new Entry(
+        State.DATA,
+        false,
+        founders,
+        0,
+        replica,
+        Optional.empty(),
+        Map.of(),
+        false,
+        Optional.empty());
+  }
+
+  private static StoredReplica running(
+      NodeStatus status, Path path, boolean withPeers, boolean isRestored) throws IOException {
     boolean isEmpty = HostedGroup.isEmpty(status);
     if (!isEmpty && !withPeers) {
       ClusterConfiguration now = status.members();
       boolean isFirstMember = now.epoch() == 0 && now.isVoter(status.identity().node());
+      Set<NodeId> first = isFirstMember ? now.membership().voters() : Set.of();
       return new StoredReplica(
           status.identity(),
-          isFirstMember ? now.membership().voters() : new TreeSet<>(),
+          new TreeSet<>(isRestored ? Set.of(status.identity().node()) : first),
           new TreeMap<>(),
           status.awaited().isEmpty(),
           false,

@@ -14,6 +14,7 @@ import io.github.multipaxos.log.tool.StoredReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Retires the replicas of a starting host that are no members any more, before any opens (rule F6).
- * Used by the thread of the {@link Inquiries}.
+ * It also finds those that must open as divided (rule F10). Used by the thread of the {@link
+ * Inquiries}.
  */
 final class StartCheck {
 
@@ -61,8 +63,30 @@ final class StartCheck {
     this.reports = reports;
   }
 
-  /** Returns the questions about all logs on the disk. */
-  Round questions(Fleet hosts) {
+  /** Returns the questions about all logs of a fleet's host, or else about the restored ones. */
+  Round questions() {
+    return options.fleet().map(this::aboutAll).orElseGet(this::aboutRestored);
+  }
+
+  private Round aboutRestored() {
+    Round round = new Round();
+    for (String group : stored.except(Set.of())) {
+      stored
+          .restored(group)
+          .flatMap(it -> reports.entryOf(group, Map.of(), List.of(), true))
+          .ifPresent(
+              entry -> {
+                round.subjects.put(
+                    group, new Round.Subject(Optional.empty(), entry, new TreeMap<>()));
+                options
+                    .othersOf(group)
+                    .forEach((host, address) -> round.questionTo(host, address).put(group, entry));
+              });
+    }
+    return round;
+  }
+
+  private Round aboutAll(Fleet hosts) {
     Round round = new Round();
     for (String group : stored.except(Set.of())) {
       reports
@@ -92,6 +116,11 @@ final class StartCheck {
     for (var subject : round.subjects.entrySet()) {
       String group = subject.getKey();
       Answers answers = round.about(group, subject.getValue(), options.id());
+      GroupRules.dividedAfterRestore(answers, options.othersOf(group).keySet(), now)
+          .ifPresent(it -> divided.put(group, it));
+      if (options.fleet().isEmpty()) {
+        continue;
+      }
       GroupRules.dividedAtStart(answers, options.hosts().size(), now)
           .ifPresent(it -> divided.put(group, it));
       if (answers.isSuperseded()) { // or its node would stop at every start, before it could ask

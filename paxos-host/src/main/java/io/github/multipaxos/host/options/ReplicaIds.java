@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Translates between the ids of hosts and those of their replicas. Ids must ascend within a group
@@ -52,5 +53,13 @@ public final class ReplicaIds {
         .filter(it -> ReplicaIds.hostOf(it.id()) == host)
         .map(Member::address)
         .findFirst();
+  }
+
+  /**
+   * Returns whether a restore or a recovery has written a replica. Its log records that for good:
+   * nothing else makes a replica of a later generation a first member.
+   */
+  public static boolean isRestored(NodeId replica, Set<NodeId> firstMembers) {
+    return generationOf(replica) > 0 && firstMembers.equals(Set.of(replica));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.host.report;
 
+import io.github.multipaxos.host.options.ReplicaIds;
 import io.github.multipaxos.log.tool.StoredReplica;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -61,7 +62,15 @@ public record Report(
       Optional<ClusterConfiguration> led,
       Map<Long, NodeId> grants,
       boolean isStuck,
-      Optional<Rival> rival) {}
+      Optional<Rival> rival) {
+
+    /** Returns whether a restore or a recovery has begun a history with this replica. */
+    public boolean isRestored() {
+      return replica
+          .filter(it -> ReplicaIds.isRestored(it.identity().node(), it.firstMembers()))
+          .isPresent();
+    }
+  }
 
   /**
    * Tells the other members of a cluster that another history has a leader.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -66,10 +67,12 @@ public final class GroupRules {
     SortedSet<Integer> hosts = new TreeSet<>();
     if (state.isWaiting()
         || (state instanceof Founding && facts.limits().isAsked())
-        || (facts.isFleet() && (!facts.hasLeader() || state instanceof Divided))) {
+        || state instanceof Divided
+        || (facts.isFleet() && !facts.hasLeader())) {
       hosts.addAll(founders);
       facts.replica().members().members().keySet().forEach(it -> hosts.add(ReplicaIds.hostOf(it)));
     }
+    hosts.addAll(unjoined(facts));
     // A question may come from anywhere, such as from a copy of the cluster in another network. It
     // stops the service only if the host at the caller's address says the same.
     callers.forEach(
@@ -78,6 +81,15 @@ public final class GroupRules {
             hosts.add(host);
           }
         });
+    return hosts;
+  }
+
+  /** Returns the listed hosts that have yet to join a restored replica (rule F10). */
+  public static Set<Integer> unjoined(Situation facts) {
+    Set<Integer> hosts = new TreeSet<>(facts.limits().listed());
+    facts.replica().members().members().entrySet().stream()
+        .filter(it -> it.getValue().kind() != Kind.JOINING)
+        .forEach(it -> hosts.remove(ReplicaIds.hostOf(it.getKey())));
     return hosts;
   }
 
@@ -184,13 +196,29 @@ public final class GroupRules {
     return Optional.empty();
   }
 
+  /**
+   * Returns the state with which a restored replica must open if a listed host has another history.
+   * A host answers before it asks, so of two that start together, at least one sees the other.
+   */
+  public static Optional<GroupState> dividedAfterRestore(
+      Answers answers, Set<Integer> listed, long now) {
+    return answers.others().entrySet().stream()
+        .filter(it -> answers.own().isRestored() && listed.contains(it.getKey()))
+        .filter(it -> it.getValue().isRestored())
+        .findFirst()
+        .map(it -> new Divided(it.getKey(), false, now));
+  }
+
   private static boolean isFirstHand(GroupState state) {
     return state instanceof Divided divided && divided.isFirstHand();
   }
 
-  /** Returns the host within the size that leads another history, as an entry shows it; or 0. */
+  /** Returns the host with another history that counts, as an entry shows it; or 0. */
   private static int rivalShownBy(int host, Entry entry, Situation facts) {
-    if (facts.replica().cluster().isEmpty()) {
+    boolean isListed = facts.limits().listed().contains(host);
+    if (isListed && entry.isRestored()) {
+      return host; // Each restored replica is the beginning of a history of its own.
+    } else if (facts.replica().cluster().isEmpty()) {
       return 0; // a replica without state belongs to no history yet
     }
     long own = facts.replica().cluster().getAsLong();
@@ -202,7 +230,8 @@ public final class GroupRules {
         led != own && ((own != 0 && led != 0) || hasOtherLeader)
             ? host
             : entry.rival().filter(it -> it.cluster() == own).map(it -> it.host()).orElse(0);
-    return rival <= facts.limits().size() ? rival : 0;
+    boolean counts = facts.isFleet() ? rival <= facts.limits().size() : isListed || rival != host;
+    return counts ? rival : 0;
   }
 
   /** Decides about a replica that will never vote; empty if nothing shows that (F6 and G3). */

@@ -4,6 +4,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** What a host knows about one group without asking, besides what its own report says. */
 public record Situation(Limits limits, Notes notes, Replica replica) {
@@ -15,8 +16,10 @@ public record Situation(Limits limits, Notes notes, Replica replica) {
    * @param isAsked whether the hosts choose the first members, rather than a setting
    * @param mayJoin whether few enough other groups are joining
    * @param veto why the host must not found the group, whatever the others have
+   * @param listed the other hosts in the settings, if the replica was restored; otherwise none
    */
-  public record Limits(int size, boolean isAsked, boolean mayJoin, Optional<String> veto) {}
+  public record Limits(
+      int size, boolean isAsked, boolean mayJoin, Optional<String> veto, Set<Integer> listed) {}
 
   /**
    * What the host has noted outside the group's directory.

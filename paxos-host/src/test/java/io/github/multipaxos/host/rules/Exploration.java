@@ -74,8 +74,40 @@ final class Exploration {
    * @param stale the hosts, as bits, that have the volumes of an earlier cluster of all three
    */
   Exploration(boolean isFleet, int size, int stale, Faults faults) {
+    this(
+        isFleet,
+        withStale(size, stale),
+        "the size is " + size + ", and the hosts " + World.hostsIn(stale) + " are stale",
+        faults);
+  }
+
+  private Exploration(boolean isFleet, World world, String name, Faults faults) {
     this.isFleet = isFleet;
     this.steps = new Steps(isFleet);
+    due.add(new Visit(nodeOf(world, null, name), faults));
+  }
+
+  /** Begins after a recovery on each of the first hosts. The others have empty volumes. */
+  static Exploration afterRecoveries(boolean isFleet, int survivors, Faults faults) {
+    World world = new World();
+    world.setSize(HOSTS.size());
+    for (int host : World.upTo(survivors)) {
+      int history = host;
+      world.set(history, host, OfSeat.VOTER, World.PRESENT);
+      world.set(history, host, OfSeat.VOTER_GENERATION, 1);
+      world.set(history, OfHistory.FIRST, World.bitOf(host));
+      world.set(history, OfHistory.LAST_GENERATION, 1);
+      world.set(history, OfHistory.LAST_HOST, host);
+      world.set(host, OfHost.CONTENT, World.STATE);
+      world.set(host, OfHost.GENERATION, 1);
+      world.set(host, OfHost.HISTORY, history);
+      world.set(host, OfHost.FIRST, World.bitOf(host));
+      world.set(host, OfHost.IS_ADMITTED, 1);
+    }
+    return new Exploration(isFleet, world, survivors + " survivors are recovered", faults);
+  }
+
+  private static World withStale(int size, int stale) {
     World world = new World();
     world.setSize(size);
     for (int host : stale == 0 ? List.<Integer>of() : HOSTS) {
@@ -95,8 +127,7 @@ final class Exploration {
           .filter(it -> it != host)
           .forEach(it -> world.setMet(host, it, world.get(EARLIER, it, OfSeat.VOTER)));
     }
-    String name = "the size is " + size + ", and the hosts " + World.hostsIn(stale) + " are stale";
-    due.add(new Visit(nodeOf(world, null, name), faults));
+    return world;
   }
 
   private Node nodeOf(World world, Node parent, String step) {
@@ -194,6 +225,10 @@ final class Exploration {
   }
 
   private void check(World world) {
+    if (HOSTS.stream().filter(it -> isReady(world, it) && Views.isRestored(world, it)).count()
+        > 1) {
+      throw new Steps.Violation("two recovered survivors serve at once");
+    }
     for (int host : HOSTS) {
       if (world.isUp(host)) {
         seen.add(steps.stateOf(world, host).getClass().getSimpleName());

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Explores all orders in which three hosts can found one group, join it, and meet with faults. */
 class ExplorationTest {
@@ -77,5 +78,28 @@ class ExplorationTest {
     assertThat(new Exploration(true, 2, 0b100, new Faults(0, 0, 1)).run().seen())
         .contains("serves without a host")
         .doesNotContain("two histories refuse");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twoRecoveredSurvivorsNeverServeAtOnce(boolean isFleet) {
+    assertThat(Exploration.afterRecoveries(isFleet, 2, new Faults(1, 0, 0)).run().seen())
+        .contains("two histories refuse")
+        .doesNotContain("whole", "serves without a host");
+  }
+
+  @Test
+  void theOtherSurvivorServesWhenOneIsEmptied() {
+    assertThat(Exploration.afterRecoveries(false, 2, new Faults(1, 1, 0)).run().seen())
+        .contains("two histories refuse", "serves without a host");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLoneSurvivorIsNeverDivided(boolean isFleet) {
+    assertThat(
+            Exploration.afterRecoveries(isFleet, 1, new Faults(isFleet ? 0 : 2, 0, 0)).run().seen())
+        .contains(isFleet ? "whole" : "serves without a host")
+        .doesNotContain("Divided");
   }
 }

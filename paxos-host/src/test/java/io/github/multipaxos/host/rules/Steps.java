@@ -196,6 +196,11 @@ final class Steps {
       }
     }
     enterAsOnDisk(world, host);
+    if (Views.isRestored(world, host)) {
+      Set<Integer> listed = Views.listedBeside(world, host);
+      Answers all = answersOf(world, host, viewOf(world, host).entry(), listed, new TreeMap<>());
+      GroupRules.dividedAfterRestore(all, listed, 0).ifPresent(it -> enter(world, host, it));
+    }
   }
 
   private static void requireNoMember(World world, int host) {

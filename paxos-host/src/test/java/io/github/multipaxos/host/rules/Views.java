@@ -20,6 +20,7 @@ import io.github.multipaxos.model.Versions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -78,8 +79,19 @@ final class Views {
 
   private static SortedSet<NodeId> firstMembersOf(World world, int host) {
     SortedSet<NodeId> first = new TreeSet<>();
-    World.hostsIn(world.get(host, OfHost.FIRST)).forEach(it -> first.add(NodeId.of(it)));
+    World.hostsIn(world.get(host, OfHost.FIRST))
+        .forEach(it -> first.add(it == host ? idOf(world, host) : NodeId.of(it)));
     return first;
+  }
+
+  static boolean isRestored(World world, int host) {
+    return ReplicaIds.isRestored(idOf(world, host), firstMembersOf(world, host));
+  }
+
+  static Set<Integer> listedBeside(World world, int host) {
+    Set<Integer> others = new TreeSet<>(World.upTo(world.get(host, OfHost.SIZE)));
+    others.removeIf(it -> it == host || !isRestored(world, host));
+    return others;
   }
 
   private static StoredReplica replicaOf(World world, int host) {
@@ -151,7 +163,11 @@ final class Views {
     int leader = world.leaderOf(host);
     return new Situation(
         new Situation.Limits(
-            isFleet ? world.get(host, OfHost.SIZE) : 0, true, true, Optional.empty()),
+            isFleet ? world.get(host, OfHost.SIZE) : 0,
+            true,
+            true,
+            Optional.empty(),
+            listedBeside(world, host)),
         new Situation.Notes(
             content == World.NO_LOG && world.is(host, OfHost.HAS_NOTE),
             world.is(host, OfHost.IS_ELSEWHERE),

@@ -1,0 +1,110 @@
+package io.github.multipaxos.host;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator has recovered the main group on both of two listed hosts (rule F10). */
+class TwoSurvivorsTest {
+  private static final String NEW = "cluster=shop-2";
+
+  @TempDir private Path root;
+  private VirtualHosts hosts;
+
+  @BeforeEach
+  void recoverBoth() throws IOException {
+    hosts = new VirtualHosts(root, 2);
+    hosts.found("main").plus(1, "main", 5);
+    hosts.plus(2, "main", 0);
+    hosts.stop(1, 2);
+    String line = "recover /host-# --group main --host # --in-place --accept-data-loss --" + NEW;
+    for (String id : List.of("1", "2")) {
+      assertThat(hosts.paxos(0, line.replace("#", id)))
+          .containsSubsequence("one survivor only", "wrote");
+    }
+  }
+
+  @AfterEach
+  void close() {
+    hosts.close();
+  }
+
+  private void assertRefuse(int... ids) {
+    for (int id : ids) {
+      assertThatThrownBy(hosts.node(id, "main").propose(1L)::join)
+          .hasMessageContaining("two histories");
+    }
+  }
+
+  @Test
+  void theSecondNeverServesAndTheFirstGoesOnWhenThatIsEmptied() throws IOException {
+    hosts.start(1, "main", NEW);
+    assertThat(hosts.plus(1, "main", 1)).isEqualTo(6);
+    hosts.start(2, "main", NEW);
+    assertRefuse(2);
+    hosts.driver.advance(ofSeconds(40));
+    assertRefuse(1, 2);
+    hosts.start(1, "main", NEW);
+    assertRefuse(1, 2);
+
+    hosts.lose(2, "");
+    hosts.start(2, "main", NEW, "join=true");
+    hosts.change(1, to -> to.add(2, hosts.address(2)));
+    hosts.driver.advance(ofSeconds(60));
+    assertThat(hosts.plus(1, "main", 1)).isEqualTo(7);
+    assertThat(hosts.plus(2, "main", 1)).isEqualTo(8);
+
+    hosts.called.clear();
+    hosts.driver.advance(ofSeconds(10));
+    assertThat(hosts.called).as("a host that has joined is not asked").isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void aSurvivorSeesOneWhoseGroupHasNotStartedYet() throws IOException {
+    hosts.start(1, "", NEW);
+    hosts.start(2, "main", NEW);
+    hosts.driver.advance(ofSeconds(40));
+    assertRefuse(2);
+  }
+
+  @Test
+  @Tag("full")
+  void survivorsKeepAskingAndTellThoseWhoHaveJoinedThem() throws IOException {
+    hosts.site.isolated().add(NodeId.of(2));
+    for (int id : List.of(1, 2, 3)) {
+      hosts.start(id, "main", NEW);
+    }
+    hosts.change(1, to -> to.add(3, hosts.address(3)));
+    hosts.start(1, "main", NEW);
+    hosts.driver.advance(ofSeconds(60));
+    assertThat(hosts.plus(3, "main", 1)).isEqualTo(6);
+
+    hosts.site.isolated().clear();
+    hosts.driver.advance(ofSeconds(10));
+    assertRefuse(1, 2, 3);
+    hosts.driver.advance(ofSeconds(60));
+    assertRefuse(1, 2, 3);
+
+    hosts.stop(2);
+    hosts.driver.advance(ofSeconds(60));
+    assertThat(hosts.plus(3, "main", 1)).isEqualTo(7);
+  }
+
+  @Test
+  @Tag("full")
+  void aSurvivorThatIsToldToJoinDoesNotStart() {
+    assertThatThrownBy(() -> hosts.start(2, "main", NEW, "join=true"))
+        .hasMessageContainingAll("joins a cluster", "only one host");
+  }
+}
