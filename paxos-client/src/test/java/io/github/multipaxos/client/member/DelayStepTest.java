@@ -156,6 +156,19 @@ class DelayStepTest {
     assertThat(load.take().failures()).containsKey("OVERLOADED").doesNotContainKey("DEADLINE");
   }
 
+  @Test
+  void aRoundTripThatFlipsBetweenShortAndLongShedsNothing() throws IOException {
+    LoadedCluster cluster = new LoadedCluster(4, 1, 1);
+    OpenLoad load = cluster.load(Way.PROPOSE, 5000, 1000, "1");
+    cluster.advance(500);
+    for (int trip : new int[] {200, 4, 200, 4}) {
+      cluster.delay(trip, 1);
+      cluster.advance(1300);
+    }
+
+    assertThat(load.finish().failures()).isEmpty();
+  }
+
   /** A window that grows with each answer must not lose sight of its delay. */
   @Test
   @Tag("full")

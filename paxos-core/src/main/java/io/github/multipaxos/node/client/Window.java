@@ -52,6 +52,7 @@ final class Window {
   private long queryNanos = -1; // a moving mean; negative for commands
   private long doubtedPace; // nanoseconds for each chosen command, before a test of the base delay
   private long lateNanos; // when a probe last missed its target
+  private long lateTookNanos; // how long that probe took
 
   // Commands that have timed out keep their places: first as timedOut, and from the next tick on as
   // unapplied, until the state machine has reached unappliedSlot.
@@ -186,6 +187,7 @@ final class Window {
       }
       delay.endProbe(0, now);
       lateNanos = now;
+      lateTookNanos = took;
       return;
     }
     int load = delay.probeLoad();
@@ -207,10 +209,14 @@ final class Window {
             || (isTest
                 ? load <= FIRST_LIMIT && pace > doubtedPace + doubtedPace / 16
                 : load <= traffic / FIRST_LIMIT);
+    long formerBase = delay.baseNanos();
     delay.onAnswered(isLight ? 1 : traffic, unexplained, now);
     delay.endProbe(load, now);
     long base = delay.baseNanos();
     long target = target(operation, took);
+    if (base / 2 > formerBase && lateTookNanos <= base + base / 8) {
+      lateNanos = now - Shedding.CALM_NANOS; // a slower line has made that probe late, not a queue
+    }
     if (took < target) {
       long wanted = Math.min(Math.max(FIRST_LIMIT, 2L * load), fitting(target, took));
       if (now - lateNanos >= Shedding.CALM_NANOS) { // or this probe may only have been lucky
@@ -228,7 +234,10 @@ final class Window {
       limit = fitting(target, took);
     }
     slowProbes = took >= target - target / 4 ? slowProbes + 1 : 0;
-    lateNanos = wasFull && (isSaturated() || took >= target) ? now : lateNanos;
+    if (wasFull && (isSaturated() || took >= target)) {
+      lateNanos = now;
+      lateTookNanos = took;
+    }
     hasHeadroom = !wasFull && slowProbes == 0;
     if (wasFull && unexplained - base > (target - base) / 2) {
       doubtedPace = pace;
