@@ -254,6 +254,7 @@ public class ProtocolLeaseTest {
     assertThat(node.core.leaseEndTick()).isPositive();
 
     node.step(new Event.TransferLeadership(NODE_2, NOBODY_ABSENT));
+    node.receive(2, ack(ballot, lastRound()));
     assertThat(node.saidTo(2, TimeoutNow.class)).containsExactly(new TimeoutNow(ballot));
     assertThat(node.core.leaseEndTick()).isZero();
     for (int i = 0; i < 3 * ELECTION_TICKS; i++) {

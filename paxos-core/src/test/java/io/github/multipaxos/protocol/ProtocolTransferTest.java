@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Chosen;
+import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.message.Message.PreVoteRequest;
 import io.github.multipaxos.message.Message.Prepare;
@@ -38,6 +39,30 @@ class ProtocolTransferTest {
 
   private static void transferLeadership(Solo node, NodeId target) {
     node.step(new Event.TransferLeadership(target, NOBODY_ABSENT));
+  }
+
+  /** Lets a member answer the last heartbeat. */
+  private static void answer(Solo leader, int from) {
+    List<Heartbeat> sent = leader.saidTo(from, Heartbeat.class);
+    Heartbeat last = sent.get(sent.size() - 1);
+    leader.receive(from, new HeartbeatAck(last.ballot(), last.round(), last.chosenThrough()));
+  }
+
+  @Test
+  void goesOnProposingUntilTheTargetAnswersANewHeartbeat() {
+    Solo leader = new Solo(1, 3);
+    Ballot ballot = leader.leadThroughBarrier(2);
+    transferLeadership(leader, NODE_2);
+    leader.receive(2, new HeartbeatAck(ballot, 1, 1));
+    answer(leader, 3);
+    leader.propose(command(1, 1));
+    assertThat(leader.said(TimeoutNow.class)).isEmpty();
+    assertThat(leader.saidTo(2, Accept.class)).hasSize(1);
+
+    answer(leader, 2);
+    leader.propose(command(1, 2));
+
+    assertThat(leader.saidTo(2, Accept.class)).hasSize(1);
   }
 
   @Test
@@ -83,6 +108,7 @@ class ProtocolTransferTest {
     Ballot ballot = leader.leadThroughBarrier(2);
     leader.propose(command(1, 1));
     transferLeadership(leader, NODE_2);
+    answer(leader, 2);
     leader.propose(command(1, 2));
     leader.sync();
     assertThat(leader.saidTo(2, TimeoutNow.class)).isEmpty();
@@ -100,6 +126,7 @@ class ProtocolTransferTest {
     Solo leader = new Solo(1, 3);
     Ballot ballot = leader.leadThroughBarrier(2);
     transferLeadership(leader, NODE_2);
+    answer(leader, 2);
     leader.propose(command(1, 1));
     for (int i = 0; i < 2 * ELECTION_TICKS - 1; i++) {
       leader.ticks(1);
@@ -122,6 +149,7 @@ class ProtocolTransferTest {
     leader.receive(3, new HeartbeatAck(ballot, 1, 1));
 
     transferLeadership(leader, NodeId.NOBODY);
+    answer(leader, 3);
 
     assertThat(leader.saidTo(3, TimeoutNow.class)).containsExactly(new TimeoutNow(ballot));
     assertThat(leader.saidTo(2, TimeoutNow.class)).isEmpty();
@@ -150,6 +178,7 @@ class ProtocolTransferTest {
         .containsExactly(new Notice.RefusesTransfer(ballot, NODE_3, slots + 1));
     assertThat(leader.saidTo(3, TimeoutNow.class)).isEmpty();
     transferLeadership(leader, NODE_2);
+    answer(leader, 2);
     assertThat(leader.saidTo(2, TimeoutNow.class)).containsExactly(new TimeoutNow(ballot));
   }
 
@@ -158,6 +187,7 @@ class ProtocolTransferTest {
     Solo leader = new Solo(1, 3);
     Ballot ballot = leader.leadThroughBarrier(2);
     transferLeadership(leader, NODE_2);
+    answer(leader, 2);
     assertThat(leader.saidTo(2, TimeoutNow.class)).hasSize(1);
 
     leader.ticks(RETRANSMIT_TICKS - 1);
@@ -198,6 +228,7 @@ class ProtocolTransferTest {
     leader.receive(3, new HeartbeatAck(ballot, 1, 1));
 
     leader.step(new Event.TransferLeadership(NodeId.NOBODY, new TreeSet<>(List.of(NODE_3))));
+    answer(leader, 2);
 
     assertThat(leader.saidTo(2, TimeoutNow.class)).containsExactly(new TimeoutNow(ballot));
     assertThat(leader.saidTo(3, TimeoutNow.class)).isEmpty();

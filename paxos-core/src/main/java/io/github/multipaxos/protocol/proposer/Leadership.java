@@ -130,11 +130,11 @@ public final class Leadership implements ProposerState {
   }
 
   /**
-   * Returns whether the leader may propose in another slot: it is below its in-flight limits, is
-   * not transferring leadership, and has not proposed a configuration change (rule P9).
+   * Returns whether the leader may propose in another slot: it is below its in-flight limits, has
+   * not stopped for a leadership transfer, and has not proposed a configuration change (rule P9).
    */
   public boolean hasRoom(long chosenThrough) {
-    return !transfer.isInProgress()
+    return !transfer.stopsProposals()
         && !change.isStopping()
         && nextSlot - chosenThrough <= config.limits().windowSlots()
         && open.bytes() < config.limits().windowBytes();
@@ -159,6 +159,7 @@ public final class Leadership implements ProposerState {
 
   void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long chosenThrough, long tick) {
     peers.onAck(from, tick, config.timing().electionTicks());
+    transfer.onAck(from, ack.round(), tick);
     inTransit.onAck(from, ack.round(), tick);
     peers.onConfirmed(from, ack.round(), ack.chosenThrough(), chosenThrough);
     states.onReported(from, ack.state());
@@ -202,6 +203,7 @@ public final class Leadership implements ProposerState {
         new Heartbeat(ballot, rounds.beginRound(), barrierSlot, announcedThrough, states.agreed()));
     lease.onRound(rounds.round(), tick);
     inTransit.onRound(rounds.round(), tick);
+    transfer.onRound(rounds.round());
   }
 
   /**
@@ -240,7 +242,7 @@ public final class Leadership implements ProposerState {
 
   /** Returns whether all proposals of this leader are chosen, and it may make another. */
   public boolean isIdle(long chosenThrough) {
-    return chosenThrough >= nextSlot - 1 && hasRoom(chosenThrough);
+    return chosenThrough >= nextSlot - 1 && hasRoom(chosenThrough) && !transfer.isInProgress();
   }
 
   /** Proposes the upgrade that ends the founding of the cluster (rule M12). */
@@ -299,10 +301,13 @@ public final class Leadership implements ProposerState {
 
   /**
    * Broadcasts the commit index at the end of a step, unless followers have already been sent its
-   * current value. During a leadership transfer, also sends {@code TimeoutNow} once no slot is in
-   * flight.
+   * current value. During a leadership transfer, also sends the heartbeat that the target must
+   * answer, and then {@code TimeoutNow} once no slot is in flight.
    */
   public void announce(long chosenThrough, long tick) {
+    if (transfer.needsRound()) {
+      heartbeat(chosenThrough, tick);
+    }
     long through = watermark(chosenThrough);
     if (through > announcedThrough) {
       announcedThrough = through;

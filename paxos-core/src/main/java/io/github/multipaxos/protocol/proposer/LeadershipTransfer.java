@@ -16,9 +16,13 @@ import java.util.TreeSet;
 
 /**
  * Transfers leadership to another member (rule E5), and selects that member unless the caller names
- * it. The leader proposes no new commands until the target leads or the transfer is aborted.
+ * it. The target must first answer a new heartbeat, because it may have died since its last one.
+ * From then on, the leader proposes no new commands until the target leads or the transfer is
+ * aborted.
  */
 public final class LeadershipTransfer {
+
+  private static final long NOT_ASKED = Long.MAX_VALUE;
 
   private final ProtocolConfig config;
   private final Outbox outbox;
@@ -27,6 +31,8 @@ public final class LeadershipTransfer {
   private SortedSet<NodeId> isolated = SortedSets.empty();
   private Event.SlowMembers slow = Event.SlowMembers.NONE;
   private NodeId target = NodeId.NOBODY;
+  private long askedRound;
+  private boolean hasAnswered;
   private long endTick;
   private long requestTick;
 
@@ -53,6 +59,36 @@ public final class LeadershipTransfer {
     return !target.equals(NodeId.NOBODY);
   }
 
+  /** Returns the target of the transfer in progress, or {@link NodeId#NOBODY}. */
+  public NodeId target() {
+    return target;
+  }
+
+  boolean stopsProposals() {
+    return isInProgress() && hasAnswered;
+  }
+
+  /** Returns whether no heartbeat has been sent since the transfer began. */
+  boolean needsRound() {
+    return isInProgress() && askedRound == NOT_ASKED;
+  }
+
+  void onRound(long round) {
+    askedRound = Math.min(askedRound, round);
+  }
+
+  /** Stops the proposals if this is the target's answer, and gives it its time to take over. */
+  void onAck(NodeId from, long round, long tick) {
+    if (from.equals(target) && round >= askedRound && !hasAnswered) {
+      hasAnswered = true;
+      waitForTarget(tick);
+    }
+  }
+
+  private void waitForTarget(long tick) {
+    endTick = tick + 2L * config.timing().electionTicks();
+  }
+
   /**
    * Starts a leadership transfer. Refuses a named target that is far behind, because the cluster
    * would have no leader until the target had caught up. This node remains the leader if no other
@@ -77,7 +113,9 @@ public final class LeadershipTransfer {
         && isPossible(tick)) {
       outbox.notice(new Notice.TransfersLeadership(ballot, next));
       target = next;
-      endTick = tick + 2L * config.timing().electionTicks();
+      askedRound = NOT_ASKED;
+      hasAnswered = false;
+      waitForTarget(tick);
       requestTick = tick - config.timing().retransmitTicks();
     } else {
       outbox.notice(new Notice.KeepsLeading(ballot, next));
@@ -166,7 +204,7 @@ public final class LeadershipTransfer {
    * retransmission timeout. Revokes the leader lease before the first message is sent (rule R7).
    */
   void sendTimeoutNow(boolean isNothingOpen, Lease lease, long tick) {
-    if (isInProgress()
+    if (stopsProposals()
         && isNothingOpen
         && tick - requestTick >= config.timing().retransmitTicks()) {
       requestTick = tick;

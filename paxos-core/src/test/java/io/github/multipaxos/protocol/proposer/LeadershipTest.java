@@ -237,6 +237,8 @@ class LeadershipTest {
   void transfersLeadershipWhenNoSlotIsOpen() {
     leadership.propose(RED, 0, 0);
     leadership.transfer().start(NODE_3, NOBODY_ABSENT, 0);
+    leadership.announce(0, 0);
+    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 0, 0);
     assertThat(leadership.hasRoom(0)).isFalse();
     outbox.drain();
     leadership.announce(0, 0);
@@ -252,7 +254,9 @@ class LeadershipTest {
 
   @Test
   void continuesToLeadWhenTheTargetDoesNotTakeOver() {
-    leadership.transfer().start(NODE_3, NOBODY_ABSENT, 5);
+    leadership.transfer().start(NODE_3, NOBODY_ABSENT, 0);
+    leadership.announce(0, 0);
+    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 0, 5);
     leadership.onTick(0, 4 + 2L * ELECTION_TICKS);
     assertThat(leadership.hasRoom(0)).isFalse();
 
