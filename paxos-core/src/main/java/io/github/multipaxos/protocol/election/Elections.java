@@ -355,6 +355,7 @@ public final class Elections {
   public void onTick(
       long passed, boolean mayBePause, Ballot promised, long chosenThrough, boolean isFarBehind) {
     if (mayBePause && passed >= config.timing().electionTicks()) {
+      silence.onHeldUp(passed);
       onPause(passed);
     } else {
       discountDelay(passed);

@@ -15,6 +15,9 @@ public final class LeaderSilence {
   /** The longest silence counts half after so many election timeouts. */
   private static final int HALF_LIFE_TIMEOUTS = 300;
 
+  /** A pause of this node is no outlier for so many election timeouts after a similar silence. */
+  private static final int PRECEDENT_TIMEOUTS = 3 * HALF_LIFE_TIMEOUTS;
+
   /**
    * The election timer fires after at most so many election timeouts. A longer silence is an
    * outage, and says nothing about a working leader. A new process listens for as long before it
@@ -32,6 +35,10 @@ public final class LeaderSilence {
   private double longestTicks;
   private long longestAtTick;
   private long quorumTicks;
+
+  // A recent long silence, whether the leader or this node has caused it.
+  private long precedentTicks;
+  private long precedentAtTick;
 
   private NodeId leader = NodeId.NOBODY;
   private long heardTick;
@@ -65,7 +72,7 @@ public final class LeaderSilence {
   boolean onMessage(NodeId from, long tick) {
     if (from.equals(replaced)) {
       replaced = NodeId.NOBODY;
-      remember(tick - replacedHeardTick, tick);
+      onSilenceEnded(tick - replacedHeardTick, 0, tick);
     }
     return onExcused(from, tick);
   }
@@ -76,8 +83,7 @@ public final class LeaderSilence {
       return false;
     }
     boolean wasSuspected = isSuspected;
-    // A pause of this node counts here too, because the JVM of a leader is likely to pause alike.
-    remember(tick - heardTick, tick);
+    onSilenceEnded(tick - heardTick, heldUpTicks, tick);
     restart(tick);
     return wasSuspected;
   }
@@ -102,10 +108,30 @@ public final class LeaderSilence {
     isSuspected = false;
   }
 
+  /**
+   * Learns from a silence, for {@code ownTicks} of which this node was held up. One pause of a
+   * follower says nothing about leaders. If pauses recur, a leader's JVM is likely to pause alike.
+   */
+  private void onSilenceEnded(long ticks, long ownTicks, long tick) {
+    if (!isLong(ticks) || ticks >= outageTicks()) {
+      return;
+    }
+    if (tick - precedentAtTick > (long) PRECEDENT_TIMEOUTS * timing.electionTicks()) {
+      precedentTicks = 0;
+    }
+    remember(ticks <= MARGIN * precedentTicks ? ticks : ticks - ownTicks, tick);
+    if (MARGIN * ticks >= precedentTicks) {
+      precedentTicks = ticks;
+      precedentAtTick = tick;
+    }
+  }
+
+  private boolean isLong(long ticks) {
+    return MARGIN * ticks > timing.suspicionTicks();
+  }
+
   private void remember(long ticks, long tick) {
-    if (MARGIN * ticks > timing.suspicionTicks()
-        && ticks < outageTicks()
-        && ticks > longest(tick)) {
+    if (isLong(ticks) && ticks > longest(tick)) {
       longestTicks = (double) ticks;
       longestAtTick = tick;
     }

@@ -268,6 +268,33 @@ class SlowElectionsTest {
     assertThat(leaderEvents).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"800, 1, 1", "1800, 1, 1", "800, 2, 0"})
+  void thePausesOfAFollowerDelayItsSuspicionOnlyIfTheyRecur(int millis, int times, int elections) {
+    start(3, 2, Map.of());
+    for (int i = 0; i < times; i++) {
+      pause(millis, 3);
+      cluster.advance(ofSeconds(7));
+    }
+
+    pause(450, 1);
+    assertThat(elected).hasSize(elections);
+  }
+
+  @Test
+  void aTransferToAMemberThatHasJustDiedCostsNeitherWritesNorTheLease() {
+    start(3, 30, Map.of("lease-duration", "500ms"));
+    OpenLoad load = write(2, 50, ofSeconds(5));
+    cluster.kill(3);
+
+    var transfer = cluster.node(1).transferLeadership(NodeId.of(3));
+    cluster.advance(ofSeconds(3));
+
+    assertThat(transfer).isCompletedExceptionally();
+    assertThat(load.finish().longestGap()).isLessThan(ofMillis(150));
+    assertThat(answersLeaseRead(1)).isTrue();
+  }
+
   @Test
   void aFollowerThatAloneHearsNothingKeepsItsLeader() {
     start(3, 2, Map.of());
