@@ -363,6 +363,11 @@ public final class ProtocolCore {
     return leadership().map(it -> Math.max(0, it.lease().endTick())).orElse(0L);
   }
 
+  /** Returns the member to which this node is transferring leadership, or {@link NodeId#NOBODY}. */
+  public NodeId transferTarget() {
+    return leadership().map(it -> it.transfer().target()).orElse(NodeId.NOBODY);
+  }
+
   /** Returns the leader state if this node leads, for {@link Invariants}. */
   Optional<Leadership> leadership() {
     return roles.proposer().leadership();

@@ -260,8 +260,9 @@ public final class Group<C, R> {
     stepper.everyTick(() -> retry.onTick(stepper.tick()));
     skips = new SkipChecks(state.bad(), applier, config, host.ticks(), this::handOverLeadership);
     stepper.everyTick(() -> skips.onTick(statusView, stepper.tick()));
-    SlowLeaderRule slowLeader = new SlowLeaderRule(host, statusView, limiter, inbox::put);
-    stepper.everyTick(() -> slowLeader.onTick(core));
+    SlowLeaderRule slowLeader =
+        new SlowLeaderRule(host, config.electionTimeout(), core, statusView, limiter, inbox::put);
+    stepper.everyTick(slowLeader::onTick);
     SilenceExcuses excuses = new SilenceExcuses(host.links().relays(), inbox::put);
     stepper.everyTick(() -> excuses.onTick(core.quietLeader()));
     erasures =

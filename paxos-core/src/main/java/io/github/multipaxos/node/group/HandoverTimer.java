@@ -1,15 +1,19 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.model.NodeId;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a slow leader hands over, and when it may lead again (rule E13). Every member runs
- * this timer for whoever leads, so a new leader knows how often leadership has moved. Times are in
+ * Decides when a slow leader hands over, and when a former leader may lead again. A handover that
+ * did not help makes the next one with the same aim wait four times as long (rule E14). Every
+ * member runs this timer for whoever leads, so a new leader knows what has been tried. Times are in
  * units of a second by default. Not thread-safe.
  */
 final class HandoverTimer {
@@ -17,18 +21,40 @@ final class HandoverTimer {
   /** One pause stays in the mean for five units, and must neither warn nor move leadership. */
   private static final int WARNING_UNITS = 7;
 
-  private static final int FIRST_WAIT_UNITS = 10;
+  // The waits while every handover has helped: of a slow leader, of a member that was replaced as
+  // one, and, in election timeouts, of a preferred member that was replaced for another reason.
+  private static final int SLOW_WAIT_UNITS = 10;
+  private static final int RETURN_WAIT_UNITS = 40;
+  private static final int RETURN_WAIT_TIMEOUTS = 3;
 
-  /** For so long, a handover makes the wait four times as long. */
+  private static final int MAX_WAIT_UNITS = 2560;
+
+  /** Replacing a slow leader has helped if no leader is slow for so long. */
+  private static final int QUICK_TRIAL_UNITS = 60;
+
+  /** A return has helped if it lasts so long. Such returns make at most six moves in an hour. */
+  private static final int RETURN_TRIAL_UNITS = 1200;
+
   private static final int MEMORY_UNITS = 3600;
 
-  private static final int MAX_RAISES = 4;
+  /** The aim of replacing a slow leader. Every other aim is the member that should lead. */
+  private static final NodeId ANY_QUICK = NodeId.NOBODY;
+
+  private record Handover(NodeId aim, long nanos) {}
+
+  /** The wait of a former leader, which begins anew if that member is slow meanwhile. */
+  private record Rest(long sinceNanos, long firstWaitNanos) {}
 
   private final long unitNanos;
-  private final Deque<Long> handovers = new ArrayDeque<>();
+  private final long electionNanos;
+  private final ToIntFunction<NodeId> priority;
+  private final List<Handover> futile = new ArrayList<>();
 
-  /** When each member that has had to hand over was last slow. */
-  private final Map<NodeId, Long> replaced = new HashMap<>();
+  /** A rest that is over stays here, so that the member's next term is known to be a return. */
+  private final Map<NodeId, Rest> rests = new HashMap<>();
+
+  /** The last handover, until it turns out not to have helped. */
+  private @Nullable Handover onTrial;
 
   private NodeId leader = NodeId.NOBODY;
   private long slowNanos;
@@ -39,8 +65,10 @@ final class HandoverTimer {
 
   private long now;
 
-  HandoverTimer(long unitNanos) {
+  HandoverTimer(long unitNanos, long electionNanos, ToIntFunction<NodeId> priority) {
     this.unitNanos = unitNanos;
+    this.electionNanos = electionNanos;
+    this.priority = priority;
   }
 
   /**
@@ -56,22 +84,40 @@ final class HandoverTimer {
     long passed = Math.max(0, Math.min(nanos - now, unitNanos));
     now = nanos;
     if (!current.equals(leader)) {
-      if ((wasSlow || hasLasted()) && !isCounted) { // rule E6 hands over long before a warning
-        onHandover();
+      if (!isCounted && !leader.equals(NodeId.NOBODY)) {
+        onReplacedBy(current);
       }
       leader = current;
       slowNanos = 0;
-      replaced.remove(current);
+      rests.remove(current);
     } else {
-      slowNanos = Math.max(0, Math.min(slowNanos + (isSlow ? passed : -passed), waitNanos()));
+      slowNanos = Math.max(0, Math.min(slowNanos + (isSlow ? passed : -passed), slowWaitNanos()));
     }
     wasSlow = slowNanos > 0 && isSlow;
     isCounted &= slowNanos > 0 && !hasLasted();
-    while (!handovers.isEmpty() && now - handovers.element() > MEMORY_UNITS * unitNanos) {
-      handovers.remove();
+    if (hasLasted()) {
+      onMissed(ANY_QUICK);
     }
-    replaced.replaceAll((member, slowAt) -> slow.contains(member) ? now : slowAt);
-    replaced.values().removeIf(slowAt -> now - slowAt >= waitNanos());
+    futile.removeIf(it -> now - it.nanos > MEMORY_UNITS * unitNanos);
+    rests.replaceAll(
+        (member, rest) ->
+            (slow.contains(member) && isResting(member))
+                ? new Rest(now, rest.firstWaitNanos)
+                : rest);
+    rests.values().removeIf(it -> now - it.sinceNanos > MEMORY_UNITS * unitNanos);
+  }
+
+  private void onReplacedBy(NodeId next) {
+    if (wasSlow || hasLasted()) { // rule E6 hands over long before a warning
+      onHandover();
+      return;
+    }
+    if (outranks(leader, next) && onMissed(leader)) {
+      restPreferred(leader);
+    }
+    if (outranks(next, leader) || rests.containsKey(next)) { // rules E8 and G4
+      onTrial = new Handover(next, now);
+    }
   }
 
   /** Returns whether the leader has been slow for longer than one pause can explain. */
@@ -81,23 +127,69 @@ final class HandoverTimer {
 
   /** Returns whether the leader has been slow for long enough to hand over. */
   boolean isDue() {
-    return slowNanos >= waitNanos();
+    return slowNanos >= slowWaitNanos();
   }
 
-  /** Counts a handover. One that fails counts too, because it has held up the commands as well. */
+  /** Notes that a slow leader hands over. If that fails, it stays slow, so it has not helped. */
   void onHandover() {
-    handovers.add(now);
-    replaced.put(leader, now);
+    onMissed(ANY_QUICK);
+    onMissed(leader);
+    onTrial = new Handover(ANY_QUICK, now);
+    rests.put(leader, new Rest(now, RETURN_WAIT_UNITS * unitNanos));
     slowNanos = 0;
     isCounted = true;
   }
 
-  /** Returns the members that have had to hand over, and have not been quick for a wait since. */
-  Set<NodeId> replaced() {
-    return replaced.keySet();
+  /** Notes that the target of the leader's transfer has not taken over. */
+  void onNotTakenOver(NodeId target) {
+    if (outranks(target, leader)) {
+      futile.add(new Handover(target, now));
+      restPreferred(target);
+    }
   }
 
-  private long waitNanos() {
-    return (FIRST_WAIT_UNITS * unitNanos) << (2 * Math.min(handovers.size(), MAX_RAISES));
+  /** Returns the members that have had to give way, and have not been quick for a wait since. */
+  Set<NodeId> replaced() {
+    Set<NodeId> resting = new TreeSet<>(rests.keySet());
+    resting.removeIf(it -> !isResting(it));
+    return resting;
+  }
+
+  /** Notes that an aim is not met. Returns whether that makes the last handover futile. */
+  private boolean onMissed(NodeId aim) {
+    long trialNanos = (aim.equals(ANY_QUICK) ? QUICK_TRIAL_UNITS : RETURN_TRIAL_UNITS) * unitNanos;
+    if (onTrial == null || !onTrial.aim.equals(aim) || now - onTrial.nanos > trialNanos) {
+      return false;
+    }
+    futile.add(new Handover(aim, now));
+    onTrial = null;
+    return true;
+  }
+
+  private void restPreferred(NodeId member) {
+    rests.put(member, new Rest(now, RETURN_WAIT_TIMEOUTS * electionNanos));
+  }
+
+  private boolean isResting(NodeId member) {
+    Rest rest = rests.get(member);
+    return rest != null && now - rest.sinceNanos < waitNanos(member, rest.firstWaitNanos);
+  }
+
+  private boolean outranks(NodeId one, NodeId other) {
+    return priority.applyAsInt(one) > priority.applyAsInt(other);
+  }
+
+  private long slowWaitNanos() {
+    return waitNanos(ANY_QUICK, SLOW_WAIT_UNITS * unitNanos);
+  }
+
+  private long waitNanos(NodeId aim, long firstNanos) {
+    long wait = firstNanos;
+    for (Handover handover : futile) {
+      if (handover.aim.equals(aim)) {
+        wait = Math.min(4 * wait, MAX_WAIT_UNITS * unitNanos);
+      }
+    }
+    return wait;
   }
 }

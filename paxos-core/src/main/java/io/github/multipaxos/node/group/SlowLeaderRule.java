@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.base.Ticks;
@@ -20,15 +21,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies rule E13 to each new reading of the delays: tells the protocol which members are slow,
- * warns if this node is a slow leader, and then hands over. It runs outside the protocol core,
- * whose ticks are too coarse for the measurement and whose elections begin anew in each epoch.
+ * Applies rules E13 and E14 to each new leader and reading of the delays: tells the protocol which
+ * members are slow, warns if this node is a slow leader, and then hands over. It runs outside the
+ * protocol core, whose ticks are too coarse for the measurement and whose elections begin anew in
+ * each epoch.
  */
 final class SlowLeaderRule {
 
   private static final long MIN_GAIN_NANOS = Duration.ofMillis(20).toNanos();
 
   private final NodeId self;
+  private final ProtocolCore core;
   private final Ticks ticks;
   private final DelayMeter meter;
   private final StatusView statusView;
@@ -38,6 +41,7 @@ final class SlowLeaderRule {
 
   private DelayMeter.Reading seen;
   private NodeId leader = NodeId.NOBODY;
+  private NodeId awaited = NodeId.NOBODY; // the target of this node's transfer
   private long epoch;
   private long syncNanos;
   private long toldTicks;
@@ -46,35 +50,56 @@ final class SlowLeaderRule {
 
   SlowLeaderRule(
       HostResources host,
+      Duration electionTimeout,
+      ProtocolCore core,
       StatusView statusView,
       OperationLimiter limiter,
       Consumer<Event> protocol) {
     this.self = host.identity().node();
+    this.core = core;
     this.ticks = host.ticks();
     this.meter = host.links().relays().delays();
     this.statusView = statusView;
     this.limiter = limiter;
     this.protocol = protocol;
-    this.timer = new HandoverTimer(meter.unitNanos());
+    this.timer =
+        new HandoverTimer(
+            meter.unitNanos(),
+            electionTimeout.toNanos(),
+            it -> core.membership().settings(it).priority());
     this.seen = meter.reading();
   }
 
   /** Called by the protocol thread. */
   @SuppressWarnings("ReferenceEquality") // each measurement makes a new reading
-  void onTick(ProtocolCore core) {
+  void onTick() {
     if (core.configuration().epoch() != epoch) {
       epoch = core.configuration().epoch();
+      awaited = NodeId.NOBODY; // a stop sign ends a transfer, through no fault of its target
       if (!told.equals(Event.SlowMembers.NONE)) {
         protocol.accept(told); // the protocol has forgotten it
       }
     }
-    if (meter.reading() != seen) {
+    watchTransfer();
+    NodeId current = statusView.view().leaderNode().orElse(leader);
+    if (meter.reading() != seen || !current.equals(leader)) {
       seen = meter.reading();
       meter.setFit(
           statusView.lagTicks() == 0 && limiter.shortage().isEmpty() && limiter.refusal() == null);
-      leader = statusView.view().leaderNode().orElse(leader);
+      leader = current;
       judge(new Placement(core.membership(), seen, MIN_GAIN_NANOS));
       tellOwnDelay();
+    }
+  }
+
+  /** Tells the timer if a transfer has ended with another leader than its target. */
+  private void watchTransfer() {
+    NodeId target = core.transferTarget();
+    if (!target.equals(awaited) && !core.leader().equals(Ballot.NONE)) {
+      if (!awaited.equals(NodeId.NOBODY) && !awaited.equals(core.leader().node())) {
+        timer.onNotTakenOver(awaited);
+      }
+      awaited = target;
     }
   }
 

@@ -9,44 +9,26 @@ import java.util.function.Predicate;
  * Decides when a leader transfers leadership to a member with a higher priority (rule E8).
  *
  * <p>The higher-priority member may lose leadership again, for instance because its disk is slow.
- * To keep leadership from moving back and forth, each transfer doubles the wait before the next
- * one.
+ * The node then reports it as one to avoid for a while (rule E14), so that it is not ready here.
  */
 final class PreferredLeader {
 
   /**
-   * How long a higher-priority member must be reachable and caught up before the first transfer to
-   * it, in election timeouts.
+   * How long a higher-priority member must be reachable and caught up before a transfer to it, in
+   * election timeouts.
    */
-  private static final int MIN_TIMEOUTS = 3;
-
-  /**
-   * The upper limit of the backoff between repeated transfers to a higher-priority member, in
-   * election timeouts: about an hour by default.
-   */
-  private static final int MAX_TIMEOUTS = 3 << 10;
-
-  /**
-   * The backoff is reset when the time since the last leadership transfer exceeds the current
-   * backoff multiplied by this factor.
-   */
-  private static final int STABLE_WAITS = 4;
+  private static final int READY_TIMEOUTS = 3;
 
   private final Membership membership;
   private final NodeId self;
-  private final long minTicks;
-  private final long maxTicks;
-  private long waitTicks;
-  private long transferredTick;
+  private final long waitTicks;
   private NodeId candidate = NodeId.NOBODY;
   private long sinceTick;
 
   PreferredLeader(ProtocolConfig config) {
     this.membership = config.membership();
     this.self = config.self();
-    this.minTicks = (long) MIN_TIMEOUTS * config.timing().electionTicks();
-    this.maxTicks = (long) MAX_TIMEOUTS * config.timing().electionTicks();
-    this.waitTicks = minTicks;
+    this.waitTicks = (long) READY_TIMEOUTS * config.timing().electionTicks();
   }
 
   /**
@@ -72,18 +54,10 @@ final class PreferredLeader {
       candidate = best;
       sinceTick = tick;
     }
-    if (best.equals(NodeId.NOBODY)) {
-      return NodeId.NOBODY;
-    }
-    if (tick - transferredTick > STABLE_WAITS * waitTicks) {
-      waitTicks = minTicks;
-    }
-    if (tick - sinceTick < waitTicks) {
+    if (best.equals(NodeId.NOBODY) || tick - sinceTick < waitTicks) {
       return NodeId.NOBODY;
     }
     candidate = NodeId.NOBODY;
-    transferredTick = tick;
-    waitTicks = Math.min(2 * waitTicks, maxTicks);
     return best;
   }
 

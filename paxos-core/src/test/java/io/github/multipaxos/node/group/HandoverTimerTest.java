@@ -12,14 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the waits of rule E13. Times are in seconds. */
+/** Tests the waits of rules E13 and E14. Times are in seconds. */
 class HandoverTimerTest {
 
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
   private static final int HOUR = 3600;
 
-  private final HandoverTimer timer = new HandoverTimer(1);
+  private NodeId preferred = NodeId.NOBODY;
+  private final HandoverTimer timer = new HandoverTimer(1, 1, it -> it.equals(preferred) ? 1 : 0);
   private final List<Long> moves = new ArrayList<>();
   private NodeId leader = ONE;
 
@@ -32,7 +33,7 @@ class HandoverTimerTest {
     moves.add(now);
   }
 
-  /** Node 1 has the higher priority, and gets leadership back as soon as it may. */
+  /** Node 1 gets leadership back as soon as it may, as by rule E8 or G4. */
   private void runWithFaultOnNodeOne(long seconds, LongPredicate isFaulty) {
     for (long now = 0; now < seconds; now++) {
       advance(now, isFaulty.test(now) ? Set.of(ONE) : Set.of());
@@ -52,7 +53,7 @@ class HandoverTimerTest {
   }
 
   @Test
-  void eachHandoverThatItSeesMakesTheWaitFourTimesAsLong() {
+  void eachHandoverThatDoesNotHelpMakesTheWaitFourTimesAsLong() {
     for (long now = 0; now < 6 * HOUR; now++) {
       advance(now, Set.of(leader));
       if (timer.isDue()) {
@@ -87,10 +88,11 @@ class HandoverTimerTest {
   }
 
   @Test
-  void forgetsAHandoverAfterAnHour() {
-    runWithFaultOnNodeOne(HOUR + 200, now -> now < 20 || now > HOUR + 100);
+  void forgetsAReturnThatDidNotHelpAfterAnHour() {
+    runWithFaultOnNodeOne(
+        HOUR + 400, now -> now < 20 || now / 20 == 5 || now / 20 == (HOUR + 200) / 20);
 
-    assertThat(moves).containsExactly(10L, 59L, HOUR + 110L);
+    assertThat(moves).containsExactly(10L, 59L, 109L, 279L, HOUR + 209L, HOUR + 259L);
   }
 
   @Test
@@ -102,6 +104,48 @@ class HandoverTimerTest {
 
     LongStream.rangeClosed(12, 52).forEach(now -> advance(now, Set.of(TWO)));
     assertThat(timer.isDue()).isTrue();
+  }
+
+  @Test
+  void handoversThatHelpDoNotLengthenTheWait() {
+    for (long now = 0; now < 400; now++) {
+      advance(now, now % 100 >= 90 ? Set.of(leader) : Set.of());
+      if (timer.isDue()) {
+        move(now);
+      }
+    }
+
+    assertThat(moves).containsExactly(99L, 199L, 299L, 399L);
+  }
+
+  /** Returns how long the preferred member waits after each of six terms of this length. */
+  private List<Long> waitsAfterTermsOf(int seconds) {
+    preferred = ONE;
+    List<Long> waits = new ArrayList<>();
+    long now = 0;
+    while (waits.size() < 6) {
+      leader = ONE;
+      advance(now, Set.of());
+      now += seconds;
+      long lost = now;
+      leader = TWO;
+      advance(now, Set.of());
+      while (timer.replaced().contains(ONE)) {
+        advance(++now, Set.of());
+      }
+      waits.add(now - lost);
+    }
+    return waits;
+  }
+
+  @Test
+  void aPreferredMemberThatCannotKeepLeadershipWaitsEverLonger() {
+    assertThat(waitsAfterTermsOf(30)).startsWith(0L, 12L, 48L, 192L, 768L);
+  }
+
+  @Test
+  void aPreferredMemberWhoseTermsLastDoesNotWait() {
+    assertThat(waitsAfterTermsOf(1201)).containsOnly(0L);
   }
 
   @Test

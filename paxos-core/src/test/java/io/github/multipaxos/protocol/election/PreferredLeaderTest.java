@@ -52,22 +52,12 @@ class PreferredLeaderTest {
   void prefersTheHighestPriorityOfThoseThatAreReady() {
     assertThat(timeoutsUntil(NODE_3, NODE_2, NODE_3)).isEqualTo(3);
     preference.onElected();
-    assertThat(timeoutsUntil(NODE_2, NODE_2)).isEqualTo(6);
+    assertThat(timeoutsUntil(NODE_2, NODE_2)).isEqualTo(3);
   }
 
   @Test
   void keepsLeadershipWhileNoneIsReady() {
     assertThat(timeoutsUntil(NodeId.NOBODY)).isEqualTo(200);
-  }
-
-  /** Node 3 gives leadership back each time after five election timeouts. */
-  @Test
-  void transfersLeadershipLessAndLessOftenToAMemberThatCannotKeepIt() {
-    for (int wait = 3; wait <= 96; wait *= 2) {
-      assertThat(timeoutsUntil(NODE_3, NODE_3)).isEqualTo(wait);
-      tick += 5L * ELECTION_TICKS;
-      preference.onElected();
-    }
   }
 
   @Test

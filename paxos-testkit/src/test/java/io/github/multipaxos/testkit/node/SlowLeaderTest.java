@@ -16,6 +16,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
@@ -42,7 +43,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests rules K4 and E13 in virtual time. Node 1 leads at first, and round trips take 2 ms. */
+/**
+ * Tests rules K4, E13 and E14 in virtual time. Node 1 leads at first, and round trips take 2 ms.
+ */
 @Timeout(600)
 class SlowLeaderTest {
 
@@ -389,6 +392,59 @@ class SlowLeaderTest {
     }
 
     assertThat(leaders).hasSizeBetween(3, 6);
+  }
+
+  @Test
+  void aPreferredMemberThatFreezesAgainAndAgainStopsGettingTheLeadBack() {
+    start();
+    prefer(1);
+    for (int i = 0; i < 5; i++) {
+      cluster.process(1).pause();
+      cluster.advance(ofSeconds(3));
+      cluster.process(1).resume();
+      cluster.advance(ofSeconds(27));
+    }
+
+    assertThat(leaders).filteredOn(it -> it == 1).hasSize(2);
+  }
+
+  @Test
+  void aPreferredMemberThatAnswersButDoesNotTakeOverIsAskedEverLessOften() {
+    cluster.wrapTransport(
+        3,
+        inner ->
+            new ForwardingTransport(inner) {
+              @Override
+              public boolean receive(NodeId from, Message message) {
+                return message instanceof Message.TimeoutNow || super.receive(from, message);
+              }
+            });
+    start();
+    List<Notice> notices = new ArrayList<>();
+    cluster.process(1).observe((core, events, effects) -> notices.addAll(effects.notices()));
+    prefer(3);
+    cluster.advance(ofSeconds(60));
+
+    assertThat(notices).filteredOn(Notice.TransfersLeadership.class::isInstance).hasSize(2);
+  }
+
+  @Tag("full") // HandoverTimerTest checks the same waits quickly
+  @Test
+  void aFarLeaderHandsOverAsSoonAfterHandoversThatHaveHelped() {
+    start();
+    write(3, 5);
+    for (int i = 0; i < 3; i++) {
+      int stalled = cluster.leader();
+      delays.sync(stalled, ofMillis(1500));
+      cluster.advance(ofSeconds(3));
+      delays.sync(stalled, ofMillis(1));
+      cluster.advance(ofSeconds(70));
+    }
+    assertThat(leaders).hasSize(3);
+
+    moveAway(cluster.leader(), 150);
+    cluster.advance(ofSeconds(13));
+    assertThat(leaders).hasSize(4);
   }
 
   @Test
