@@ -157,6 +157,7 @@ class DelayStepTest {
   }
 
   @Test
+  @Tag("full")
   void aRoundTripThatFlipsBetweenShortAndLongShedsNothing() throws IOException {
     LoadedCluster cluster = new LoadedCluster(4, 1, 1);
     OpenLoad load = cluster.load(Way.PROPOSE, 5000, 1000, "1");
