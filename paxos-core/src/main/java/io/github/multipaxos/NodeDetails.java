@@ -204,8 +204,8 @@ public final class NodeDetails {
   /**
    * Returns the members to which the cluster does not move leadership by itself, because another
    * member has a much shorter {@linkplain #quorumDelays quorum delay}, or because they have
-   * recently been unable to keep leadership. {@link PaxosNode#transferLeadership} accepts them, but
-   * a leader that stays slow hands over again.
+   * recently given up leadership for that reason. {@link PaxosNode#transferLeadership} accepts
+   * them, but a leader that stays slow hands over again.
    *
    * @since 0.1.0
    */

@@ -144,7 +144,7 @@ record GroupStatus(
     reading.roundTrips().forEach((peer, nanos) -> roundTrips.put(peer, Duration.ofNanos(nanos)));
     Map<NodeId, Duration> toQuorum = new HashMap<>();
     reading.members().forEach((member, its) -> toQuorum.put(member, Duration.ofNanos(its.total())));
-    return details.withDelays(roundTrips, toQuorum, slowLeader.avoided());
+    return details.withDelays(roundTrips, toQuorum, slowLeader.shown());
   }
 
   private static PeerStatus asUnreachable(PeerStatus silent) {

@@ -43,7 +43,7 @@ final class HandoverTimer {
   private record Handover(NodeId aim, long nanos) {}
 
   /** The wait of a former leader, which begins anew if that member is slow meanwhile. */
-  private record Rest(long sinceNanos, long firstWaitNanos) {}
+  private record Rest(long sinceNanos, boolean wasSlow) {}
 
   private final long unitNanos;
   private final long electionNanos;
@@ -101,9 +101,7 @@ final class HandoverTimer {
     futile.removeIf(it -> now - it.nanos > MEMORY_UNITS * unitNanos);
     rests.replaceAll(
         (member, rest) ->
-            (slow.contains(member) && isResting(member))
-                ? new Rest(now, rest.firstWaitNanos)
-                : rest);
+            (slow.contains(member) && isResting(member)) ? new Rest(now, rest.wasSlow) : rest);
     rests.values().removeIf(it -> now - it.sinceNanos > MEMORY_UNITS * unitNanos);
   }
 
@@ -135,7 +133,7 @@ final class HandoverTimer {
     onMissed(ANY_QUICK);
     onMissed(leader);
     onTrial = new Handover(ANY_QUICK, now);
-    rests.put(leader, new Rest(now, RETURN_WAIT_UNITS * unitNanos));
+    rests.put(leader, new Rest(now, /* wasSlow= */ true));
     slowNanos = 0;
     isCounted = true;
   }
@@ -155,6 +153,12 @@ final class HandoverTimer {
     return resting;
   }
 
+  /** Returns whether a member was replaced as a slow leader, and not for another reason. */
+  boolean wasSlow(NodeId member) {
+    Rest rest = rests.get(member);
+    return rest != null && rest.wasSlow;
+  }
+
   /** Notes that an aim is not met. Returns whether that makes the last handover futile. */
   private boolean onMissed(NodeId aim) {
     long trialNanos = (aim.equals(ANY_QUICK) ? QUICK_TRIAL_UNITS : RETURN_TRIAL_UNITS) * unitNanos;
@@ -167,12 +171,14 @@ final class HandoverTimer {
   }
 
   private void restPreferred(NodeId member) {
-    rests.put(member, new Rest(now, RETURN_WAIT_TIMEOUTS * electionNanos));
+    rests.put(member, new Rest(now, /* wasSlow= */ false));
   }
 
   private boolean isResting(NodeId member) {
     Rest rest = rests.get(member);
-    return rest != null && now - rest.sinceNanos < waitNanos(member, rest.firstWaitNanos);
+    long first =
+        wasSlow(member) ? RETURN_WAIT_UNITS * unitNanos : RETURN_WAIT_TIMEOUTS * electionNanos;
+    return rest != null && now - rest.sinceNanos < waitNanos(member, first);
   }
 
   private boolean outranks(NodeId one, NodeId other) {

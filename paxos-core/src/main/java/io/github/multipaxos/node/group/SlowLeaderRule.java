@@ -45,7 +45,8 @@ final class SlowLeaderRule {
   private long epoch;
   private long syncNanos;
   private long toldTicks;
-  private volatile Event.SlowMembers told = Event.SlowMembers.NONE;
+  private volatile Set<NodeId> shown = Set.of();
+  private Event.SlowMembers told = Event.SlowMembers.NONE;
   private volatile @Nullable NodeWarning warning;
 
   SlowLeaderRule(
@@ -131,6 +132,8 @@ final class SlowLeaderRule {
       placement.betterThan(self, placement::isFit).ifPresent(it -> handOver(placement, it));
     }
     Set<NodeId> avoided = new TreeSet<>(slow);
+    timer.replaced().stream().filter(timer::wasSlow).forEach(avoided::add);
+    shown = new TreeSet<>(avoided);
     avoided.addAll(timer.replaced());
     Set<NodeId> last = slow.isEmpty() ? slow : placement.slowWithout(leader);
     if (!avoided.equals(told.avoided()) || !last.equals(told.last())) {
@@ -161,8 +164,8 @@ final class SlowLeaderRule {
   }
 
   /** Returns {@link io.github.multipaxos.NodeDetails#slowMembers}. Called by any thread. */
-  Set<NodeId> avoided() {
-    return told.avoided();
+  Set<NodeId> shown() {
+    return shown;
   }
 
   /** Returns the warning for this node, if it is a slow leader. Called by any thread. */

@@ -406,6 +406,7 @@ class SlowLeaderTest {
     }
 
     assertThat(leaders).filteredOn(it -> it == 1).hasSize(2);
+    assertThat(cluster.node(2).details().slowMembers()).isEmpty();
   }
 
   @Test
