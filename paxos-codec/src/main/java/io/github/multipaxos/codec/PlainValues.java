@@ -140,7 +140,7 @@ final class PlainValues {
     return switch (in.nextMajorType()) {
       case MajorType.UNSIGNED, MajorType.NEGATIVE -> plain(in.readInteger());
       case MajorType.BYTES -> plain(in.readBytes());
-      case MajorType.TEXT, MajorType.TAG -> in.readText();
+      case MajorType.TEXT, MajorType.TAG -> plain(in.readText());
       case MajorType.ARRAY -> elements(TypeGraph.ANY, in);
       case MajorType.MAP -> entries(TypeGraph.ANY, TypeGraph.ANY, in);
       default -> in.peek() == MajorType.DOUBLE ? plain(in.readDouble()) : in.readBoolean();
@@ -148,7 +148,7 @@ final class PlainValues {
   }
 
   static Object plain(Object scalar) {
-    if (scalar instanceof String || scalar instanceof Boolean) {
+    if (scalar instanceof Boolean) {
       return scalar;
     } else if (scalar instanceof Double || scalar instanceof Float) {
       return Double.isFinite(((Number) scalar).doubleValue()) ? scalar : marked("$float", scalar);
@@ -168,7 +168,17 @@ final class PlainValues {
     } else if (scalar instanceof Date date) {
       return date.toInstant().toString();
     }
-    return scalar instanceof Locale locale ? locale.toLanguageTag() : scalar.toString();
+    return scalar instanceof Locale locale ? locale.toLanguageTag() : text(scalar.toString());
+  }
+
+  /** Readers of JSON refuse or replace half of a surrogate pair (RFC 7493). */
+  private static Object text(String text) {
+    if (text.codePoints().noneMatch(it -> Character.getType(it) == Character.SURROGATE)) {
+      return text;
+    }
+    ByteBuffer units = ByteBuffer.allocate(Character.BYTES * text.length());
+    units.asCharBuffer().put(text);
+    return marked("$utf16", HexFormat.of().formatHex(units.array()));
   }
 
   private static Object marked(String mark, Object value) {

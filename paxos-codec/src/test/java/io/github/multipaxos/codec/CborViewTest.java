@@ -83,4 +83,25 @@ class CborViewTest {
         .isThrownBy(() -> CborView.of(Set.of()).read(deep))
         .withMessageContaining("nested more than 100 levels");
   }
+
+  record Cut(String text, char last, List<Map<String, String>> maps) {}
+
+  @Test
+  void marksEveryTextWithHalfASurrogatePair() throws IOException {
+    String whole = Character.toString(0x1F600);
+    Cut cut =
+        new Cut("a" + whole.charAt(0), whole.charAt(1), List.of(Map.of(whole.substring(1), whole)));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    CborSnapshots.of(Cut.class).capture(cut).writeTo(bytes);
+
+    List<String> values = new ArrayList<>();
+    CborView.of(CborCodec.of(Cut.class).names())
+        .readRows(
+            new ByteArrayInputStream(bytes.toByteArray()),
+            row -> values.add("" + row.get("value")));
+
+    assertThat(values)
+        .containsExactlyInAnyOrder(
+            "{$utf16=0061d83d}", "{$utf16=de00}", "{$map=[[{$utf16=de00}, " + whole + "]]}");
+  }
 }

@@ -224,7 +224,7 @@ class SeeTheDataTest {
     assertThat(rows(paxos(0, "export", data())))
         .containsExactly(
             "{'table':'all','index':0,'value':{" + fields,
-            "{'table':'halves','index':0,'value':'\\ud83d'}",
+            "{'table':'halves','index':0,'value':{'$utf16':'d83d'}}",
             "{'table':'timers','key':'later','value':9000000000000}",
             "{'table':'tokens','value':" + token + "}");
   }
