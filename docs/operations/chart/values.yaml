@@ -1,5 +1,11 @@
 # ../../operate/deploying.md has the procedures.
 
+# For a parent chart whose dependency has "condition: multipaxos.enabled".
+enabled: true
+
+# Takes the place of the release's name in all names, and of RELEASE below. It also names the volumes, so it cannot change.
+fullnameOverride: ""
+
 # The number of pods, and of voters.
 replicas: 3
 

@@ -18,7 +18,7 @@ Reads what runs now. It takes a list of the root context and a dictionary, into 
 {{- define "multipaxos.readLive" -}}
 {{- $live := last . -}}
 {{- with first . -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "multipaxos.name" . -}}
 {{- $namespace := .Release.Namespace -}}
 {{- $set := lookup "apps/v1" "StatefulSet" $namespace $name -}}
 {{- $map := lookup "v1" "ConfigMap" $namespace (printf "%s-size" $name) -}}

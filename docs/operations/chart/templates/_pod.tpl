@@ -1,6 +1,6 @@
 {{/* The template of the pods. It must not depend on replicas, or scaling would restart them. */}}
 {{- define "multipaxos.pod" -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "multipaxos.name" . -}}
 {{- $program := .Values.program -}}
 {{- $data := eq $program "kv-server" | ternary "/data/kv" "/data/paxos" -}}
 {{- $pause := add .Values.nameCacheSeconds 5 -}}

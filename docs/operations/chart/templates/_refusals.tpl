@@ -1,8 +1,11 @@
 {{/* Refuses values that the schema cannot explain. */}}
 {{- define "multipaxos.checkValues" -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "multipaxos.name" . -}}
+{{- if eq (toString .Values.enabled) "false" -}}
+  {{- fail (printf "enabled=false has no effect by itself: add \"condition: %s.enabled\" to the dependency in your Chart.yaml" .Chart.Name) -}}
+{{- end -}}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" $name) -}}
-  {{- fail (printf "the release %s names a service and its pods: begin with a letter, and use at most 52 letters, digits and dashes" $name) -}}
+  {{- fail (printf "the release %s names a service and its pods: begin with a letter, and use at most 52 letters, digits and dashes, or set fullnameOverride" $name) -}}
 {{- end -}}
 {{- if and (lt (int .Values.replicas) 3) (not (kindIs "bool" .Values.bootstrap)) -}}
   {{- fail "fewer than three replicas survive no failure, and may be the remains of a larger cluster. For a trial, add --set bootstrap=true" -}}
@@ -47,7 +50,7 @@ No message may advise helm rollback: it renders nothing, so nothing checks it.
 {{- define "multipaxos.checkChange" -}}
 {{- $live := last . -}}
 {{- with first . -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "multipaxos.name" . -}}
 {{- $set := $live.set -}}
 {{- $size := $live.size -}}
 {{- $wanted := int64 .Values.replicas -}}
@@ -110,6 +113,25 @@ No message may advise helm rollback: it renders nothing, so nothing checks it.
     {{- fail (printf "nothing was changed. %s To go on in spite of all this, add --set force=%s" (join " " .) $word) -}}
   {{- end -}}
 {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/*
+Refuses an upgrade that may rename a fleet, because Helm would replace it by one with empty volumes.
+It takes the same list as multipaxos.checkChange.
+*/}}
+{{- define "multipaxos.checkName" -}}
+{{- $root := first . -}}
+{{- $word := printf "once-%d-new" $root.Release.Revision -}}
+{{- if and $root.Release.IsUpgrade (not (last .).size) (ne (toString $root.Values.force) $word) -}}
+  {{- range dig "items" list (lookup "apps/v1" "StatefulSet" $root.Release.Namespace "") -}}
+    {{- $notes := dig "metadata" "annotations" dict . -}}
+    {{- /* A set without fullnameOverride does not say which alias it belongs to. */ -}}
+    {{- $alias := get $notes "multipaxos.github.io/alias" | default $root.Chart.Name -}}
+    {{- if and (hasKey $notes "multipaxos.github.io/pods") (eq (get $notes "meta.helm.sh/release-name") $root.Release.Name) (eq $alias $root.Chart.Name) -}}
+      {{- fail (printf "nothing was changed. This release has the fleet %s, and %s would start with other volumes. To keep the data, set fullnameOverride=%s. If you want a new fleet, set force=%s" .metadata.name (include "multipaxos.name" $root) .metadata.name $word) -}}
+    {{- end -}}
+  {{- end -}}
 {{- end -}}
 {{- end }}
 

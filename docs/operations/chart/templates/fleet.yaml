@@ -1,9 +1,10 @@
 {{- include "multipaxos.checkValues" . -}}
 {{- $live := dict -}}
 {{- include "multipaxos.readLive" (list . $live) -}}
+{{- include "multipaxos.checkName" (list . $live) -}}
 {{- include "multipaxos.checkStorage" (list . $live) -}}
 {{- include "multipaxos.checkChange" (list . $live) -}}
-{{- $name := .Release.Name -}}
+{{- $name := include "multipaxos.name" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -73,7 +74,7 @@ metadata:
   labels:
     multipaxos.github.io/guarded: "true"
   {{- end }}
-  annotations: {multipaxos.github.io/pods: {{ include "multipaxos.pod" . | sha256sum | quote }}}
+  annotations: {multipaxos.github.io/pods: {{ include "multipaxos.pod" . | sha256sum | quote }}{{ if .Values.fullnameOverride }}, multipaxos.github.io/alias: {{ quote .Chart.Name }}{{ end }}}
 spec:
   serviceName: {{ quote $name }}
   replicas: {{ .Values.replicas }} # always the size in the config map

@@ -1,5 +1,5 @@
 {{- if .Values.admissionPolicy }}
-{{- $name := printf "%s.%s.multipaxos" .Release.Name .Release.Namespace -}}
+{{- $name := printf "%s.%s.multipaxos" (include "multipaxos.name" .) .Release.Namespace -}}
 # Refuses a change that could take the quorum, because scaling and rolling updates ignore the disruption budget.
 # Policies belong to no namespace. Give them other names in each copy of this file, or deleting one leaves the others unguarded.
 apiVersion: admissionregistration.k8s.io/v1
@@ -17,7 +17,7 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [statefulsets]
-        resourceNames: [{{ quote .Release.Name }}]
+        resourceNames: [{{ quote (include "multipaxos.name" .) }}]
   matchConditions:
     - name: stops-pods
       expression: >-
@@ -43,7 +43,7 @@ spec:
     - name: force
       expression: >-
         ' If you have changed size in the config map, set it back. To go on at the risk of the quorum, first run: kubectl -n ' + request.namespace
-        + ' annotate --overwrite statefulset/{{ .Release.Name }} multipaxos.github.io/force=' + string(oldObject.metadata.generation)
+        + ' annotate --overwrite statefulset/{{ include "multipaxos.name" . }} multipaxos.github.io/force=' + string(oldObject.metadata.generation)
   validations:
     - expression: variables.isSettled || variables.isRepair
       messageExpression: >-
@@ -93,7 +93,7 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [statefulsets]
-        resourceNames: [{{ quote .Release.Name }}]
+        resourceNames: [{{ quote (include "multipaxos.name" .) }}]
   validations:
     - expression: >-
         object.spec.template == oldObject.spec.template || 2 * oldObject.status.?readyReplicas.orValue(0) > oldObject.spec.replicas
@@ -101,7 +101,7 @@ spec:
         'no majority of the pods is ready, so they will not get this change by themselves. Once it is accepted, '
         + (oldObject.status.?readyReplicas.orValue(0) > 0
         ? 'pause the rollout as docs/operate/deploying.md says, since the ready pods may have a quorum. Then delete the others'
-        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app={{ .Release.Name }}')
+        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app={{ include "multipaxos.name" . }}')
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -127,7 +127,7 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [configmaps]
-        resourceNames: [{{ .Release.Name }}-size]
+        resourceNames: [{{ include "multipaxos.name" . }}-size]
   validations:
     - expression: >-
         int(object.data.size.trim()) >= int(oldObject.data.size.trim())

@@ -3,21 +3,26 @@ Hooks are no part of a release: no upgrade, rollback or uninstall touches these 
 Argo CD would replace them at each sync, so multipaxos.checkValues refuses to render them without a cluster.
 */ -}}
 {{- $namespace := .Release.Namespace -}}
+{{- /* A dependency can be added or enabled by an upgrade of its parent. */ -}}
+{{- $live := dict -}}
+{{- include "multipaxos.readLive" (list . $live) -}}
+{{- $isNew := or .Release.IsInstall (not $live.size) -}}
+{{- $hook := .Release.IsInstall | ternary "pre-install" "pre-upgrade" -}}
 {{- $tls := lookup "v1" "Secret" $namespace (include "multipaxos.tls" .) -}}
 {{- $authorityCertificate := dig "data" "ca.crt" "" $tls | b64dec -}}
-{{- if and .Release.IsInstall (not .Values.tlsSecret) (not $tls) }}
-{{- $clients := printf "%s-clients" .Release.Name }}
+{{- if and $isNew (not .Values.tlsSecret) (not $tls) }}
+{{- $clients := printf "%s-clients" (include "multipaxos.name" .) }}
 {{- $pods := regexReplaceAll "^[^.]+(.*):7001$" (include "multipaxos.address" .) "*${1}" }}
 {{- $names := list $pods $clients (printf "%s.%s" $clients $namespace) (printf "%s.%s.svc" $clients $namespace) (printf "%s.%s.svc.cluster.local" $clients $namespace) }}
-{{- $authority := genCA (printf "%s authority" .Release.Name) 3650 }}
-{{- $certificate := genSignedCert .Release.Name nil $names 3650 $authority }}
+{{- $authority := genCA (printf "%s authority" (include "multipaxos.name" .)) 3650 }}
+{{- $certificate := genSignedCert (include "multipaxos.name" .) nil $names 3650 $authority }}
 {{- $authorityCertificate = $authority.Cert }}
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "multipaxos.tls" . }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: {{ $hook }}
 type: kubernetes.io/tls
 immutable: true
 data:
@@ -25,14 +30,14 @@ data:
   tls.key: {{ b64enc $certificate.Key }}
   ca.crt: {{ b64enc $authority.Cert }}
 {{- end }}
-{{- if and .Release.IsInstall (not .Values.passwordsSecret) (not (lookup "v1" "Secret" $namespace (include "multipaxos.passwords" .))) }}
+{{- if and $isNew (not .Values.passwordsSecret) (not (lookup "v1" "Secret" $namespace (include "multipaxos.passwords" .))) }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "multipaxos.passwords" . }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: {{ $hook }}
 immutable: true
 data:
   clients: {{ randAlphaNum 32 | b64enc }}
@@ -44,7 +49,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-authority
+  name: {{ include "multipaxos.name" . }}-authority
 data:
   ca.crt: {{ toJson $authorityCertificate }}
 {{- end }}

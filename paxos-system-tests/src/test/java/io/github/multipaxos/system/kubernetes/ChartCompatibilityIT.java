@@ -86,4 +86,19 @@ class ChartCompatibilityIT extends OnControlPlane {
     assertThat(release.get("configmap/kv-authority", ".data.*"))
         .isEqualTo(release.secret("kv-tls", "ca.crt"));
   }
+
+  @Test
+  void refusesANewNameAndGivesAForcedOneItsSecrets() {
+    release.addMachines(3);
+    release.install("--set=image=hollow:1").orFail();
+    release.awaitPods(3);
+
+    release
+        .upgrade("fullnameOverride=other")
+        .assertRefused("fullnameOverride=kv", "force=once-2-new");
+    release.upgrade("fullnameOverride=other,force=once-2-new").orFail();
+
+    assertThat(release.secret("other-tls", "ca.crt")).isNotEmpty();
+    assertThat(release.secret("other-passwords", "status").isEmpty()).isFalse();
+  }
 }

@@ -221,4 +221,36 @@ class ChartIT {
     assertThat(result.output()).contains(explanation);
     assertThat(result.code()).isNotZero();
   }
+
+  @Test
+  void isADependencyTwiceAndCanBeLeftOut(@TempDir Path parent) throws IOException {
+    Files.createSymbolicLink(
+        Files.createDirectory(parent.resolve("charts")).resolve("multipaxos"),
+        Programs.CHART.toAbsolutePath());
+    StringBuilder chart =
+        new StringBuilder("apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:\n");
+    StringBuilder values = new StringBuilder();
+    for (String alias : List.of("locks", "store", "spare")) {
+      chart.append(
+          "- {name: multipaxos, version: '*', alias: #, condition: #.enabled}\n"
+              .replace("#", alias));
+      values.append(
+          "#: {fullnameOverride: #, tlsSecret: a, passwordsSecret: b, admissionPolicy: true}\n"
+              .replace("#", alias));
+    }
+    Files.writeString(parent.resolve("Chart.yaml"), chart);
+    Files.writeString(parent.resolve("values.yaml"), values);
+
+    String manifest =
+        new Programs(site).run("helm template umbrella --set=spare.enabled=false", parent).orFail();
+
+    assertThat(manifest.substring(manifest.indexOf("---")))
+        .contains("serviceName: \"locks\"", "serviceName: \"store\"")
+        .doesNotContain("umbrella", "spare");
+  }
+
+  @Test
+  void refusesToBeDisabledWithoutACondition() {
+    render("--set=enabled=false").assertRefused("condition: multipaxos.enabled");
+  }
 }

@@ -1,0 +1,2 @@
+enabled: true
+fullnameOverride: locks
