@@ -73,6 +73,7 @@
         <configuration>
           <testIncludes>
             <include>**/ApplicationTest.java</include>
+            <include>**/AheadOfTimeIT.java</include>
           </testIncludes>
         </configuration>
       </plugin>
@@ -81,6 +82,7 @@
         <configuration>
           <includes>
             <include>**/ApplicationTest.java</include>
+            <include>**/AheadOfTimeIT.java</include>
           </includes>
         </configuration>
       </plugin>

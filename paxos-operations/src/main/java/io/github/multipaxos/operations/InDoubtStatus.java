@@ -41,14 +41,15 @@ public final class InDoubtStatus implements AutoCloseable {
 
   /**
    * Adds the table to a status page, and the metrics to its {@code /metrics}. If the page serves
-   * the application's registry ({@link OperationsOptions#withMetrics}), call {@link #bindTo} too.
+   * the application's registry ({@link OperationsOptions#withMetrics}), call {@link #bindTo} too. A
+   * page that has the table already, as that of the Spring Boot starter does, keeps it.
    *
    * @return this
-   * @throws IllegalArgumentException if the page has the table already
    */
   public InDoubtStatus addTo(OperationsServer page) {
-    page.addTable(
-        "Transactions in doubt", InDoubtTable.COLUMNS, () -> InDoubtTable.rows(reader.read()));
+    page.tables()
+        .offer(
+            "Transactions in doubt", InDoubtTable.COLUMNS, () -> InDoubtTable.rows(reader.read()));
     Optional<PrometheusMetrics> own = page.ownMetrics();
     if (own.isPresent()) {
       Optional<String> cluster =

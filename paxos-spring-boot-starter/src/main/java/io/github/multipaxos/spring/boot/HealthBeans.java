@@ -2,9 +2,11 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.operations.HostMetrics;
+import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.text.Values;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -70,8 +72,8 @@ final class HealthBeans {
   static final class Micrometer {
     @Bean
     @ConditionalOnMissingBean({NodeMetrics.class, HostMetrics.class})
-    Meters paxosMeters(Connection connection) {
-      return new Meters(connection);
+    Meters paxosMeters(Connection connection, ConfigurableListableBeanFactory beans) {
+      return new Meters(connection, Declared.all(InDoubtStatus.class, beans).isEmpty());
     }
   }
 }

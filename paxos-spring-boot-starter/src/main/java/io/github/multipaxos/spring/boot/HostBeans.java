@@ -47,9 +47,12 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
 
   @Override
   public void registerBeanDefinitions(AnnotationMetadata unused, BeanDefinitionRegistry same) {
-    if (MemberKind.of(environment, beans) != MemberKind.HOST) {
-      return;
+    if (MemberKind.of(environment, beans) == MemberKind.HOST) {
+      register();
     }
+  }
+
+  void register() {
     Settings settings = PaxosProperties.of(environment, warning -> {}).settings();
     add(
         GROUPS,
@@ -145,6 +148,6 @@ final class HostBeans implements ImportBeanDefinitionRegistrar {
 
   private void add(String name, RootBeanDefinition definition, ThrowingSupplier<?> create) {
     definition.setInstanceSupplier(create);
-    registry.registerBeanDefinition(name, definition);
+    registry.registerBeanDefinition(name, AheadOfTime.leftOut(definition));
   }
 }

@@ -16,6 +16,7 @@ import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,10 +34,14 @@ import org.springframework.core.ResolvableType;
 @Import(HostBeans.class)
 final class MemberBeans {
 
+  /** Has no condition, because AOT processing would decide that before a training run. */
   @Bean
-  @Conditional(OnProperties.InTest.class)
-  TestMember paxosTestMember(ConfigurableListableBeanFactory beans) throws IOException {
-    return new TestMember(beans);
+  @Nullable TestMember paxosTestMember(
+      PaxosProperties properties, ConfigurableListableBeanFactory beans) throws IOException {
+    if (properties.isTestMember()) {
+      TestMember.requireTest(beans);
+    }
+    return properties.hasTemporaryMember() ? new TestMember() : null;
   }
 
   @Bean

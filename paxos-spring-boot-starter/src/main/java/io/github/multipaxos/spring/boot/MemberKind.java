@@ -49,12 +49,12 @@ enum MemberKind {
         || has(Replica.class, beans)) {
       return NONE;
     }
-    boolean isPlaced = isPlaced(properties.settings()) || properties.isTestMember();
+    boolean isPlaced = isPlaced(properties.settings()) || properties.hasTemporaryMember();
     if (has(Coordination.class, beans) && (machines.isEmpty() || !isPlaced)) {
       return NONE;
     }
     boolean isAlone = machines.isEmpty() || onlyMachine(beans).isPresent();
-    return isAlone && !properties.settings().has("fleet") ? NODE : HOST;
+    return isAlone && !properties.asksFor("fleet") ? NODE : HOST;
   }
 
   /** Returns whether the properties say which member this is. */

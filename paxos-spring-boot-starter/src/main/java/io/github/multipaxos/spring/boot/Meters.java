@@ -3,6 +3,7 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.operations.HostMetrics;
+import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.micrometer.core.instrument.Gauge;
@@ -15,9 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Meters implements MeterBinder, AutoCloseable {
 
   private final Connection connection;
+  private final boolean addsInDoubt;
   private final List<Runnable> removals = new CopyOnWriteArrayList<>();
 
-  Meters(Connection connection) {
+  Meters(Connection connection, boolean addsInDoubt) {
+    this.addsInDoubt = addsInDoubt;
     this.connection = connection;
   }
 
@@ -46,6 +49,11 @@ final class Meters implements MeterBinder, AutoCloseable {
         .coordination()
         .map(it -> LockStatus.of(it).bindTo(registry, "cluster", cluster, "node", "" + node))
         .ifPresent(locks -> removals.add(locks::close));
+    connection
+        .coordination()
+        .filter(it -> addsInDoubt)
+        .map(it -> InDoubtStatus.of(it).bindTo(registry, "cluster", cluster, "node", "" + node))
+        .ifPresent(inDoubt -> removals.add(inDoubt::close));
   }
 
   @Override

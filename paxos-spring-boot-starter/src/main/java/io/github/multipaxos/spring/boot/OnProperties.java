@@ -38,12 +38,6 @@ abstract class OnProperties extends SpringBootCondition {
     }
   }
 
-  static final class InTest extends OnProperties {
-    InTest() {
-      super("paxos.test-member", PaxosProperties::isTestMember);
-    }
-  }
-
   static final class AsClient extends OnProperties {
     AsClient() {
       super("paxos.servers", PaxosProperties::isRemote);
@@ -58,13 +52,13 @@ abstract class OnProperties extends SpringBootCondition {
 
   static final class StatusPort extends OnProperties {
     StatusPort() {
-      super("paxos.status.*", it -> it.settings().has("status"));
+      super("paxos.status.*", it -> it.asksFor("status"));
     }
   }
 
   static final class ClientPort extends OnProperties {
     ClientPort() {
-      super("paxos.serve.*", it -> it.settings().has("serve"));
+      super("paxos.serve.*", it -> it.asksFor("serve"));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.replica.Replica;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -56,6 +57,11 @@ public final class PaxosBeans {
   }
 
   @Bean
+  static AheadOfTime.Build paxosAheadOfTime() {
+    return new AheadOfTime.Build();
+  }
+
+  @Bean
   PaxosProperties paxosProperties(ConfigurableEnvironment environment) {
     return PaxosProperties.of(environment, AsyncLogger.of(PaxosProperties.class)::warn);
   }
@@ -71,11 +77,13 @@ public final class PaxosBeans {
       List<PaxosNode<?, ?>> nodes,
       ObjectProvider<PaxosNode<?, ?>> node,
       ObjectProvider<Endpoint<?, ?, ?>> endpoints,
+      ObjectProvider<Replica<?, ?, ?>> replicas,
       List<PaxosClient<?, ?, ?>> clients,
       ObjectProvider<PaxosClient<?, ?, ?>> client,
       Optional<Coordination> coordination) {
     if (host.isPresent()) {
       endpoints.forEach(started -> {}); // as the nodes are, also if beans are lazy
+      replicas.forEach(started -> {});
       return Connection.of(host.get(), coordination);
     }
     PaxosClient<?, ?, ?> primary = client.getIfUnique();
@@ -118,5 +126,11 @@ public final class PaxosBeans {
         groups,
         beans.getBeansOfType(LeaderTask.class),
         environment.getProperty("spring.application.name", "application"));
+  }
+
+  @Bean
+  @Lazy(false)
+  TrainingRun paxosTrainingRun(ListableBeanFactory beans) {
+    return new TrainingRun(beans);
   }
 }

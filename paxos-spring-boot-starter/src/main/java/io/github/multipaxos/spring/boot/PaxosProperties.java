@@ -3,10 +3,13 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.text.unused.UnusedSettings;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The properties {@code paxos.*}: the {@link Settings} of a node, and the keys of the starter. */
@@ -35,7 +38,11 @@ final class PaxosProperties {
 
   private final Settings settings;
 
-  private PaxosProperties(Settings settings) {
+  /** The letters of the keys that a training run has left unread; null in any other run. */
+  private final @Nullable Set<String> unread;
+
+  private PaxosProperties(Settings settings, @Nullable Set<String> unread) {
+    this.unread = unread;
     this.settings = settings;
     settings.refuse(
         key -> key.startsWith("transactions.") && !settings.has("transactions.enabled"),
@@ -64,12 +71,23 @@ final class PaxosProperties {
     Function<Predicate<String>, Settings> scan =
         isWanted -> PropertyScan.addTo(NONE, environment, isWanted, warnings);
     if (!scan.apply("enabled"::equals).get("enabled", Values::bool).orElse(true)) {
-      return new PaxosProperties(NONE);
+      return new PaxosProperties(NONE, null);
     }
     boolean isTest = scan.apply("testmember"::equals).isOn("test-member");
+    if (TrainingRun.isOn() && !isTest) {
+      Set<String> unread = new HashSet<>();
+      Predicate<String> isRead =
+          key -> {
+            if (TestMember.ignores(key)) {
+              unread.add(key);
+            }
+            return !unread.contains(key);
+          };
+      return new PaxosProperties(scan.apply(isRead), unread);
+    }
     Settings settings = scan.apply(key -> !isTest || !TestMember.ignores(key));
     settings.warnOfNearMisses(warnings);
-    PaxosProperties properties = new PaxosProperties(settings);
+    PaxosProperties properties = new PaxosProperties(settings, null);
     UnusedSettings.ofApplication(settings, warnings);
     return properties;
   }
@@ -77,7 +95,8 @@ final class PaxosProperties {
   boolean isEnabled() {
     // An image sets bootstrap for every program, so alone it asks for nothing.
     return settings.givenKeys().stream().anyMatch(key -> !key.matches("bootstrap|test-member"))
-        || isTestMember();
+        || hasTemporaryMember()
+        || isRemote();
   }
 
   boolean isTestMember() {
@@ -85,7 +104,22 @@ final class PaxosProperties {
   }
 
   boolean isRemote() {
-    return settings.has("servers");
+    return asksFor("servers");
+  }
+
+  /** Returns whether a member is a {@link TestMember}, as it is in a training run too. */
+  boolean hasTemporaryMember() {
+    return isTestMember() || (unread != null && !isRemote());
+  }
+
+  /**
+   * Like {@link Settings#has}, but also knows the unread keys, so that a training run has all
+   * beans.
+   */
+  boolean asksFor(String part) {
+    return settings.has(part)
+        || (unread != null
+            && unread.stream().anyMatch(it -> it.matches(part + "(listen|address|[0-9]*)")));
   }
 
   Settings settings() {

@@ -5,6 +5,7 @@ import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.operations.HostOperations;
+import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.LockStatus;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -60,6 +61,9 @@ final class PortBeans {
     for (Served other : served.subList(1, served.size())) {
       server.add((Endpoint) other.endpoint(), (Authorizer) other.rules());
     }
+    if (TrainingRun.isOn()) {
+      return server.port(0).start();
+    }
     configure(server, properties.settings(), bundles);
     return server.start();
   }
@@ -112,11 +116,15 @@ final class PortBeans {
                 connection.nodeFor("paxos.status.listen"),
                 operations(properties.settings(), bundles));
     connection.coordination().ifPresent(it -> LockStatus.of(it).addTo(page));
+    connection.coordination().ifPresent(it -> InDoubtStatus.of(it).addTo(page));
     return page;
   }
 
   private static OperationsOptions operations(Settings settings, Bundles bundles)
       throws IOException {
+    if (TrainingRun.isOn()) {
+      return OperationsOptions.onPort(0);
+    }
     Optional<Supplier<SSLContext>> bundle =
         settings.isOn("status.tls") ? bundles.ofMembers() : Optional.empty();
     return (bundle.isEmpty()

@@ -61,7 +61,7 @@ final class RecordMachines implements BeanFactoryPostProcessor {
     definition.setDestroyMethodName("");
     definition.setInstanceSupplier(
         () -> new Declared(client.get(), beans).get(PaxosClient.class, name));
-    ((BeanDefinitionRegistry) beans).registerBeanDefinition(name, definition);
+    ((BeanDefinitionRegistry) beans).registerBeanDefinition(name, AheadOfTime.leftOut(definition));
   }
 
   /** Returns the name of a machine's service, before any group has started. */

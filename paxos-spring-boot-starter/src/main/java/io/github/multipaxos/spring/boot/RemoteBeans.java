@@ -41,8 +41,11 @@ final class RemoteBeans {
   private final Settings settings;
   private final Bundles bundles;
   private final ClientOptions options;
+  private final TrainingRun training;
 
-  RemoteBeans(PaxosProperties properties, Bundles bundles, ClientOptions options) {
+  RemoteBeans(
+      PaxosProperties properties, Bundles bundles, ClientOptions options, TrainingRun training) {
+    this.training = training;
     this.settings = properties.settings();
     this.bundles = bundles;
     this.options = options;
@@ -77,6 +80,9 @@ final class RemoteBeans {
     group
         .map(it -> settings.get("main", it::equalsIgnoreCase).orElse(false) ? PaxosHost.MAIN : it)
         .ifPresent(client::group);
+    if (TrainingRun.isOn()) {
+      client.seeds(training.silentServer());
+    }
     return client.settings(settings).start();
   }
 
@@ -95,6 +101,10 @@ final class RemoteBeans {
     @Override
     public void registerBeanDefinitions(
         AnnotationMetadata unused, BeanDefinitionRegistry registry) {
+      register(registry);
+    }
+
+    void register(BeanDefinitionRegistry registry) {
       List<Declared> all = new ArrayList<>(Declared.candidates(Service.class, beans));
       all.addAll(
           Declared.candidates(RecordMachine.class, beans).stream()
@@ -111,7 +121,7 @@ final class RemoteBeans {
             service.derived(PaxosClient.class, isMachine ? ServiceMachine.class : Service.class);
         definition.setInstanceSupplier(
             ThrowingSupplier.of(() -> start(service, name, services.size() > 1)));
-        registry.registerBeanDefinition(name, definition);
+        registry.registerBeanDefinition(name, AheadOfTime.leftOut(definition));
       }
     }
 

@@ -47,7 +47,11 @@ final class TestMember implements AutoCloseable {
 
   private final Path directory;
 
-  TestMember(ConfigurableListableBeanFactory beans) throws IOException {
+  TestMember() throws IOException {
+    directory = Files.createTempDirectory("paxos-test-member-");
+  }
+
+  static void requireTest(ConfigurableListableBeanFactory beans) {
     // A deployment that inherits the property would acknowledge commands, and then delete them.
     if (!ClassUtils.isPresent(
         "org.springframework.test.context.TestContext", beans.getBeanClassLoader())) {
@@ -61,7 +65,6 @@ final class TestMember implements AutoCloseable {
           "paxos.test-member runs the service in this application; add its ServiceMachine as a bean"
               + " of the test");
     }
-    directory = Files.createTempDirectory("paxos-test-member-");
   }
 
   /** Returns whether a property has no effect, given the letters and digits of its key. */
@@ -77,7 +80,8 @@ final class TestMember implements AutoCloseable {
   }
 
   Settings placed(Settings given) {
-    AsyncLogger.of(TestMember.class).info("starts a member for a test directory={}", directory);
+    AsyncLogger.of(TestMember.class)
+        .info("starts a member for a test or a training run directory={}", directory);
     return given.or(
         Settings.of(
             Map.of(

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -49,11 +51,15 @@ final class XaBeans implements ImportBeanDefinitionRegistrar {
   public void registerBeanDefinitions(AnnotationMetadata unused, BeanDefinitionRegistry registry) {
     require("jakarta.transaction.TransactionManager", "jakarta.transaction-api");
     require("org.springframework.transaction.jta.JtaTransactionManager", "spring-tx");
-    for (String name : namesOf(XADataSource.class)) {
+    replaceAll(registry, name -> true);
+  }
+
+  void replaceAll(BeanDefinitionRegistry registry, Predicate<String> isWanted) {
+    for (String name : namesOf(XADataSource.class).stream().filter(isWanted).toList()) {
       replace(registry, name, EnlistingDataSource.class, it -> dataSource(it, name));
     }
     if (hasJms()) {
-      new Jms().replaceFactories(registry);
+      new Jms().replaceFactories(registry, isWanted);
     }
   }
 
@@ -99,6 +105,25 @@ final class XaBeans implements ImportBeanDefinitionRegistrar {
     registry.registerBeanDefinition(name, enlisting);
   }
 
+  /** Gives the application's beans their places back, and returns their names. */
+  List<String> undo(BeanDefinitionRegistry registry) {
+    List<String> names = new ArrayList<>();
+    for (String name : registry.getBeanDefinitionNames()) {
+      if (registry.containsBeanDefinition(name + SUFFIX)
+          && registry.getBeanDefinition(name) instanceof RootBeanDefinition enlisting
+          && enlisting.getDecoratedDefinition() != null) {
+        BeanDefinition xa = registry.getBeanDefinition(name + SUFFIX);
+        xa.setPrimary(enlisting.isPrimary());
+        xa.setAutowireCandidate(enlisting.isAutowireCandidate());
+        registry.removeBeanDefinition(name + SUFFIX);
+        registry.removeBeanDefinition(name);
+        registry.registerBeanDefinition(name, xa);
+        names.add(name);
+      }
+    }
+    return names;
+  }
+
   private EnlistingDataSource dataSource(JakartaTransactions transactions, String name) {
     Settings settings = beans.getBean(PaxosProperties.class).settings();
     return new EnlistingDataSource(
@@ -136,7 +161,9 @@ final class XaBeans implements ImportBeanDefinitionRegistrar {
 
   private <T> T original(String name, Class<T> type) {
     beans.registerDependentBean(name + SUFFIX, COMMIT); // for the order of the shutdown
-    return beans.getBean(name + SUFFIX, type);
+    return TrainingRun.isOn()
+        ? TrainingRun.unreachable(name, type)
+        : beans.getBean(name + SUFFIX, type);
   }
 
   private void warnOfOthers(Class<?> plain, Class<?> enlisting) {
@@ -156,8 +183,8 @@ final class XaBeans implements ImportBeanDefinitionRegistrar {
 
   /** Is loaded only if the application has JMS. */
   private final class Jms {
-    void replaceFactories(BeanDefinitionRegistry registry) {
-      for (String name : namesOf(XAConnectionFactory.class)) {
+    void replaceFactories(BeanDefinitionRegistry registry, Predicate<String> isWanted) {
+      for (String name : namesOf(XAConnectionFactory.class).stream().filter(isWanted).toList()) {
         replace(
             registry,
             name,

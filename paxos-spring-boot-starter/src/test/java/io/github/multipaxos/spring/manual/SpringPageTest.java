@@ -1,7 +1,6 @@
 package io.github.multipaxos.spring.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.LeaderTask;
@@ -18,16 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aot.generate.ClassNameGenerator;
-import org.springframework.aot.generate.DefaultGenerationContext;
-import org.springframework.aot.generate.InMemoryGeneratedFiles;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.aot.ApplicationContextAotGenerator;
-import org.springframework.javapoet.ClassName;
 
 /** Runs the properties and the beans of the page on Spring Boot. */
 class SpringPageTest {
@@ -114,35 +104,5 @@ class SpringPageTest {
               Replica<?, ?, ?> other = context.getBean("america.replica", Replica.class);
               assertThat(other.read(it -> ((Bank.State) it).balances()).join()).isEmpty();
             });
-  }
-
-  /** The page states this limit. When it is lifted, the page must change too. */
-  @Tag("full")
-  @ParameterizedTest
-  @ValueSource(strings = {"paxos.id=1", "paxos.coordination=true", "paxos.servers=127.0.0.1:1"})
-  void aotProcessingFailsWithAStateMachine(String property) {
-    assertThatThrownBy(() -> processAheadOfTime(property, BankTest.Application.class))
-        .hasMessageContaining("instance supplier is not supported");
-  }
-
-  @Tag("full")
-  @ParameterizedTest
-  @ValueSource(strings = {"paxos.id=1", "paxos.servers=127.0.0.1:1"})
-  void aotProcessingSucceedsWithOnlyTheLockService(String property) {
-    assertThat(processAheadOfTime(property, BankTest.Starter.class)).contains("paxosCoordination");
-  }
-
-  /** Generates the code of an application, and returns the names of its beans. */
-  static String processAheadOfTime(String property, Class<?>... classes) {
-    try (var context = new AnnotationConfigApplicationContext()) {
-      TestPropertyValues.of(property).applyTo(context);
-      context.register(classes);
-      var files = new InMemoryGeneratedFiles();
-      var generation =
-          new DefaultGenerationContext(new ClassNameGenerator(ClassName.get("bank", "App")), files);
-      new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
-      generation.writeGeneratedContent();
-      return String.join(" ", context.getBeanDefinitionNames());
-    }
   }
 }
