@@ -66,6 +66,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final Outboxes outboxes = new Outboxes();
   private @Nullable PaxosClient<C, R, Object> client;
   private volatile @Nullable ClientServer server;
+  private volatile @Nullable Settings unserved; // until serve(…) has used them
   private volatile Runnable closeStatus = () -> {};
   private volatile BooleanSupplier leads = () -> false; // the node asks for warnings as it starts
   private boolean isClosed;
@@ -130,41 +131,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
    */
   public static <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, Settings settings)
       throws IOException {
-    Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
-    settings.warnOfNearMisses(log); // may explain a missing one
-    String peers = settings.has("join-as") ? "join-as" : "members";
-    for (String key : settings.has("fleet") ? List.of("data") : List.of("id", peers, "data")) {
-      if (!settings.has(key)) {
-        throw new IllegalArgumentException(
-            "a replica needs the setting "
-                + settings.nameOf(key)
-                + "; the given ones are "
-                + settings.givenKeys().stream().map(settings::nameOf).toList());
-      }
-    }
-    boolean serves = settings.has("serve.listen");
-    if (serves) {
-      ClientServer.check(settings);
-    } else {
-      settings.refuse(
-          key -> key.startsWith("serve."),
-          "has no effect without " + settings.nameOf("serve.listen"));
-    }
-    UnusedSettings.ofApplication(settings, log);
-    settings.warn(
-        key -> key.matches("client\\.(ttl|grace|timeout)") && !settings.has("servers"),
-        "has no effect on a replica or its client(), unless your code passes it to ClientOptions.with",
-        log);
-    Replica<S, C, R> replica = onHost(machine, it -> it.settings(settings));
-    try {
-      replica.server =
-          serves ? ClientServer.builder(replica.endpoint).settings(settings).start() : null;
-      replica.closeStatus = StatusPort.open(replica.host(), settings);
-      return replica;
-    } catch (IOException | RuntimeException | Error e) {
-      replica.close();
-      throw e;
-    }
+    return fromSettings(machine, settings, /* servesAtOnce= */ true);
   }
 
   /**
@@ -188,12 +155,95 @@ public final class Replica<S, C, R> implements AutoCloseable {
   public static <S, C, R> Replica<S, C, R> start(
       RecordMachine<S, C, R> machine, SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node)
       throws IOException {
-    return new Replica<>(serve(machine), limits, node, null);
+    return new Replica<>(wrap(machine), limits, node, null);
+  }
+
+  /**
+   * Starts a replica like {@link #start(RecordMachine, Settings)}, but leaves the port for clients
+   * closed until you call {@link #serve}. Start further groups between the two calls.
+   *
+   * @throws IOException if the directory or a port cannot be used
+   * @since 0.1.0
+   */
+  public static <S, C, R> Replica<S, C, R> startWithoutServing(
+      RecordMachine<S, C, R> machine, Settings settings) throws IOException {
+    return fromSettings(machine, settings, /* servesAtOnce= */ false);
+  }
+
+  /**
+   * Runs a {@linkplain PaxosNode#witness witness} until it fails or this thread is interrupted. A
+   * witness votes, but needs none of the application's classes. It joins a cluster that exists.
+   *
+   * @param name the {@linkplain RecordMachine#name name} of the replicas' state machine
+   * @param settings like those of a replica. The witness opens {@code status.listen}, and ignores
+   *     the keys under {@code serve}
+   * @param groups the further groups that the replicas run, such as {@code coordination}
+   * @throws IOException if the directory or a port cannot be used, or the witness has failed
+   * @throws InterruptedException after an interrupt has closed the witness
+   * @throws IllegalArgumentException if a setting is invalid, or is one of a fleet
+   * @since 0.1.0
+   */
+  public static void runWitness(String name, Settings settings, String... groups)
+      throws IOException, InterruptedException {
+    settings.refuse(
+        key -> key.startsWith("fleet."),
+        "is not for a witness, because a fleet has only full members; set %s and %s instead"
+            .formatted(settings.nameOf("id"), settings.nameOf("join-as")));
+    Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
+    requirePlace(settings, log);
+    UnusedSettings.ofApplication(settings, log);
+    settings.warn(
+        "serve.listen"::equals, "has no effect, because a witness serves no clients", log);
+    WitnessHost.run(name, settings, List.of(groups));
+  }
+
+  private static void requirePlace(Settings settings, Consumer<String> log) {
+    settings.warnOfNearMisses(log); // may explain a missing one
+    String peers = settings.has("join-as") ? "join-as" : "members";
+    for (String key : settings.has("fleet") ? List.of("data") : List.of("id", peers, "data")) {
+      if (!settings.has(key)) {
+        throw new IllegalArgumentException(
+            "a replica needs the setting "
+                + settings.nameOf(key)
+                + "; the given ones are "
+                + settings.givenKeys().stream().map(settings::nameOf).toList());
+      }
+    }
+  }
+
+  private static <S, C, R> Replica<S, C, R> fromSettings(
+      RecordMachine<S, C, R> machine, Settings settings, boolean servesAtOnce) throws IOException {
+    Consumer<String> log = AsyncLogger.of(Replica.class)::warn;
+    requirePlace(settings, log);
+    if (settings.has("serve.listen")) {
+      ClientServer.check(settings);
+    } else {
+      settings.refuse(
+          key -> key.startsWith("serve."),
+          "has no effect without " + settings.nameOf("serve.listen"));
+    }
+    UnusedSettings.ofApplication(settings, log);
+    settings.warn(
+        key -> key.matches("client\\.(ttl|grace|timeout)") && !settings.has("servers"),
+        "has no effect on a replica or its client(), unless your code passes it to ClientOptions.with",
+        log);
+    Replica<S, C, R> replica = onHost(machine, it -> it.settings(settings));
+    try {
+      replica.unserved = settings;
+      if (servesAtOnce) {
+        replica.serve(port -> {});
+      }
+      replica.closeStatus = StatusPort.open(replica.host(), settings);
+      return replica;
+    } catch (IOException | RuntimeException | Error e) {
+      replica.close();
+      throw e;
+    }
   }
 
   private static <S, C, R> Replica<S, C, R> onHost(
       RecordMachine<S, C, R> machine, Consumer<PaxosHost.Builder> options) throws IOException {
-    ServedMachine<S, C, R> served = serve(machine); // before a directory is made for bad types
+    ServedMachine<S, C, R> served = wrap(machine); // before a directory is made for bad types
     PaxosHost.Builder builder = PaxosHost.builder().cluster(machine.name());
     options.accept(builder);
     PaxosHost host = builder.start();
@@ -205,7 +255,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     }
   }
 
-  private static <S, C, R> ServedMachine<S, C, R> serve(RecordMachine<S, C, R> machine) {
+  private static <S, C, R> ServedMachine<S, C, R> wrap(RecordMachine<S, C, R> machine) {
     Objects.requireNonNull(machine, "a replica needs a state machine, which is null");
     return new ServedMachine<>(machine, MachineTypes.of(machine));
   }
@@ -356,7 +406,40 @@ public final class Replica<S, C, R> implements AutoCloseable {
     return (PaxosClient<C, R, E>) client();
   }
 
-  /** Returns what a {@link ClientServer} of your own serves, such as one with an authorizer. */
+  /**
+   * Opens the port for clients after {@link #startWithoutServing}, if the settings have {@code
+   * serve.listen}. The port is closed with the replica.
+   *
+   * <pre>{@code
+   * bank.serve(port -> port.authorizer(rules).add(savings.endpoint(), rules));
+   * }</pre>
+   *
+   * @param port adds what the settings cannot say: an authorizer, users, or further groups
+   * @throws IOException if the port cannot be used; the replica keeps running
+   * @throws IllegalStateException if the replica was started in another way, serves already, or is
+   *     closed
+   * @since 0.1.0
+   */
+  public synchronized void serve(Consumer<ClientServer.Builder<C>> port) throws IOException {
+    Settings settings = unserved;
+    if (isClosed) {
+      throw new IllegalStateException("the replica is closed");
+    } else if (settings == null) {
+      throw new IllegalStateException(
+          "this replica has no port left to open; start it with Replica.startWithoutServing, and call serve(…) once");
+    }
+    if (settings.has("serve.listen")) {
+      ClientServer.Builder<C> builder = ClientServer.builder(endpoint).settings(settings);
+      port.accept(builder);
+      server = builder.start();
+    }
+    unserved = null;
+  }
+
+  /**
+   * Returns what a {@link ClientServer} serves, such as the {@linkplain #serve port} of another
+   * group.
+   */
   public Endpoint<C, R, Object> endpoint() {
     return endpoint;
   }

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 record Doors(List<Door> all) {
 
   private static final String FURTHER_GROUPS =
-      "The port that a Replica opens for serve.listen has only that replica; a ClientServer of your"
-          + " own takes more with ClientServer.Builder.add";
+      "A port takes further groups with ClientServer.Builder.add; for a Replica, call that in"
+          + " Replica.serve";
 
   private static final int MAX_NAMED = 8;
 

@@ -73,15 +73,14 @@ class UsingPagesTest {
         ServiceMachine<Long, Long, Long> machine;
         Settings settings;
         Executor executor;
-        ClientServer port;
         void sendReceipt(String account, long balance) {}
         %s
       }
       """;
 
   private static final String STATEMENTS =
-      "ClientServer run(Replica<Bank.State, Bank.Request, Long> given) throws Exception {"
-          + " bank = given; %s%n return port; }";
+      "AutoCloseable run(Replica<Bank.State, Bank.Request, Long> given) throws Exception {"
+          + " this.bank = given; %s%n return bank; }";
 
   private static final List<String> snippets = new ArrayList<>();
 
@@ -157,32 +156,32 @@ class UsingPagesTest {
   @Test
   @Tag("full")
   void theAuthorizerLetsOnlyTheTellerSendCommands(@TempDir Path data) throws Exception {
-    save("port.properties", settings(4));
-    try (var bank = start(data, Settings.of(Map.of()))) {
-      AutoCloseable port = run("new Permissions()", bank);
-      try (port) {
-        callTheBank(bank, settings(5));
+    saveServer(data, settings(4));
+    try (var bank = (Replica<?, ?, ?>) run("new Permissions()", null)) {
+      callTheBank(bank, settings(5));
 
-        assertThatThrownBy(() -> callTheBank(bank, settings(5).replace("teller.", "auditor.")))
-            .rootCause()
-            .isInstanceOfSatisfying(
-                RefusedException.class, it -> assertThat(it.code()).isEqualTo("DENIED"));
-      }
+      assertThatThrownBy(() -> callTheBank(bank, settings(5).replace("teller.", "auditor.")))
+          .rootCause()
+          .isInstanceOfSatisfying(
+              RefusedException.class, it -> assertThat(it.code()).isEqualTo("DENIED"));
     }
   }
 
   @Test
   @Tag("full")
   void theTellerSelectsAGroup(@TempDir Path data) throws Exception {
-    save("port.properties", settings(0));
-    try (var bank = start(data, Settings.of(Map.of()))) {
-      AutoCloseable port = run("savings.endpoint()", bank);
-      try (port) {
-        callTheBank(bank, settings(1) + "client.group=savings");
+    saveServer(data, settings(0));
+    try (var bank = (Replica<?, ?, ?>) run("savings.endpoint()", null)) {
+      callTheBank(bank, settings(1) + "client.group=savings");
 
-        assertThat(bank.read(Object::toString).join()).doesNotContain("ann");
-      }
+      assertThat(bank.read(Object::toString).join()).doesNotContain("ann");
     }
+  }
+
+  private static void saveServer(Path data, String port) throws IOException {
+    String member =
+        "%nid=1%nmembers=%s%ndata=%s%noperation-timeout=90s%n".formatted(Loopback.members(1), data);
+    save("server.properties", port + member.replace('\\', '/'));
   }
 
   private String settings(int block) throws IOException {
@@ -210,7 +209,7 @@ class UsingPagesTest {
     run("RemoteClient.builder", bank);
   }
 
-  /** Runs the first snippet that contains a text, and returns the port that it has opened. */
+  /** Runs the first snippet that contains a text, and returns its replica. */
   private static AutoCloseable run(String text, Replica<?, ?, ?> bank) throws Exception {
     String code = snippets.stream().filter(it -> it.contains(text)).findFirst().orElseThrow();
     Object snippet = create("Snippet" + snippets.indexOf(code));

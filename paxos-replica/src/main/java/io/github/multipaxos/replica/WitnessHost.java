@@ -1,0 +1,37 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Runs a host that is a witness in each of its groups. */
+final class WitnessHost {
+
+  private WitnessHost() {}
+
+  static void run(String cluster, Settings settings, List<String> groups)
+      throws IOException, InterruptedException {
+    Runnable closeStatus = () -> {};
+    try (PaxosHost host = PaxosHost.builder().cluster(cluster).joins().settings(settings).start()) {
+      start(host.main());
+      host.startGroups(groups, (name, group) -> start(group));
+      closeStatus = StatusPort.open(host, settings);
+      Optional<String> failure = host.awaitStop();
+      if (failure.isPresent()) {
+        throw new IOException("the witness has stopped: " + failure.get());
+      }
+    } finally {
+      closeStatus.run();
+    }
+  }
+
+  private static PaxosNode<?, ?> start(Consumer<PaxosNode.Builder<?, ?>> group) throws IOException {
+    PaxosNode.Builder<?, ?> witness = PaxosNode.witness();
+    group.accept(witness);
+    return witness.start();
+  }
+}
