@@ -154,7 +154,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: "a", node: "1"}
             exp_annotations:
-              summary: "The certificate of node 1 of cluster a expires in less than 14 days"
+              summary: "A certificate of node 1 of cluster a expires in less than 14 days"
+              runbook: docs/operate/runbook.md#paxoscertificateexpires
+
+  - name: the certificate of the client port gets old
+    interval: 1m
+    input_series:
+      - {series: 'paxos_serve_certificate_valid_seconds{cluster="a",node="1"}', values: '1210200-60x80'}
+    alert_rule_test:
+      - {alertname: PaxosCertificateExpires, eval_time: 70m, exp_alerts: []}
+      - alertname: PaxosCertificateExpires
+        eval_time: 72m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "A certificate of node 1 of cluster a expires in less than 14 days"
               runbook: docs/operate/runbook.md#paxoscertificateexpires
 
   - name: a voter fails in a, a disk fills in b, and c has only one node

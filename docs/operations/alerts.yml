@@ -364,12 +364,12 @@ groups:
           runbook: docs/operate/runbook.md#paxosunsafeoptions
 
       - alert: PaxosCertificateExpires
-        expr: paxos_certificate_valid_seconds < 14 * 86400
+        expr: paxos_certificate_valid_seconds < 14 * 86400 or paxos_serve_certificate_valid_seconds < 14 * 86400
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: "The certificate of node {{ $labels.node }} of cluster {{ $labels.cluster }} expires in less than 14 days"
+          summary: "A certificate of node {{ $labels.node }} of cluster {{ $labels.cluster }} expires in less than 14 days"
           runbook: docs/operate/runbook.md#paxoscertificateexpires
 
       - alert: PaxosProposalsFail

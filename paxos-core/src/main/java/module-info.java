@@ -61,6 +61,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.skip to
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.port to
+      io.github.multipaxos.client,
+      io.github.multipaxos.operations;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.epoch to

@@ -19,6 +19,7 @@ enum Layer {
   LOGGING("logging"),
   CONCURRENT("concurrent", "logging"),
   FAILURE("failure"),
+  PORT("port"),
   TEXT("text", "failure", "logging"),
   UNUSED_SETTINGS("text.unused", "text"),
   /** The files in snapshots. */

@@ -51,7 +51,12 @@ final class GroupMetrics implements AutoCloseable {
                 NodeMetrics.CERTIFICATE,
                 NodeMetrics.CERTIFICATE_MEANING,
                 "seconds",
-                this::certificateSeconds));
+                this::certificateSeconds),
+            gauge(
+                NodeMetrics.SERVE_CERTIFICATE,
+                NodeMetrics.SERVE_CERTIFICATE_MEANING,
+                "seconds",
+                this::serveCertificateSeconds));
   }
 
   Tags tags() {
@@ -70,6 +75,13 @@ final class GroupMetrics implements AutoCloseable {
         .flatMap(it -> it.status().certificateValidity().stream())
         .mapToDouble(left -> (double) left.toSeconds())
         .max() // that of a stopped group may be out of date
+        .orElse(Double.NaN);
+  }
+
+  private double serveCertificateSeconds() {
+    return groups.all().values().stream()
+        .flatMap(it -> it.serveCertificateSeconds().stream())
+        .min(Double::compare)
         .orElse(Double.NaN);
   }
 

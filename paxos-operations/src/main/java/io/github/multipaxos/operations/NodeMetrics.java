@@ -10,6 +10,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.port.PortCertificates;
 import io.github.multipaxos.spi.Traffic;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
@@ -40,6 +42,9 @@ public final class NodeMetrics implements AutoCloseable {
   static final String CERTIFICATE = "paxos.certificate.valid";
   static final String CERTIFICATE_MEANING =
       "how long the certificate of the node is still valid; no value without TLS";
+  static final String SERVE_CERTIFICATE = "paxos.serve.certificate.valid";
+  static final String SERVE_CERTIFICATE_MEANING =
+      "how long the certificate of the client port is still valid; no value without TLS";
 
   private static final List<String> WARNINGS =
       List.of(
@@ -111,10 +116,19 @@ public final class NodeMetrics implements AutoCloseable {
         CERTIFICATE_MEANING,
         "seconds",
         it -> it.certificateValidity().map(left -> (double) left.toSeconds()).orElse(Double.NaN));
+    metrics.gauge(
+        SERVE_CERTIFICATE,
+        SERVE_CERTIFICATE_MEANING,
+        "seconds",
+        it -> metrics.serveCertificateSeconds().orElse(Double.NaN));
     DurationMetrics durations = new DurationMetrics(registry, tags);
     metrics.durations = durations;
     node.addTimings(durations);
     return metrics;
+  }
+
+  Optional<Double> serveCertificateSeconds() {
+    return PortCertificates.validity(node).map(left -> (double) left.toSeconds());
   }
 
   /** Returns the tags that name a node, as keys and values in turn. */

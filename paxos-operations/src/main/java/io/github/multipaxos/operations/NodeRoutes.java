@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.port.PortCertificates;
 import io.github.multipaxos.text.Values;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -28,7 +29,13 @@ final class NodeRoutes implements Routes {
     node.addListener(history);
     this.node = node;
     this.rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
-    this.report = new StatusReport(history, rates, data.map(DataDirectory::new), tables);
+    this.report =
+        new StatusReport(
+            history,
+            rates,
+            data.map(DataDirectory::new),
+            tables,
+            () -> PortCertificates.validity(node));
   }
 
   NodeDetails details() {

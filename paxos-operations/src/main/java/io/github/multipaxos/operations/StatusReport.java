@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the status of a node as JSON, for the status page and for scripts. */
@@ -27,10 +28,15 @@ final class StatusReport {
   private final Optional<DataDirectory> disk;
 
   private final StatusTables tables;
+  private final Supplier<Optional<Duration>> serveCertificate;
 
   StatusReport(
-      EventHistory history, SlotRates rates, Optional<DataDirectory> disk, StatusTables tables) {
-
+      EventHistory history,
+      SlotRates rates,
+      Optional<DataDirectory> disk,
+      StatusTables tables,
+      Supplier<Optional<Duration>> serveCertificate) {
+    this.serveCertificate = serveCertificate;
     this.tables = tables;
 
     this.history = history;
@@ -40,7 +46,8 @@ final class StatusReport {
 
   /** Returns the text for terminals. */
   String text(NodeDetails details) {
-    StringBuilder text = new StringBuilder(StatusText.of(details, history.newestFirst()));
+    StringBuilder text =
+        new StringBuilder(StatusText.of(details, serveCertificate.get(), history.newestFirst()));
     tables.read().forEach(it -> text.append('\n').append(it.text()));
     return text.toString();
   }
@@ -78,6 +85,9 @@ final class StatusReport {
     status
         .certificateValidity()
         .ifPresent(it -> report.put("certificateValidSeconds", it.toSeconds()));
+    serveCertificate
+        .get()
+        .ifPresent(it -> report.put("serveCertificateValidSeconds", it.toSeconds()));
     if (!details.skippedCommands().isEmpty()) {
       report.put("skipped", details.skippedCommands().stream().map(StatusReport::skipped).toList());
     }

@@ -26,7 +26,10 @@ final class StatusText {
 
   private StatusText() {}
 
-  static String of(NodeDetails details, List<EventHistory.TimedEvent> newestFirst) {
+  static String of(
+      NodeDetails details,
+      Optional<Duration> serveCertificate,
+      List<EventHistory.TimedEvent> newestFirst) {
     NodeStatus status = details.status();
     NodeHealth health = details.health();
     StringBuilder text = new StringBuilder();
@@ -74,6 +77,8 @@ final class StatusText {
     add(text, "the cluster uses %s\n", MembersText.versions(status.members()));
     details.skippedCommands().forEach(it -> add(text, "skipped: %s\n", it));
     status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
+    serveCertificate.ifPresent(
+        it -> add(text, "certificate of the client port: %s\n", validity(it)));
     text.append(StateReport.text(details.statistics()));
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
     for (EventHistory.TimedEvent event : newestFirst.stream().limit(EVENTS).toList()) {

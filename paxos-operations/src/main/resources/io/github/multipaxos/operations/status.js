@@ -215,9 +215,13 @@ function facts(status) {
     shown.push(['Data directory', `${bytes(status.disk.usedBytes)}`]);
     shown.push(['Free disk space', bytes(status.disk.freeBytes)]);
   }
-  const valid = status.certificateValidSeconds;
-  if (valid !== undefined) {
-    shown.push(['Certificate', valid < 0 ? 'expired' : `${plural(Math.floor(valid / 86400), 'day')} left`]);
+  for (const [name, valid] of [
+    ['Certificate', status.certificateValidSeconds],
+    ['Certificate of the client port', status.serveCertificateValidSeconds],
+  ]) {
+    if (valid !== undefined) {
+      shown.push([name, valid < 0 ? 'expired' : `${plural(Math.floor(valid / 86400), 'day')} left`]);
+    }
   }
   byId('facts').replaceChildren(...shown.map(([name, value]) =>
     element('div', [element('dt', name), element('dd', value)])));

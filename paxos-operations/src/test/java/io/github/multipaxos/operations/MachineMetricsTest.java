@@ -103,7 +103,8 @@ class MachineMetricsTest {
       NodeMetrics.bind(node, registry);
 
       assertThat(value("paxos.certificate.valid")).isEqualTo(Duration.ofDays(9).toSeconds());
-      assertThat(StatusText.of(node.details(), List.of())).contains("expires in 9 days");
+      assertThat(StatusText.of(node.details(), Optional.empty(), List.of()))
+          .contains("expires in 9 days");
     }
   }
 

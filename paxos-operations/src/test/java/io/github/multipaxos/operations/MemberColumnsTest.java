@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The ids of a fleet grow with each replacement. */
@@ -21,7 +22,8 @@ class MemberColumnsTest {
             .start()) {
       NodeDetails details = node.details();
 
-      assertThat(List.of(StatusText.of(details, List.of()), MembersText.of(details)))
+      assertThat(
+              List.of(StatusText.of(details, Optional.empty(), List.of()), MembersText.of(details)))
           .allSatisfy(
               it ->
                   assertThat(it)

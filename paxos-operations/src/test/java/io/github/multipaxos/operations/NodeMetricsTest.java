@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -220,7 +221,9 @@ class NodeMetricsTest {
               .map(code -> NodeWarning.of(code, "words"))
               .toList();
 
-      String text = StatusText.of(cluster.node(1).details().withWarnings(warnings), List.of());
+      String text =
+          StatusText.of(
+              cluster.node(1).details().withWarnings(warnings), Optional.empty(), List.of());
 
       assertThat(text)
           .contains(" is ready\n", "warnings: NOT_COMPARED, SNAPSHOT_FAILED, COMMAND_HANGS\n");

@@ -6,6 +6,7 @@ import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.port.PortCertificates;
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -61,6 +62,7 @@ final class Acceptor {
   final Load load;
   final Logins logins;
   private final @Nullable Supplier<SSLContext> tls;
+  private final PortCertificate certificate;
   private final Loops loops;
   private final EventLoop pulseLoop; // one for all beats, which keeps them in order
   private final List<Lane> lanes;
@@ -139,7 +141,8 @@ final class Acceptor {
     this.load = load;
     this.logins = logins;
     this.tls = tls;
-    this.context = tls == null ? null : checked(tls.get());
+    this.certificate = new PortCertificate(tls);
+    this.context = tls == null ? null : certificate.follow(checked(tls.get()));
     this.loops = new Loops("paxos-client-server", STACK_BYTES);
     this.pulseLoop = loops.next();
     this.lanes = loops.all().stream().map(loop -> new Lane(loop)).toList();
@@ -193,6 +196,7 @@ final class Acceptor {
     var unusedTicks =
         loop.scheduleWithFixedDelay(this::tick, 0, Pulse.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     if (tls != null) {
+      doors.all().forEach(it -> PortCertificates.add(it.gate.endpoint().node(), certificate));
       var unusedReloads =
           loop.scheduleWithFixedDelay(
               this::reload, RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
@@ -291,7 +295,7 @@ final class Acceptor {
           .execute(
               () -> {
                 try {
-                  context = checked(source.get());
+                  context = certificate.follow(checked(source.get()));
                 } catch (SSLException | RuntimeException e) {
                   LOG.warn("the client port keeps its previous TLS context", e);
                 } finally {
@@ -303,6 +307,7 @@ final class Acceptor {
 
   void close() {
     if (isClosed.compareAndSet(false, true)) {
+      PortCertificates.remove(certificate);
       Channel listening = listener;
       if (listening != null) {
         var unused = listening.close();

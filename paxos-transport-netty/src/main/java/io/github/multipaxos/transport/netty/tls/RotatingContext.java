@@ -62,6 +62,16 @@ public final class RotatingContext implements Supplier<SSLContext> {
     return context;
   }
 
+  /**
+   * Returns the time until a certificate of the current chain expires; negative if one has. Reads
+   * no file.
+   *
+   * @since 0.1.0
+   */
+  public Duration validity() {
+    return credentials.validity();
+  }
+
   private void use(Credentials next) {
     if (next != used) {
       context = next.context();
