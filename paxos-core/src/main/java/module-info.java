@@ -42,6 +42,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.host to
       io.github.multipaxos.host,
+      io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.identity to
       io.github.multipaxos.host,

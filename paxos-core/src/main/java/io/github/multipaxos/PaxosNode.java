@@ -459,6 +459,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             }
 
             @Override
+            protected boolean hasStore(Object builder) {
+              return ((Builder<?, ?>) builder).diskState != null;
+            }
+
+            @Override
             protected void launchWith(Object builder, RunningNode.Launcher launcher) {
               ((Builder<?, ?>) builder).launcher = launcher;
             }

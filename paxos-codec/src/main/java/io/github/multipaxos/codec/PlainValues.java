@@ -123,6 +123,8 @@ final class PlainValues {
       pairs.add(Arrays.<@Nullable Object>asList(key, value));
       if (key instanceof String text) {
         byText.put(escaped(text), value);
+      } else if (key instanceof Map<?, ?> marked && marked.get("$utf16") instanceof String units) {
+        byText.put("$utf16:" + units, value); // The other keys stay where a script expects them.
       }
     }
     in.end();

@@ -102,6 +102,6 @@ class CborViewTest {
 
     assertThat(values)
         .containsExactlyInAnyOrder(
-            "{$utf16=0061d83d}", "{$utf16=de00}", "{$map=[[{$utf16=de00}, " + whole + "]]}");
+            "{$utf16=0061d83d}", "{$utf16=de00}", "{$utf16:de00=" + whole + "}");
   }
 }

@@ -103,8 +103,40 @@ class TwoSurvivorsTest {
 
   @Test
   @Tag("full")
-  void aSurvivorThatIsToldToJoinDoesNotStart() {
-    assertThatThrownBy(() -> hosts.start(2, "main", NEW, "join=true"))
-        .hasMessageContainingAll("joins a cluster", "only one host");
+  void anUnusedSurvivorSeesALeaderThatWasNotRestoredItself() throws IOException {
+    hosts.start(1, "main", NEW);
+    hosts.start(3, "main", NEW);
+    hosts.change(1, to -> to.replace(1, 3, hosts.address(3)));
+    hosts.plus(3, "main", 1);
+
+    hosts.start(2, "main", NEW, "members=2=" + hosts.address(2) + ",3=" + hosts.address(3));
+    assertRefuse(2);
+  }
+
+  @Test
+  @Tag("full")
+  void hostsThatListNobodyAskThoseOfTheirOtherGroupsAboutTheSameName() throws IOException {
+    hosts = new VirtualHosts(root.resolve("grown"), 1);
+    hosts.found("main eu");
+    for (int id : List.of(2, 3)) {
+      hosts.start(id, "main eu");
+      hosts.change(1, to -> to.add(id, hosts.address(id)));
+      hosts.plus(id, "eu", 0);
+    }
+    hosts.driver.advance(ofSeconds(5));
+    hosts.stop(1, 2, 3);
+    String line = "recover /host-# --group eu --host # --in-place --accept-data-loss --cluster ";
+    hosts.paxos(0, line.replace("#", "1") + "abandoned");
+    hosts.paxos(0, line.replace("#", "2") + "a");
+    hosts.paxos(0, line.replace("#", "3") + "a");
+
+    hosts.start(1, "main");
+    hosts.start(2, "main eu", "groups.eu.cluster=a.eu");
+    hosts.driver.advance(ofSeconds(10));
+    assertThat(hosts.node(2, "eu").propose(1L).join()).isOne();
+
+    hosts.start(3, "main eu", "groups.eu.cluster=a.eu");
+    assertThatThrownBy(hosts.node(3, "eu").propose(1L)::join).hasMessageContaining("two histories");
+    assertThat(hosts.plus(3, "main", 1)).isOne();
   }
 }

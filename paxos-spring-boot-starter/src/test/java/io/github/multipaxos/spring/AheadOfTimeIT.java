@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.coordination.Coordination;
@@ -106,6 +107,22 @@ class AheadOfTimeIT {
         System.out.println(
             us.node().group().orElseThrow() + "=" + us.client().exec(new Add(7)).get());
       };
+    }
+
+    @Bean
+    @Profile("store")
+    NodeCustomizer<?> store() {
+      return node ->
+          node.diskState(
+              new DiskState() {
+                @Override
+                public void linkInto(Path files) {}
+
+                @Override
+                public void restoreFrom(Path files) {
+                  System.out.println("store erased");
+                }
+              });
     }
 
     @Bean
@@ -234,6 +251,14 @@ class AheadOfTimeIT {
 
       assertNull(peer.accept());
     }
+  }
+
+  @Test
+  void trainingLeavesAStoreOnDiskAlone() throws Exception {
+    profile = "one,store";
+    String output = java(1, TRAINING + MAIN);
+    assertHas("would erase the files", output);
+    assertFalse(output.contains("store erased"), output);
   }
 
   private static void assertHas(String text, String output) {

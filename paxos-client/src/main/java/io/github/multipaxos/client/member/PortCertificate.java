@@ -80,8 +80,8 @@ final class PortCertificate implements Supplier<Optional<Duration>> {
           .map(SSLSession::getLocalCertificates)
           .orElseGet(() -> new Certificate[0]);
     } catch (SSLException | RuntimeException e) {
-      return new Certificate
-          [0]; // The context may still serve clients, such as those that name a host.
+      // The context may still serve clients, such as those that name a host.
+      return new Certificate[0];
     }
   }
 }

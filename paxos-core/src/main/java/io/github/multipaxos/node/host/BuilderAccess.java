@@ -47,6 +47,13 @@ public abstract class BuilderAccess {
     get().limitTables(builder, settings);
   }
 
+  /** Returns whether a builder has been given a {@code DiskState}. */
+  public static boolean hasDiskState(Object builder) {
+    return get().hasStore(builder);
+  }
+
+  protected abstract boolean hasStore(Object builder);
+
   protected abstract void limitTables(Object builder, Object settings);
 
   protected abstract void place(Object builder, Tenancy<?> place);

@@ -25,6 +25,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -249,12 +251,8 @@ public final class Starts {
    * Where one group was restored, the host asks the listed hosts instead (rule F10).
    */
   private void requireAloneAfterRestore(String group) throws IOException {
-    Settings own = options.own(group);
-    boolean listsOthers = options.hosts().size() > 1;
-    boolean joins = own.isOn("join") || (options.joins() && !own.has("cluster"));
-    boolean isWholeHost = !stored.hadNotes() && !own.has("cluster");
-    boolean isUnused = StoredReplica.in(options.directoryOf(group), true).identity().boot() <= 1;
-    if (isWholeHost ? joins || listsOthers : isUnused && joins && !listsOthers) {
+    boolean expectsOthers = options.joins() || options.hosts().size() > 1;
+    if (expectsOthers && !stored.hadNotes() && !options.own(group).has("cluster")) {
       throw new IOException(
           ("%s was restored or recovered, so it holds a new cluster whose only member is this host,"
                   + " but the settings %s. Start only one host on restored data. If that is another"
@@ -263,10 +261,29 @@ public final class Starts {
                   + " without join and join-as")
               .formatted(
                   options.directoryOf(group),
-                  joins ? "say that it joins a cluster" : "list other members",
+                  options.joins() ? "say that it joins a cluster" : "list other members",
                   options.id(),
                   options.self().address()));
     }
+  }
+
+  /** Returns the addresses of the hosts that a restored replica asks (rule F10). */
+  public SortedMap<Integer, String> listedBeside(String group) {
+    SortedMap<Integer, String> others = new TreeMap<>();
+    options.hosts().forEach(host -> options.addressOf(host).ifPresent(it -> others.put(host, it)));
+    // The other groups go on, and know the hosts that join-as does not list.
+    Optional<Members> present =
+        directory
+            .founders()
+            .filter(it -> options.own(group).has("cluster"))
+            .map(GroupNote::members);
+    for (Members list :
+        Stream.concat(options.firstMembersOf(group).stream(), present.stream()).toList()) {
+      list.ids()
+          .forEach(it -> others.putIfAbsent(it.value(), list.get(it).orElseThrow().address()));
+    }
+    others.remove(options.id());
+    return others;
   }
 
   private Start replace(String group, GroupNote lost) throws IOException {

@@ -418,6 +418,6 @@ final class GroupKeeper {
   }
 
   private Map<Integer, String> listed() {
-    return hosted.isRestored() ? options.othersOf(group) : Map.of();
+    return hosted.isRestored() ? starts.listedBeside(group) : Map.of();
   }
 }

@@ -65,14 +65,12 @@ final class GroupWarnings {
             ? "Both may have acknowledged commands, so back up both. Then stop the hosts of the side"
                 + " that you do not need, and give them empty volumes. The other side serves again"
                 + " by itself"
-                + (keeper.hosted().isInFleet()
-                    ? ""
-                    : ". Start the emptied hosts with join-as, and add them with 'paxos members'")
             : "The cluster of this host has no leader. If you do not need its data, give its hosts"
                 + " empty volumes";
     return Optional.of(
         ("the group '%s' has two histories, so this host refuses clients: host %d belongs to another"
-                + " cluster of the same name. %s")
+                + " cluster of the same name. %s. If their other groups are healthy, move only this"
+                + " group's files away (docs/operate/recover.md#two-recovered-survivors)")
             .formatted(keeper.hosted().group(), divided.rival(), advice));
   }
 

@@ -78,8 +78,8 @@ final class StartCheck {
               entry -> {
                 round.subjects.put(
                     group, new Round.Subject(Optional.empty(), entry, new TreeMap<>()));
-                options
-                    .othersOf(group)
+                starts
+                    .listedBeside(group)
                     .forEach((host, address) -> round.questionTo(host, address).put(group, entry));
               });
     }
@@ -116,7 +116,7 @@ final class StartCheck {
     for (var subject : round.subjects.entrySet()) {
       String group = subject.getKey();
       Answers answers = round.about(group, subject.getValue(), options.id());
-      GroupRules.dividedAfterRestore(answers, options.othersOf(group).keySet(), now)
+      GroupRules.dividedAfterRestore(answers, starts.listedBeside(group).keySet(), now)
           .ifPresent(it -> divided.put(group, it));
       if (options.fleet().isEmpty()) {
         continue;

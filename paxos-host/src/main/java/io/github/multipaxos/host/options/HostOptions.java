@@ -12,14 +12,11 @@ import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -121,18 +118,6 @@ public record HostOptions(
 
   public Optional<Members> firstMembersOf(String group) {
     return own(group).get("members", Members::parse);
-  }
-
-  /** Returns the addresses of the other hosts that the settings of a group list. */
-  public SortedMap<Integer, String> othersOf(String group) {
-    SortedMap<Integer, String> others = new TreeMap<>();
-    hosts().forEach(host -> addressOf(host).ifPresent(it -> others.put(host, it)));
-    Optional<Members> own = firstMembersOf(group);
-    for (NodeId host : own.<Collection<NodeId>>map(Members::ids).orElse(List.of())) {
-      others.putIfAbsent(host.value(), own.orElseThrow().get(host).orElseThrow().address());
-    }
-    others.remove(id());
-    return others;
   }
 
   /** Returns whether a group beside the main one may run on other hosts than the rest. */

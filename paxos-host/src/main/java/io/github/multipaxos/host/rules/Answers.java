@@ -242,6 +242,14 @@ public record Answers(
     return met != null && met.incarnation() != peer.identity().incarnation();
   }
 
+  /** A group that was restored alone has a cluster name of its own, which hosts do not compare. */
+  boolean hasSameName(Entry other) {
+    return other
+        .replica()
+        .map(it -> it.identity().cluster())
+        .equals(own.replica().map(it -> it.identity().cluster()));
+  }
+
   /** Returns the latest entry of each host, whether that has answered or asked. */
   Collection<Entry> all() {
     SortedMap<Integer, Entry> all = new TreeMap<>(callers);

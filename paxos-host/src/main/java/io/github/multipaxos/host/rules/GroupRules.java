@@ -77,7 +77,8 @@ public final class GroupRules {
     // stops the service only if the host at the caller's address says the same.
     callers.forEach(
         (host, entry) -> {
-          if (!state.isWaiting() && rivalShownBy(host, entry, facts) != 0) {
+          if (!state.isWaiting()
+              && rivalShownBy(host, entry, facts, /* hasSameName= */ true) != 0) {
             hosts.add(host);
           }
         });
@@ -160,7 +161,9 @@ public final class GroupRules {
                 it ->
                     it instanceof Divided last && now - last.seenNanos() < patience(last, answers));
     for (var answer : answers.others().entrySet()) {
-      int rival = rivalShownBy(answer.getKey(), answer.getValue(), facts);
+      int rival =
+          rivalShownBy(
+              answer.getKey(), answer.getValue(), facts, answers.hasSameName(answer.getValue()));
       if (rival == answer.getKey()) {
         return Optional.of(new Divided(rival, true, now));
       } else if (rival != 0 && found.filter(GroupRules::isFirstHand).isEmpty()) {
@@ -202,9 +205,12 @@ public final class GroupRules {
    */
   public static Optional<GroupState> dividedAfterRestore(
       Answers answers, Set<Integer> listed, long now) {
+    // A history that has never run has no leader anywhere.
+    boolean isUnused = answers.own().replica().filter(it -> it.identity().boot() <= 1).isPresent();
     return answers.others().entrySet().stream()
+        .filter(it -> answers.hasSameName(it.getValue()))
         .filter(it -> answers.own().isRestored() && listed.contains(it.getKey()))
-        .filter(it -> it.getValue().isRestored())
+        .filter(it -> it.getValue().isRestored() || (isUnused && it.getValue().led().isPresent()))
         .findFirst()
         .map(it -> new Divided(it.getKey(), false, now));
   }
@@ -214,8 +220,8 @@ public final class GroupRules {
   }
 
   /** Returns the host with another history that counts, as an entry shows it; or 0. */
-  private static int rivalShownBy(int host, Entry entry, Situation facts) {
-    boolean isListed = facts.limits().listed().contains(host);
+  private static int rivalShownBy(int host, Entry entry, Situation facts, boolean hasSameName) {
+    boolean isListed = hasSameName && facts.limits().listed().contains(host);
     if (isListed && entry.isRestored()) {
       return host; // Each restored replica is the beginning of a history of its own.
     } else if (facts.replica().cluster().isEmpty()) {

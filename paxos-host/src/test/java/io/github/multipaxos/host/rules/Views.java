@@ -43,7 +43,7 @@ final class Views {
 
   private static Identity identity(NodeId id, int directory) {
     return new Identity(
-        SHOP, id, incarnation(ReplicaIds.hostOf(id), directory), Boots.latest(1, 1));
+        SHOP, id, incarnation(ReplicaIds.hostOf(id), directory), Boots.latest(2, 1));
   }
 
   static NodeId idOf(World world, int host) {

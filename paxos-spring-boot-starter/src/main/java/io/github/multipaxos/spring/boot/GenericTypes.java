@@ -27,8 +27,8 @@ final class GenericTypes implements BeanFactoryPostProcessor {
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
     if (AheadOfTime.isBuilding()) {
-      return; // The code that Spring generates in this package could not name types that are not
-      // public.
+      // The code that Spring generates in this package could not name types that are not public.
+      return;
     }
     ResolvableType[] ofClient = ofClient(beans);
     set("paxosEndpoint", Endpoint.class, argumentsOf(ServiceMachine.class, beans), beans);

@@ -2,6 +2,7 @@ package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
+import io.github.multipaxos.node.host.BuilderAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -61,6 +62,15 @@ final class TrainingRun implements SmartInitializingSingleton, AutoCloseable {
                   ? new SQLException(why)
                   : new IllegalStateException(why);
             }));
+  }
+
+  /** A node with a temporary log would erase the application's real store. */
+  static void requireNoStore(PaxosNode.Builder<?, ?> node) {
+    if (isOn() && BuilderAccess.hasDiskState(node)) {
+      throw new IllegalStateException(
+          "a training run would erase the files of the DiskState; give this run a state machine"
+              + " without one, or set paxos.enabled=false for it");
+    }
   }
 
   /** Deletes the member's data in the last call that a bean gets before the halt. */
