@@ -19,6 +19,7 @@ import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -235,7 +236,9 @@ class AheadOfTimeIT {
 
   @Test
   void trainingDialsNobodyAndNeedsNoSettings() throws Exception {
-    try (var peer = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+    try (var peer =
+        ServerSocketChannel.open()
+            .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
       peer.configureBlocking(false);
       String address = "127.0.0.1:" + peer.socket().getLocalPort();
 

@@ -113,7 +113,7 @@ class ReplicaPortsTest {
       assertThat(main.propose(1L).get() + other.propose(2L).get()).isEqualTo(3);
       await()
           .atMost(Duration.ofMinutes(1))
-          .ignoreExceptions()
+          .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> get("/groups/other/status").contains("\"witness\":true"));
       assertThat(isOpen(clients)).isFalse();
     } finally {

@@ -28,9 +28,6 @@ public final class HandshakeRules {
   /** The id of a replica is its generation times this, plus the id of its host. */
   private static final int HOSTS = 10_000;
 
-  /** A refusal has no field for this case, so the caller recognizes it by these words. */
-  public static final String TAKES_THE_ID = "a host that is being added takes that id by itself";
-
   private final Identity self;
   private final String address;
   private final Transport.Receiver node;
@@ -301,7 +298,9 @@ public final class HandshakeRules {
             + self.node()
             + ", but the connection was meant for node "
             + Integer.toUnsignedString(claims.to())
-            + (isForLaterReplica(claims) ? "; " + TAKES_THE_ID + ". If this goes on," : ";")
+            + (isForLaterReplica(claims)
+                ? "; a host that is being added takes that id by itself. If this goes on,"
+                : ";")
             + " check the ids and the addresses in the member list of node "
             + Integer.toUnsignedString(claims.from())
         : "the connection was meant for node "

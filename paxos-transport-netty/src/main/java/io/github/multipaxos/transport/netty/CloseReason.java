@@ -1,6 +1,5 @@
 package io.github.multipaxos.transport.netty;
 
-import io.github.multipaxos.node.identity.HandshakeRules;
 import io.github.multipaxos.node.identity.RefusalReason;
 import io.netty.channel.unix.Errors;
 import java.io.IOException;
@@ -11,8 +10,17 @@ import java.util.regex.Pattern;
  *
  * @param kind the kind of reason
  * @param detail the reason as text for operators, with details
+ * @param isWrongTarget whether a call has reached another node than it was meant for
  */
-record CloseReason(Kind kind, String detail) {
+record CloseReason(Kind kind, String detail, boolean isWrongTarget) {
+
+  CloseReason(Kind kind, String detail) {
+    this(kind, detail, false);
+  }
+
+  CloseReason(Kind kind, RefusalReason refusal, String detail) {
+    this(kind, detail, refusal == RefusalReason.WRONG_TARGET);
+  }
 
   /** The prefix that Netty adds to the text of the operating system. It is cut only for display. */
   private static final Pattern NATIVE_PREFIX =
@@ -35,11 +43,6 @@ record CloseReason(Kind kind, String detail) {
     return error instanceof Errors.NativeIoException failed
         ? failed.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE
         : error instanceof IOException && textOf(error).startsWith("Connection reset");
-  }
-
-  /** Returns whether the called host is being added, and has yet to learn its replica's id. */
-  boolean isEarlyCall() {
-    return detail.contains(HandshakeRules.TAKES_THE_ID);
   }
 
   /** The kinds of reasons. */

@@ -213,7 +213,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void refuse(Refusal refusal) {
-    closeReason = new CloseReason(CloseReason.Kind.REFUSED, refusal.detail());
+    closeReason = new CloseReason(CloseReason.Kind.REFUSED, refusal.reason(), refusal.detail());
     write(refusal).addListener(ChannelFutureListener.CLOSE);
   }
 
@@ -305,7 +305,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void refusedByPeer(Refusal refusal) {
-      close(CloseReason.Kind.of(refusal.reason()), refusal.detail());
+      close(
+          new CloseReason(
+              CloseReason.Kind.of(refusal.reason()), refusal.reason(), refusal.detail()));
     }
 
     @Override
@@ -371,8 +373,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Closes the connection. Only the reason given in the first call is reported. */
   void close(CloseReason.Kind kind, String detail) {
+    close(new CloseReason(kind, detail));
+  }
+
+  private void close(CloseReason reason) {
     if (closeReason == null) {
-      closeReason = new CloseReason(kind, detail);
+      closeReason = reason;
       if (channel != null) {
         channel.close();
       }

@@ -72,9 +72,12 @@ final class RateLimitedLog {
     write(isRepeated(kind) ? Level.WARN : Level.INFO, kind, line);
   }
 
-  /** Logs the end of a connection. One that belongs to adding a host warns only if it goes on. */
+  /**
+   * Logs the end of a connection. A host that is being added has yet to learn the id under which it
+   * is called, so between hosts a wrong target warns only if it goes on.
+   */
   void closed(CloseReason reason, String kind, String line) {
-    if (reason.isEarlyCall()) {
+    if (isShared && reason.isWrongTarget()) {
       infoThenWarn("early " + kind, line);
     } else {
       warn(kind, line);
