@@ -221,6 +221,17 @@ class FullStateTest {
   }
 
   @Test
+  void growthInTheFirstSecondsOfFullTablesDoesNotEndUpdates() {
+    try (var cluster = withFullMember(1)) {
+      cluster.propose("a").join();
+      cluster.propose("urgent toggle").join();
+      cluster.rest(5);
+
+      assertThat(cluster.propose("a").join()).isEqualTo("a");
+    }
+  }
+
+  @Test
   void aLimitAboveTheHeapIsWarnedOf() {
     try (var cluster = new ScriptedCluster(1, SCRIPT)) {
       cluster.start(1, Map.of("tables.max-bytes", "100TiB"));

@@ -22,12 +22,6 @@ public final class Fullness implements Capacity {
   private static final Duration REPEAT = Duration.ofSeconds(3);
   private static final Duration FRESH = Duration.ofSeconds(10);
 
-  /** Commands that were under way when the tables became full get this long to be applied. */
-  private static final Duration GRACE = Duration.ofSeconds(3);
-
-  /** Full tables may grow by a tenth, or by this many bytes if that is more. */
-  private static final long MIN_SLACK = 1 << 20;
-
   /**
    * A member's last note, with the replicated time of its slot and this node's time and size then.
    */
@@ -38,14 +32,8 @@ public final class Fullness implements Capacity {
   private final Calls.@Nullable Maker tables;
   private final long limit;
   private final Map<NodeId, Noted> notes = new ConcurrentSkipListMap<>();
+  private final GrowthWatch growth = new GrowthWatch();
   private volatile boolean isFull;
-  private volatile boolean isOverrun;
-
-  // Only the thread that applies uses these three. The size is negative while all members have
-  // room.
-  private long leastFullBytes = -1;
-  private long fullSinceNanos;
-  private boolean hasTried;
 
   // Only the protocol thread uses these two.
   private @Nullable ClusterNote sent;
@@ -83,11 +71,9 @@ public final class Fullness implements Capacity {
                       && bytes < it.getValue().limit);
     }
     if (tables != null && (isFull || isAnotherFull())) {
-      watchGrowth(tables.bytes());
-    } else if (leastFullBytes >= 0) {
-      leastFullBytes = -1;
-      hasTried = false;
-      isOverrun = false;
+      growth.onFull(tables.bytes(), nanos());
+    } else {
+      growth.onRoom();
     }
   }
 
@@ -97,23 +83,12 @@ public final class Fullness implements Capacity {
 
   @Override
   public void onTrial() {
-    hasTried = leastFullBytes >= 0;
-  }
-
-  /** A trial cannot foresee what other commands will make a command do, so this is the backstop. */
-  private void watchGrowth(long bytes) {
-    if (leastFullBytes < 0) {
-      fullSinceNanos = nanos();
-    }
-    if (!hasTried || bytes < leastFullBytes || nanos() - fullSinceNanos < GRACE.toNanos()) {
-      leastFullBytes = bytes;
-    }
-    isOverrun = bytes - leastFullBytes > Math.max(leastFullBytes / 10, MIN_SLACK);
+    growth.onTrial();
   }
 
   @Override
   public boolean isOverrun() {
-    return isOverrun;
+    return growth.isOverrun();
   }
 
   /** Called after a slot or a restore. It drops the notes that a replay has brought back. */
@@ -160,7 +135,7 @@ public final class Fullness implements Capacity {
         + member
         + " have reached its limit of "
         + (limit % (1 << 20) == 0 ? (limit >> 20) + " MiB" : limit + " bytes")
-        + (isOverrun
+        + (isOverrun()
             ? " and have gone on growing, so only commands that shrink them are accepted"
             : ", so commands that add to them are rejected")
         + "; remove rows, or raise tables.max-bytes and the heap on one member after the other";
