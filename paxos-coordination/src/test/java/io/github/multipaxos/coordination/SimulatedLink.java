@@ -136,8 +136,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     }
     var servers = world.running();
     ClusterMemory.Verdict verdict =
-        memory.judge(
-            world.clusterName(), world.clusterId(), world.applied().slot(), process.nanos());
+        memory.judge(world.clusterName(), world.clusterId(), world.lastSlot(), process.nanos());
     if (servers.isEmpty()
         || world.nanos() < cutUntilNanos
         || verdict == ClusterMemory.Verdict.UNSURE) {

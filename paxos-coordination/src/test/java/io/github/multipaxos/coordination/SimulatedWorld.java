@@ -58,6 +58,11 @@ final class SimulatedWorld {
     return applied;
   }
 
+  /** Returns the slot of a welcome. Like that of a read, it may be one without a command. */
+  long lastSlot() {
+    return successor == null ? servers.referenceSlot() : applied.slot();
+  }
+
   /** Returns the locks, after all commands that are chosen. */
   List<LockState> locks() {
     return query(Calls.request("").setListLocks(Request.ListLocks.getDefaultInstance()))

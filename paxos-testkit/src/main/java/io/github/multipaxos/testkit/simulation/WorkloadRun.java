@@ -69,6 +69,11 @@ final class WorkloadRun<C, R> implements Servers<StateMachine<C, R>, C, R> {
   }
 
   @Override
+  public long referenceSlot() {
+    return world.reference().throughSlot();
+  }
+
+  @Override
   public void stepWallClocks(long millis) {
     world.machines().stepWallClocks(millis);
   }

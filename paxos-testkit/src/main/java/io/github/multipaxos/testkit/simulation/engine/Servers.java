@@ -46,6 +46,9 @@ public interface Servers<M, C, R> {
   /** Returns the replica that has applied everything that is chosen. It must not be changed. */
   M reference();
 
+  /** Returns the last slot of {@link #reference}, which need not hold a command. */
+  long referenceSlot();
+
   /** Moves the wall clocks of all machines, also of those that are added later. */
   void stepWallClocks(long millis);
 
