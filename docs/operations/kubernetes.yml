@@ -333,7 +333,7 @@ spec:
         'no majority of the pods is ready, so they will not get this change by themselves. Once it is accepted, '
         + (oldObject.status.?readyReplicas.orValue(0) > 0
         ? 'pause the rollout as docs/operate/deploying.md says, since the ready pods may have a quorum. Then delete the others'
-        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app=kv')
+        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app=kv --wait=false')
 ---
 # A refused apply still changes the config map. With too small a size, empty pods could found a second cluster.
 apiVersion: admissionregistration.k8s.io/v1

@@ -101,7 +101,7 @@ spec:
         'no majority of the pods is ready, so they will not get this change by themselves. Once it is accepted, '
         + (oldObject.status.?readyReplicas.orValue(0) > 0
         ? 'pause the rollout as docs/operate/deploying.md says, since the ready pods may have a quorum. Then delete the others'
-        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app={{ include "multipaxos.name" . }}')
+        : 'and while no pod is ready, run: kubectl -n ' + request.namespace + ' delete pod -l app={{ include "multipaxos.name" . }} --wait=false')
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

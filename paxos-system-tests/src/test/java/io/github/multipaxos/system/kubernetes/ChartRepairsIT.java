@@ -36,10 +36,12 @@ class ChartRepairsIT extends OnControlPlane {
                     >= quorum);
   }
 
+  /** If kubectl waits, it can miss the deletion, and then waits for the new pod of that name. */
   private void runTheCommandOf(String notes) {
-    assertThat(notes).contains("kubectl -n " + release.namespace() + " delete pod -l '");
+    assertThat(notes)
+        .contains("kubectl -n " + release.namespace() + " delete pod -l '", "' --wait=false");
     String selector = notes.replaceFirst("(?s).* delete pod -l '(.*?)'.*", "$1");
-    release.run("kubectl delete pod -l", selector).orFail();
+    release.run("kubectl delete pod --wait=false -l", selector).orFail();
   }
 
   @Test
@@ -198,8 +200,8 @@ class ChartRepairsIT extends OnControlPlane {
         .apply(Release.manifest(3, "hollow:2").replace("\"default\"", "\"other\""))
         .assertRefused("a pod is not ready");
     assertThat(release.apply(3, "hollow:2").orFail())
-        .contains("kubectl -n " + release.namespace() + " delete pod -l app=kv");
-    release.run("kubectl delete pod -l app=kv").orFail();
+        .contains("kubectl -n " + release.namespace() + " delete pod -l app=kv --wait=false");
+    release.run("kubectl delete pod -l app=kv --wait=false").orFail();
 
     release.awaitPods(3);
   }
@@ -219,7 +221,7 @@ class ChartRepairsIT extends OnControlPlane {
                 "{type: OnDelete, rollingUpdate: null}");
     release.apply(paused).orFail();
     release.apply(3, "hollow:1").assertRefused("a pod is not ready");
-    release.run("kubectl delete pod kv-1").orFail();
+    release.run("kubectl delete pod kv-1 --wait=false").orFail();
     release.awaitUnready(3);
     assertThat(needed).allMatch(Pod::isReady);
 
