@@ -259,9 +259,9 @@ class AheadOfTimeIT {
   @Test
   void trainingLeavesAStoreOnDiskAlone() throws Exception {
     profile = "one,store";
-    String output = java(1, TRAINING + MAIN);
-    assertHas("would erase the files", output);
+    String output = java(0, TRAINING + MAIN);
     assertFalse(output.contains("store erased"), output);
+    assertHas("store erased", java(0, MAIN + member()));
   }
 
   private static void assertHas(String text, String output) {

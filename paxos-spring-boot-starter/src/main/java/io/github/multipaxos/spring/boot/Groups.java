@@ -131,7 +131,7 @@ final class Groups {
           (layout.isMain(group) ? host.main() : host.group(group.name())).accept(node);
           setup.isolateInTest(node);
           customizers.forEach(it -> it.customize(node));
-          TrainingRun.requireNoStore(node);
+          TrainingRun.spareStore(node);
         };
     if (group.machine().isEmpty()) {
       return Started.of(CoordinationService.start(place));

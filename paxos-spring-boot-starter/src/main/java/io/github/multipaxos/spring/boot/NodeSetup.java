@@ -67,7 +67,7 @@ final class NodeSetup {
     beans.getBeanProvider(PaxosConfig.class).ifAvailable(node::config);
     test.ifPresentOrElse(it -> it.place(node, settings), () -> place(node, settings));
     beans.getBeanProvider(NodeCustomizer.class).orderedStream().forEach(it -> it.customize(node));
-    TrainingRun.requireNoStore(node);
+    TrainingRun.spareStore(node);
   }
 
   /** Checks that the stored data belongs to these groups; empty if the starter stores none. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.node.host.BuilderAccess;
@@ -8,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +66,17 @@ final class TrainingRun implements SmartInitializingSingleton, AutoCloseable {
             }));
   }
 
-  /** A node with a temporary log would erase the application's real store. */
-  static void requireNoStore(PaxosNode.Builder<?, ?> node) {
+  /** A node with a temporary log would erase the application's real store, so it gets none. */
+  static void spareStore(PaxosNode.Builder<?, ?> node) {
     if (isOn() && BuilderAccess.hasDiskState(node)) {
-      throw new IllegalStateException(
-          "a training run would erase the files of the DiskState; give this run a state machine"
-              + " without one, or set paxos.enabled=false for it");
+      node.diskState(
+          new DiskState() {
+            @Override
+            public void linkInto(Path directory) {}
+
+            @Override
+            public void restoreFrom(Path directory) {}
+          });
     }
   }
 
