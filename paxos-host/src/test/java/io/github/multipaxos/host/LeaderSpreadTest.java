@@ -125,6 +125,26 @@ class LeaderSpreadTest {
     }
   }
 
+  /** Rule E14 holds for the groups that are spread as it does for the main group. */
+  @Test
+  void givesNoGroupToAPreferredHostThatKeepsFailing(@TempDir Path root) throws IOException {
+    try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
+      hosts.found("main a b", "spread-leaders=true");
+      hosts.change(1, to -> to.priority(3, 1));
+      for (int restart = 0; restart < 3; restart++) {
+        hosts.until(() -> led(hosts, 3) == 3);
+        hosts.driver.advance(Duration.ofSeconds(2));
+        hosts.stop(3);
+        hosts.until(() -> led(hosts, 1) + led(hosts, 2) == 3);
+        hosts.start(3, "main a b", "spread-leaders=true");
+      }
+
+      hosts.driver.advance(Duration.ofSeconds(30));
+
+      assertThat(led(hosts, 3)).isZero();
+    }
+  }
+
   /** Rule E13. Each group leaves the far host once, and none is spread back to it. */
   @Test
   void aFarHostLeadsNoGroup() throws IOException {

@@ -170,20 +170,28 @@ public final class Upkeep {
           int leader = details.status().leader().map(ReplicaIds::hostOf).orElse(0);
           boolean mayMove =
               spreads.computeIfAbsent(group, options::spreads)
-                  && !details.status().members().isChanging();
+                  && !details.status().members().isChanging()
+                  && preferredOf(details.status().members().membership()).size() > 1;
           leaders.add(new Led(group, leader, mayMove ? candidatesOf(details) : Set.of()));
         });
     return leaders;
+  }
+
+  /** Returns those of the highest priority. Rules E8 and E14 decide when a single one leads. */
+  private static List<NodeId> preferredOf(Membership members) {
+    int highest =
+        members.voters().stream().mapToInt(it -> members.settings(it).priority()).max().orElse(0);
+    return members.leaders().stream()
+        .filter(it -> members.settings(it).priority() == highest)
+        .toList();
   }
 
   /** Names only voters from which rules E8 and E13 would not take the leadership again. */
   public static Set<Integer> candidatesOf(NodeDetails details) {
     NodeStatus status = details.status();
     Membership members = status.members().membership();
-    int highest =
-        members.voters().stream().mapToInt(it -> members.settings(it).priority()).max().orElse(0);
     Set<Integer> hosts = new HashSet<>();
-    for (NodeId voter : members.leaders()) {
+    for (NodeId voter : preferredOf(members)) {
       PeerStatus peer = status.peers().get(voter);
       boolean isReady =
           peer == null
@@ -191,9 +199,7 @@ public final class Upkeep {
               : peer.isConnected()
                   && (status.role() != Role.LEADER
                       || peer.behind().orElse(Long.MAX_VALUE) <= MAX_BEHIND);
-      if (isReady
-          && members.settings(voter).priority() == highest
-          && !details.slowMembers().contains(voter)) {
+      if (isReady && !details.slowMembers().contains(voter)) {
         hosts.add(ReplicaIds.hostOf(voter));
       }
     }
