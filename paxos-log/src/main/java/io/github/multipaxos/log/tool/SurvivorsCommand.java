@@ -187,7 +187,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
       json.print(out, hosts.json(data));
       throw e;
     }
-    json.printText(out, caution());
+    (json.isGiven() ? spec.commandLine().getErr() : out).append(caution()).flush();
     if (destination == null) {
       json.printText(out, String.format("nothing was written; %s%n", howToWrite(history)));
     } else {

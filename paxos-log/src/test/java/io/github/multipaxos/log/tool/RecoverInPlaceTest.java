@@ -154,6 +154,11 @@ class RecoverInPlaceTest {
   }
 
   @Test
+  void warnsOfASecondSurvivorAlsoWithJson() {
+    assertThat(succeed(ALL + " --json")).contains("one survivor only");
+  }
+
+  @Test
   void exchangesAllGroupsAndTheNotesAndCanBeRepeated() throws IOException {
     succeed(ALL + WRITE);
     List<Path> files = allFiles();
