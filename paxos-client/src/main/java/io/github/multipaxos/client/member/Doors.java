@@ -65,7 +65,8 @@ record Doors(List<Door> all) {
         "the server has no group '"
             + group
             + "' on its client port; set client.group to one of its groups, or serve that too. "
-            + FURTHER_GROUPS,
+            + FURTHER_GROUPS
+            + ". It has these groups",
         all);
   }
 

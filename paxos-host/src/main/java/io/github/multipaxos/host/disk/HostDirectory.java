@@ -118,7 +118,7 @@ public final class HostDirectory implements Closeable {
         || !owner.cluster().equals(options.clusterOf(group))) {
       throw new IOException(
           ("%s belongs to host %d of cluster %s, not to host %d of cluster %s; check the id, the"
-                  + " cluster (by default the name() of a RecordMachine) and the data directory."
+                  + " cluster (by default the name() of the state machine) and the data directory."
                   + " After a recovery or restore on another host, this one needs an empty directory."
                   + " A group that was restored under another name"
                   + " needs the setting groups.%s.cluster")

@@ -155,7 +155,7 @@ class RecoverInPlaceTest {
 
   @Test
   void warnsOfASecondSurvivorAlsoWithJson() {
-    assertThat(succeed(ALL + " --json")).contains("one survivor only");
+    assertThat(succeed(ALL + WRITE + " --json")).contains("one survivor only");
   }
 
   @Test
