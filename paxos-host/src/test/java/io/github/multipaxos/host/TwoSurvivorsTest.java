@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator has recovered the main group on both of two listed hosts (rule F10). */
 class TwoSurvivorsTest {
@@ -111,6 +113,34 @@ class TwoSurvivorsTest {
 
     hosts.start(2, "main", NEW, "members=2=" + hosts.address(2) + ",3=" + hosts.address(3));
     assertRefuse(2);
+  }
+
+  /** The ids of the follower and of the late survivor come in both orders. */
+  @ParameterizedTest
+  @CsvSource({"3, 4", "4, 3"})
+  @Tag("full")
+  void aSurvivorSeesAFollowerWhoseLeaderItCannotReach(int follower, int late) throws IOException {
+    hosts = new VirtualHosts(root.resolve("four"), 4);
+    hosts.found("main").plus(1, "main", 5);
+    hosts.plus(late, "main", 0);
+    hosts.stop(1, 2, 3, 4);
+    String line = "recover /host-# --group main --host # --in-place --accept-data-loss --" + NEW;
+    hosts.paxos(0, line.replace("#", "1"));
+    hosts.paxos(0, line.replace("#", "" + late));
+    hosts.lose(follower, "");
+    hosts.start(1, "main", NEW);
+    hosts.start(follower, "main", NEW, "join=true");
+    hosts.change(1, to -> to.add(follower, hosts.address(follower)));
+    hosts.plus(follower, "main", 1);
+    hosts.site.isolated().add(NodeId.of(1));
+
+    hosts.start(late, "main", NEW);
+    assertRefuse(late);
+    hosts.driver.advance(ofSeconds(60));
+    assertRefuse(late);
+    hosts.start(late, "main", NEW);
+    hosts.driver.advance(ofSeconds(3));
+    assertRefuse(late);
   }
 
   @Test

@@ -258,7 +258,7 @@ public final class Starts {
                   + " but the settings %s. Start only one host on restored data. If that is another"
                   + " host, give this one an empty data directory and join-as, and add it with 'paxos"
                   + " members --all add'. If it is this host, set members=%d=%s and existing=true,"
-                  + " without join and join-as")
+                  + " without join and join-as, and do not start it as a witness")
               .formatted(
                   options.directoryOf(group),
                   options.joins() ? "say that it joins a cluster" : "list other members",

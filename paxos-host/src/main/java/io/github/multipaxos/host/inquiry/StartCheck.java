@@ -116,7 +116,8 @@ final class StartCheck {
     for (var subject : round.subjects.entrySet()) {
       String group = subject.getKey();
       Answers answers = round.about(group, subject.getValue(), options.id());
-      GroupRules.dividedAfterRestore(answers, starts.listedBeside(group).keySet(), now)
+      GroupRules.dividedAfterRestore(
+              answers, starts.listedBeside(group).keySet(), options.fleet().isPresent(), now)
           .ifPresent(it -> divided.put(group, it));
       if (options.fleet().isEmpty()) {
         continue;

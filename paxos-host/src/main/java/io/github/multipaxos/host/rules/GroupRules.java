@@ -160,17 +160,43 @@ public final class GroupRules {
             .filter(
                 it ->
                     it instanceof Divided last && now - last.seenNanos() < patience(last, answers));
+    int lastId = facts.replica().members().lastId();
+    if (lastId > 0 && idIn(answers.own()) > lastId) {
+      // Until the log has added this replica, it may show the predecessor of a recovered cluster.
+      return found;
+    }
+    // Only a leader that is the sole member can have missed no change of the members.
+    boolean isAlone =
+        answers.own().led().isPresent() && facts.replica().members().members().size() == 1;
+    int highestId = isAlone ? lastId : Integer.MAX_VALUE;
     for (var answer : answers.others().entrySet()) {
-      int rival =
-          rivalShownBy(
-              answer.getKey(), answer.getValue(), facts, answers.hasSameName(answer.getValue()));
-      if (rival == answer.getKey()) {
-        return Optional.of(new Divided(rival, true, now));
+      int host = answer.getKey();
+      Entry entry = answer.getValue();
+      int rival = rivalShownBy(host, entry, facts, answers.hasSameName(entry));
+      if (rival == host
+          || (!facts.isFleet()
+              && facts.limits().listed().contains(host)
+              && isStranger(entry, answers, highestId))) {
+        return Optional.of(new Divided(host, true, now));
       } else if (rival != 0 && found.filter(GroupRules::isFirstHand).isEmpty()) {
         found = Optional.of(new Divided(rival, false, now));
       }
     }
     return found;
+  }
+
+  /**
+   * Returns whether an entry shows data of a replica that was never a member beside the own,
+   * restored one. That one has the lowest id of its history.
+   */
+  private static boolean isStranger(Entry entry, Answers answers, int highestId) {
+    return entry.state() == Report.State.DATA
+        && answers.hasSameName(entry)
+        && (idIn(entry) < idIn(answers.own()) || idIn(entry) > highestId);
+  }
+
+  private static int idIn(Entry entry) {
+    return entry.replica().map(it -> it.identity().node().value()).orElse(0);
   }
 
   private static long patience(Divided last, Answers answers) {
@@ -204,13 +230,18 @@ public final class GroupRules {
    * A host answers before it asks, so of two that start together, at least one sees the other.
    */
   public static Optional<GroupState> dividedAfterRestore(
-      Answers answers, Set<Integer> listed, long now) {
-    // A history that has never run has no leader anywhere.
+      Answers answers, Set<Integer> listed, boolean isFleet, long now) {
+    // A history that has never run has no leader anywhere, and no further member.
     boolean isUnused = answers.own().replica().filter(it -> it.identity().boot() <= 1).isPresent();
+    int highestId = isUnused ? idIn(answers.own()) : Integer.MAX_VALUE;
     return answers.others().entrySet().stream()
         .filter(it -> answers.hasSameName(it.getValue()))
         .filter(it -> answers.own().isRestored() && listed.contains(it.getKey()))
-        .filter(it -> it.getValue().isRestored() || (isUnused && it.getValue().led().isPresent()))
+        .filter(
+            it ->
+                it.getValue().isRestored()
+                    || (isUnused && it.getValue().led().isPresent())
+                    || (!isFleet && isStranger(it.getValue(), answers, highestId)))
         .findFirst()
         .map(it -> new Divided(it.getKey(), false, now));
   }

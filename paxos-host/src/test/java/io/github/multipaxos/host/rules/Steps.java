@@ -199,7 +199,8 @@ final class Steps {
     if (Views.isRestored(world, host)) {
       Set<Integer> listed = Views.listedBeside(world, host);
       Answers all = answersOf(world, host, viewOf(world, host).entry(), listed, new TreeMap<>());
-      GroupRules.dividedAfterRestore(all, listed, 0).ifPresent(it -> enter(world, host, it));
+      GroupRules.dividedAfterRestore(all, listed, isFleet, 0)
+          .ifPresent(it -> enter(world, host, it));
     }
   }
 

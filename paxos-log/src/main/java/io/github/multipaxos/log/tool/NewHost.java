@@ -153,11 +153,15 @@ record NewHost(CommandSpec spec, int host, String cluster, Path target, boolean 
                 + "then: start each further host on an empty directory, with a higher id,"
                 + " cluster=%2$s, and join-as=HOST:PORT in place of members and existing. Add it"
                 + " with 'paxos members --all add ID HOST:PORT'%n%4$s%n"
-                + "note: in a fleet, only give host %1$s this directory, the others empty volumes,"
+                + "note: %5$s, only give host %1$s this directory, the others empty volumes,"
                 + " and all the cluster name %2$s%n"
                 + "note: a group that was not written begins empty only with"
                 + " groups.NAME.new-in=%2$s",
-            host, cluster, NewCluster.settings(host, cluster, target), NewCluster.notes(cluster));
+            host,
+            cluster,
+            NewCluster.settings(host, cluster, target),
+            NewCluster.notes(cluster),
+            isAll ? "in a fleet" : "in a fleet that has no other group");
     String name = first.cluster().name();
     String group = name.equals(cluster) ? HostDirectory.MAIN : name.substring(cluster.length() + 1);
     String beside =
