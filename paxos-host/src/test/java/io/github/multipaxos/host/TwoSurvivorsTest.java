@@ -13,8 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operator has recovered the main group on both of two listed hosts (rule F10). */
 class TwoSurvivorsTest {
@@ -115,11 +113,20 @@ class TwoSurvivorsTest {
     assertRefuse(2);
   }
 
-  /** The ids of the follower and of the late survivor come in both orders. */
-  @ParameterizedTest
-  @CsvSource({"3, 4", "4, 3"})
+  @Test
   @Tag("full")
-  void aSurvivorSeesAFollowerWhoseLeaderItCannotReach(int follower, int late) throws IOException {
+  void aSurvivorSeesAFollowerWithALowerId() throws IOException {
+    startBesideAFollowerAlone(3, 4);
+  }
+
+  @Test
+  @Tag("full")
+  void aSurvivorSeesAFollowerWithAHigherId() throws IOException {
+    startBesideAFollowerAlone(4, 3);
+  }
+
+  /** The late survivor cannot reach the first one, which leads. */
+  private void startBesideAFollowerAlone(int follower, int late) throws IOException {
     hosts = new VirtualHosts(root.resolve("four"), 4);
     hosts.found("main").plus(1, "main", 5);
     hosts.plus(late, "main", 0);
