@@ -13,10 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator has recovered the main group on both of two listed hosts (rule F10). */
 class TwoSurvivorsTest {
   private static final String NEW = "cluster=shop-2";
+  private static final String RECOVER =
+      "recover /host-# --group main --host # --in-place --accept-data-loss --" + NEW;
 
   @TempDir private Path root;
   private VirtualHosts hosts;
@@ -27,9 +31,8 @@ class TwoSurvivorsTest {
     hosts.found("main").plus(1, "main", 5);
     hosts.plus(2, "main", 0);
     hosts.stop(1, 2);
-    String line = "recover /host-# --group main --host # --in-place --accept-data-loss --" + NEW;
     for (String id : List.of("1", "2")) {
-      assertThat(hosts.paxos(0, line.replace("#", id)))
+      assertThat(hosts.paxos(0, RECOVER.replace("#", id)))
           .containsSubsequence("one survivor only", "wrote");
     }
   }
@@ -131,9 +134,8 @@ class TwoSurvivorsTest {
     hosts.found("main").plus(1, "main", 5);
     hosts.plus(late, "main", 0);
     hosts.stop(1, 2, 3, 4);
-    String line = "recover /host-# --group main --host # --in-place --accept-data-loss --" + NEW;
-    hosts.paxos(0, line.replace("#", "1"));
-    hosts.paxos(0, line.replace("#", "" + late));
+    hosts.paxos(0, RECOVER.replace("#", "1"));
+    hosts.paxos(0, RECOVER.replace("#", "" + late));
     hosts.lose(follower, "");
     hosts.start(1, "main", NEW);
     hosts.start(follower, "main", NEW, "join=true");
@@ -175,5 +177,31 @@ class TwoSurvivorsTest {
     hosts.start(3, "main eu", "groups.eu.cluster=a.eu");
     assertThatThrownBy(hosts.node(3, "eu").propose(1L)::join).hasMessageContaining("two histories");
     assertThat(hosts.plus(3, "main", 1)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {NEW, "groups.main." + NEW})
+  @Tag("full")
+  void aSurvivorThatHadJoinedGoesOnAskingItsFormerMembers(String name) throws IOException {
+    hosts = new VirtualHosts(root.resolve("grown"), 1);
+    hosts.found("main");
+    for (int id : List.of(2, 3)) {
+      hosts.start(id, "main");
+      hosts.change(1, to -> to.add(id, hosts.address(id)));
+      hosts.plus(id, "main", 0);
+    }
+    hosts.driver.advance(ofSeconds(5));
+    hosts.stop(1, 2, 3);
+    hosts.paxos(0, RECOVER.replace("#", "2"));
+    hosts.paxos(0, RECOVER.replace("#", "3"));
+    hosts.start(2, "main", name);
+    assertThat(hosts.plus(2, "main", 1)).isOne();
+
+    for (int start = 0; start < 2; start++) {
+      hosts.start(3, "main", name);
+      assertRefuse(3);
+      hosts.driver.advance(ofSeconds(40));
+      assertRefuse(3);
+    }
   }
 }

@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
@@ -34,6 +36,7 @@ public final class Founders {
   private final Replicas replicas;
   private final StoredGroups stored;
   private final BooleanSupplier awaitsChange;
+  private final Set<String> holders = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the founders of a host.
@@ -71,10 +74,19 @@ public final class Founders {
         : directory.founders();
   }
 
+  /** Keeps the recorded hosts while a group needs them to find its rival (rule F10). */
+  public void holdFor(String group, boolean isNeeded) {
+    if (isNeeded) {
+      holders.add(group);
+    } else {
+      holders.remove(group);
+    }
+  }
+
   private synchronized void record() {
     Optional<Hosts> source = source();
     try {
-      if (source.isPresent()) {
+      if (source.isPresent() && holders.stream().noneMatch(replicas::isTaken)) {
         directory.noteFounders(source.flatMap(this::noteOf));
       }
     } catch (IOException e) {

@@ -271,11 +271,11 @@ public final class Starts {
   public SortedMap<Integer, String> listedBeside(String group) {
     SortedMap<Integer, String> others = new TreeMap<>();
     options.hosts().forEach(host -> options.addressOf(host).ifPresent(it -> others.put(host, it)));
-    // The other groups go on, and know the hosts that join-as does not list.
+    // The note knows the hosts that join-as does not list, and those of the groups that go on.
     Optional<Members> present =
         directory
             .founders()
-            .filter(it -> options.own(group).has("cluster"))
+            .filter(it -> options.joins() || options.own(group).has("cluster"))
             .map(GroupNote::members);
     for (Members list :
         Stream.concat(options.firstMembersOf(group).stream(), present.stream()).toList()) {

@@ -290,6 +290,7 @@ final class GroupKeeper {
   void enter(GroupState next) {
     GroupState last = state;
     state = next;
+    founders.holdFor(group, next instanceof Divided && hosted.isRestored());
     if (next.allowsVoting()) {
       hosted.slot().allowVoting();
     }

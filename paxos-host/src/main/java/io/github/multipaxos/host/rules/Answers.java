@@ -346,6 +346,13 @@ public record Answers(
   /** A cluster has no id while a member that was lost holds up its upgrade (rules M11, N9). */
   private static boolean isSameCluster(
       StoredReplica replica, long clusterId, ClusterConfiguration now) {
+    // A joining replica notes its cluster's id before it gets state, which may be a predecessor's.
+    KnownPeer noted = replica.peers().get(NodeId.NOBODY);
+    if (replica.firstMembers().isEmpty()
+        && noted != null
+        && noted.incarnation() == now.clusterId()) {
+      return true;
+    }
     return clusterId != 0
         ? clusterId == now.clusterId()
         : replica.peers().values().stream()
