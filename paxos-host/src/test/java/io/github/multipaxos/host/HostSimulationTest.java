@@ -287,6 +287,9 @@ class HostSimulationTest {
           hosts.driver.await(
               group + " has the voters " + ids + " on host " + id,
               () -> hosts.voters(id, group).equals(ids) && !node.status().members().isChanging());
+          // A new replica shows its voters while its host still warns of the founding.
+          hosts.driver.await(
+              group + " has a leader on host " + id, () -> node.status().leader().isPresent());
         }
       }
       hosts.driver.advance(Duration.ofSeconds(2)); // an idle log notes its commit index late
