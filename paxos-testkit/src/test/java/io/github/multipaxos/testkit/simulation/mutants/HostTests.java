@@ -13,11 +13,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs tests of paxos-host by name, because that module is built after this one. They are in
- * virtual time and their process ends after them, so they need nothing of JUnit but a directory.
+ * virtual time and their process ends after them, so they need nothing of JUnit but a directory and
+ * their setup.
  */
 final class HostTests {
 
@@ -60,6 +62,12 @@ final class HostTests {
         if (field.isAnnotationPresent(TempDir.class)) {
           field.setAccessible(true);
           field.set(test, directory);
+        }
+      }
+      for (Method setup : type.getDeclaredMethods()) {
+        if (setup.isAnnotationPresent(BeforeEach.class)) {
+          setup.setAccessible(true);
+          setup.invoke(test);
         }
       }
       method.invoke(test);
