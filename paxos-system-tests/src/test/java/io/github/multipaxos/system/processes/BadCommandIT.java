@@ -180,7 +180,9 @@ class BadCommandIT {
     List<Child> first = startAll(variables, Map.of());
     ClientOptions patient =
         ClientOptions.defaults()
-            .with(Settings.of(Map.of("client.ttl", "10m", "client.timeout", "3m")));
+            .with(
+                Settings.of(
+                    Map.of("client.ttl", "10m", "client.timeout", "3m", "client.grace", "3m")));
     try (PaxosClient<Long, Long, Long> client =
         RemoteClient.builder(SERVICE).seeds(String.join(",", ports)).options(patient).start()) {
       AtomicLong acknowledged = new AtomicLong();
