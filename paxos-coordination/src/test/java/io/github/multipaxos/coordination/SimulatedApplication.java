@@ -214,11 +214,23 @@ final class SimulatedApplication {
               () ->
                   report(
                       value,
-                      config.ifHeld(permit).put(CounterCheck.GUARDED, value),
+                      guardedBy(permit).put(CounterCheck.GUARDED, value),
                       version -> true,
                       then));
         },
         failure -> then.run());
+  }
+
+  /**
+   * A client itself refuses a permit that it knows to be lost. A token that outlives its permit
+   * leaves that to the cluster. A successor may hold old tokens again, so it gets none.
+   */
+  private Config<String> guardedBy(Permit permit) {
+    if (world.isReplaced() || !random.chance(0.1)) {
+      return config.ifHeld(permit);
+    }
+    permit.close();
+    return config.ifHeld(permit.token());
   }
 
   private void swap() {
