@@ -155,15 +155,7 @@ class TwoSurvivorsTest {
   @Test
   @Tag("full")
   void hostsThatListNobodyAskThoseOfTheirOtherGroupsAboutTheSameName() throws IOException {
-    hosts = new VirtualHosts(root.resolve("grown"), 1);
-    hosts.found("main eu");
-    for (int id : List.of(2, 3)) {
-      hosts.start(id, "main eu");
-      hosts.change(1, to -> to.add(id, hosts.address(id)));
-      hosts.plus(id, "eu", 0);
-    }
-    hosts.driver.advance(ofSeconds(5));
-    hosts.stop(1, 2, 3);
+    growToThreeAndStop("main eu", "eu");
     String line = "recover /host-# --group eu --host # --in-place --accept-data-loss --cluster ";
     hosts.paxos(0, line.replace("#", "1") + "abandoned");
     hosts.paxos(0, line.replace("#", "2") + "a");
@@ -183,15 +175,7 @@ class TwoSurvivorsTest {
   @ValueSource(strings = {NEW, "groups.main." + NEW})
   @Tag("full")
   void aSurvivorThatHadJoinedGoesOnAskingItsFormerMembers(String name) throws IOException {
-    hosts = new VirtualHosts(root.resolve("grown"), 1);
-    hosts.found("main");
-    for (int id : List.of(2, 3)) {
-      hosts.start(id, "main");
-      hosts.change(1, to -> to.add(id, hosts.address(id)));
-      hosts.plus(id, "main", 0);
-    }
-    hosts.driver.advance(ofSeconds(5));
-    hosts.stop(1, 2, 3);
+    growToThreeAndStop("main", "main");
     hosts.paxos(0, RECOVER.replace("#", "2"));
     hosts.paxos(0, RECOVER.replace("#", "3"));
     hosts.start(2, "main", name);
@@ -203,5 +187,18 @@ class TwoSurvivorsTest {
       hosts.driver.advance(ofSeconds(40));
       assertRefuse(3);
     }
+  }
+
+  /** The hosts 2 and 3 join, so their settings list no members. */
+  private void growToThreeAndStop(String groups, String awaited) throws IOException {
+    hosts = new VirtualHosts(root.resolve("grown"), 1);
+    hosts.found(groups);
+    for (int id : List.of(2, 3)) {
+      hosts.start(id, groups);
+      hosts.change(1, to -> to.add(id, hosts.address(id)));
+      hosts.plus(id, awaited, 0);
+    }
+    hosts.driver.advance(ofSeconds(5));
+    hosts.stop(1, 2, 3);
   }
 }
