@@ -19,14 +19,5 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava-testlib</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -3,9 +3,14 @@ module io.github.multipaxos.replica {
   requires transitive io.github.multipaxos.client;
   requires transitive io.github.multipaxos.codec;
   requires transitive io.github.multipaxos.host;
+  requires org.pcollections;
   requires org.slf4j;
   requires static io.github.multipaxos.testkit; // only for TestCluster
   requires static org.jspecify;
 
   exports io.github.multipaxos.replica;
+
+  // The codec reads the records of Rehearsal.
+  opens io.github.multipaxos.table.store to
+      io.github.multipaxos.codec;
 }

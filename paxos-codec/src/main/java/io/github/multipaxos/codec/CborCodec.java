@@ -1,7 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;

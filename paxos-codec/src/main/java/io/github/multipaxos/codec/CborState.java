@@ -1,9 +1,9 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.table.store.RowHash;
-import io.github.multipaxos.table.store.Schema;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.RowHash;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.format.SilentChanges;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.failure.Overflows;
-import io.github.multipaxos.table.store.Versioned;
+import io.github.multipaxos.table.format.Versioned;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

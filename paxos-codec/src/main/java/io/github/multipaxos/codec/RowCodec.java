@@ -1,9 +1,9 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.table.store.Keys;
-import io.github.multipaxos.table.store.RowFormat;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.SilentChanges;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Set;

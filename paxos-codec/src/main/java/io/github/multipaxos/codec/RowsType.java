@@ -1,9 +1,11 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.table.store.RowFormat.Kind;
-import io.github.multipaxos.table.store.Rows;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.RowFormat.Kind;
+import io.github.multipaxos.table.format.StoredRows;
 import java.util.LinkedHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RowsType implements StoredType {
 
   private final RowCodec codec;
-  private final Rows empty;
+  private final StoredRows empty;
 
   /** The type that a RecordMachine has in this place, which gives the names. */
   private final StoredType plain;
@@ -23,11 +25,11 @@ final class RowsType implements StoredType {
    *
    * @param uses receives the uses of the rows when they are written; null if none matter
    */
-  private record Captured(Rows rows, @Nullable ValuePath uses) {}
+  private record Captured(StoredRows rows, @Nullable ValuePath uses) {}
 
-  RowsType(RowCodec codec) {
+  RowsType(RowCodec codec, Function<RowFormat, StoredRows> store) {
     this.codec = codec;
-    this.empty = Rows.empty(codec);
+    this.empty = store.apply(codec);
     this.plain =
         codec.kind() == Kind.CELL
             ? codec.value()
@@ -39,14 +41,14 @@ final class RowsType implements StoredType {
                 /* isReadOnly= */ true);
   }
 
-  Rows emptyRows() {
+  StoredRows emptyRows() {
     return empty;
   }
 
   /** Takes constant time. Like any collection, it is captured as an array that may be empty. */
   @Override
   public Object capture(Object value, ValuePath path) {
-    Rows rows = Rows.of(value);
+    StoredRows rows = ((StoredRows.Holder) value).storedRows();
     return rows.size() == 0 ? new Object[0] : new Object[] {new Captured(rows, path.forUses())};
   }
 
@@ -75,9 +77,9 @@ final class RowsType implements StoredType {
   /** Encodes each row again, so that its bytes do not depend on the release that wrote them. */
   @Override
   public Object read(CborReader in) {
-    Rows.Builder rows = new Rows.Builder(empty);
+    StoredRows.Loader rows = empty.loader();
     if (codec.kind() == Kind.CELL) {
-      rows.add(Rows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
+      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
     } else {
       for (int left = in.startMap(); left > 0; left--) {
         Object key = present(codec.key(), in);
@@ -124,11 +126,11 @@ final class RowsType implements StoredType {
 
   @Override
   public boolean visitParts(Object value, Parts parts) {
-    Rows rows = Rows.of(value);
+    StoredRows rows = ((StoredRows.Holder) value).storedRows();
     if (codec.kind() != Kind.CELL) {
       return parts.visit(null, plain, rows.asTable());
     }
-    byte[] bytes = rows.get(Rows.CELL_KEY);
+    byte[] bytes = rows.get(StoredRows.CELL_KEY);
     return parts.visit(null, plain, bytes == null ? null : codec.decodeValue(bytes));
   }
 }

@@ -3,7 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.Views.Form;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.SilentChanges;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
 import java.util.ArrayList;

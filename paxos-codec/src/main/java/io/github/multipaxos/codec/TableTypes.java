@@ -8,10 +8,12 @@ import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Keys;
-import io.github.multipaxos.table.store.RowFormat.Kind;
-import io.github.multipaxos.table.store.Schema;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.RowFormat.Kind;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.format.SilentChanges;
+import io.github.multipaxos.table.format.StoredRows;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how the state of a {@code TableMachine} is stored, and enforces rules TB1 to TB3. */
@@ -55,21 +58,19 @@ final class TableTypes {
   }
 
   private final Class<?> state;
+  private final Function<RowFormat, StoredRows> empty;
   private final SilentChanges changes = new SilentChanges();
 
   /** Whether the state itself is being resolved, so that it can only be met again in a row. */
   private boolean isBegun;
 
-  private TableTypes(Class<?> state) {
+  private TableTypes(Class<?> state, Function<RowFormat, StoredRows> empty) {
     this.state = state;
+    this.empty = empty;
   }
 
-  static Schema<Object> schema(Type type, Converter<?>[] converters) {
-    Rehearsal.ensure();
-    return resolve(type, converters);
-  }
-
-  static Schema<Object> resolve(Type type, Converter<?>[] converters) {
+  static Schema<Object> schema(
+      Type type, Function<RowFormat, StoredRows> empty, Converter<?>[] converters) {
     Class<?> raw = Declared.erased(type);
     if (!raw.isRecord() || Arrays.stream(converters).anyMatch(it -> it.type() == raw)) {
       throw rejected(
@@ -77,7 +78,7 @@ final class TableTypes {
           "the state of a TableMachine is a record without a converter; declare one such as record"
               + " State(Table<String, Long> balances) {}");
     }
-    TableTypes rules = new TableTypes(raw);
+    TableTypes rules = new TableTypes(raw, empty);
     TypeResolver resolver = TypeResolver.ofTables(rules, converters);
     StoredType stored = resolver.root(type);
     rules.isBegun = false; // the finished state is only looked up
@@ -189,7 +190,8 @@ final class TableTypes {
             keys,
             resolver.resolve(key, place),
             resolver.resolve(value, place),
-            changes));
+            changes),
+        empty);
   }
 
   private static String replacement(Class<?> type) {

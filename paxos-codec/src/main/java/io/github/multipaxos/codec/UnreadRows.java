@@ -1,6 +1,6 @@
 package io.github.multipaxos.codec;
 
-import io.github.multipaxos.table.store.Versioned;
+import io.github.multipaxos.table.format.Versioned;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

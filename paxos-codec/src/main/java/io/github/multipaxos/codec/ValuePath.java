@@ -3,7 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.SnapshotContext;
 import io.github.multipaxos.node.state.names.TypeGraph;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.SilentChanges;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 
 /** Uses the codec in an application that is a Java module, as the codec then is too. */
@@ -54,9 +53,7 @@ class ModulePathTest {
       """;
 
   private static final List<Path> LIBRARIES =
-      Stream.of(CborCodec.class, Codec.class, Logger.class, TreePMap.class)
-          .map(ModulePathTest::placeOf)
-          .toList();
+      Stream.of(CborCodec.class, Codec.class, Logger.class).map(ModulePathTest::placeOf).toList();
 
   @TempDir private Path directory;
 

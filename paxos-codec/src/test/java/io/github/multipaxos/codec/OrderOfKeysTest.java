@@ -6,10 +6,13 @@ import io.github.multipaxos.node.state.names.TypeGaps;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.format.StoredRows;
 import io.github.multipaxos.wrapper.CodecNames;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +55,14 @@ class OrderOfKeysTest {
   record Safe(Table<Wider, Swapped> jobs, Deadlines<Longer> due, Table<Swapped, Long> added) {}
 
   private static Set<String> names(Class<?> state) {
-    return TypeNames.of(Schema.of(state).type().stored(), TypeNames.Subject.TABLES);
+    // The names depend on no rows, so any object will do as an empty table.
+    Object none =
+        Proxy.newProxyInstance(
+            StoredRows.class.getClassLoader(),
+            new Class<?>[] {StoredRows.class},
+            (proxy, method, arguments) -> Map.of());
+    return TypeNames.of(
+        Schema.of(state, format -> (StoredRows) none).type().stored(), TypeNames.Subject.TABLES);
   }
 
   private static List<TypeGaps.Gap> gaps(Set<String> writer, Set<String> reader) {

@@ -6,7 +6,8 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
-import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
@@ -44,7 +45,7 @@ record MachineTypes<S, C, R>(
     Class<?> event = machine.eventType();
     Schema<S> tables =
         machine instanceof TableMachine
-            ? naming("state", name, () -> Schema.of(types.get(0), converters))
+            ? naming("state", name, () -> Store.schemaOf(types.get(0), converters))
             : null;
     CborState<S> state =
         tables != null

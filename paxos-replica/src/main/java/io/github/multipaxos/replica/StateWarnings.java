@@ -2,7 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.table.store.SilentChanges;
+import io.github.multipaxos.table.format.SilentChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.table.Deadlines;
-import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;

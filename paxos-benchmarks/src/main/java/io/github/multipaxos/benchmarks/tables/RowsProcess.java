@@ -3,7 +3,7 @@ package io.github.multipaxos.benchmarks.tables;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Schema;
+import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
@@ -30,7 +30,7 @@ final class RowsProcess implements Answers {
   record State(Table<String, Long> balances, Deadlines<String> timers) {}
 
   private final Path file;
-  private final Schema<State> schema = Schema.of(State.class);
+  private final Schema<State> schema = Store.schemaOf(State.class);
   private final SplittableRandom random = new SplittableRandom(1);
   private final Map<String, Long> map = new TreeMap<>();
   private Store<State> store = new Store<>(schema);

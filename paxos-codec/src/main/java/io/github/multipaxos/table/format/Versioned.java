@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 /** A view of the state that can leave the state machine without a copy (rule TB10). */
 public interface Versioned {

@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
@@ -6,7 +6,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,27 +29,37 @@ public record Schema<S>(
    * @param getter returns it from a state. Null is possible only in the backup of a RecordMachine
    */
   public record Part(
-      String name, String place, @Nullable Rows empty, Function<Object, @Nullable Object> getter) {}
+      String name,
+      String place,
+      @Nullable StoredRows empty,
+      Function<Object, @Nullable Object> getter) {}
+
+  /** Does the work of {@link #of}. */
+  public interface Examiner {
+    Schema<?> examine(Type type, Function<RowFormat, StoredRows> empty, Converter<?>[] converters);
+  }
 
   /** The codec registers this, because a public method in its exported package would be API. */
-  private static volatile @Nullable BiFunction<Type, Converter<?>[], Schema<?>> examiner;
+  private static volatile @Nullable Examiner examiner;
 
-  public static void register(BiFunction<Type, Converter<?>[], Schema<?>> examine) {
+  public static void register(Examiner examine) {
     examiner = examine;
   }
 
   /**
    * Examines the type of a state.
    *
+   * @param empty creates the empty rows of a component, and thereby chooses the store
    * @throws IllegalArgumentException if it breaks one of the rules TB1 to TB3
    */
   @SuppressWarnings("unchecked") // the caller knows that S is this type
-  public static <S> Schema<S> of(Type type, Converter<?>... converters) {
+  public static <S> Schema<S> of(
+      Type type, Function<RowFormat, StoredRows> empty, Converter<?>... converters) {
     try {
       MethodHandles.lookup().ensureInitialized(CborState.class);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("the class is public", e);
     }
-    return (Schema<S>) Objects.requireNonNull(examiner).apply(type, converters);
+    return (Schema<S>) Objects.requireNonNull(examiner).examine(type, empty, converters);
   }
 }

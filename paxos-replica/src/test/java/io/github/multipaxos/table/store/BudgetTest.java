@@ -1,11 +1,11 @@
-package io.github.multipaxos.codec;
+package io.github.multipaxos.table.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Schema;
-import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ class BudgetTest {
   private final Codec<Page> pages = CborCodec.of(Page.class).withNulls();
 
   private static Table<String, Row> table(int size) {
-    Table<String, Row> rows = new Store<State>(Schema.of(State.class)).state().rows();
+    Table<String, Row> rows = new Store<State>(Store.schemaOf(State.class)).state().rows();
     for (int i = 0; i < size; i++) {
       rows.put("k" + i, new Row("x".repeat(100), Set.of(i, -1)));
     }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ public final class Keys implements Comparator<Object> {
    * The place just before or after all keys that begin with some components. A key that is no
    * record counts as its only component. No key equals a cut.
    */
-  record Cut(List<Object> prefix, boolean isAfter) {}
+  public record Cut(List<Object> prefix, boolean isAfter) {}
 
   private final Class<?> type;
   private final boolean isRecord;
@@ -40,7 +40,7 @@ public final class Keys implements Comparator<Object> {
     this.parts = parts.toArray(Part[]::new);
   }
 
-  boolean isNatural() {
+  public boolean isNatural() {
     return !isRecord;
   }
 
@@ -100,7 +100,7 @@ public final class Keys implements Comparator<Object> {
   }
 
   /** Returns the place just before or after a key. */
-  Cut cut(Object key, boolean isAfter) {
+  public Cut cut(Object key, boolean isAfter) {
     Object[] components = new Object[parts.length];
     for (int i = 0; i < parts.length; i++) {
       components[i] = parts[i].getter.apply(key);
@@ -109,12 +109,12 @@ public final class Keys implements Comparator<Object> {
   }
 
   /** Returns the place before or after all keys. */
-  static Cut end(boolean isAfter) {
+  public static Cut end(boolean isAfter) {
     return new Cut(List.of(), isAfter);
   }
 
   /** Returns the place just before or after the keys of {@code Table.startingWith}. */
-  Cut cutAround(Object[] prefix, boolean isAfter) {
+  public Cut cutAround(Object[] prefix, boolean isAfter) {
     if (type == String.class && prefix.length == 1 && prefix[0] instanceof String text) {
       return isAfter ? afterTextsWith(text) : cut(text, /* isAfter= */ false);
     } else if (!isRecord || prefix.length > parts.length) {

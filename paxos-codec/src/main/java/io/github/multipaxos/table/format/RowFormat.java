@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 /** How the rows of one component of the state become bytes. Thread-safe. */
 public interface RowFormat {

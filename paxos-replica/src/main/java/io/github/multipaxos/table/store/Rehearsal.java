@@ -1,9 +1,8 @@
-package io.github.multipaxos.codec;
+package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Schema;
-import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.table.format.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,7 +38,7 @@ final class Rehearsal {
     if (isDone) {
       return;
     }
-    Schema<Object> schema = TableTypes.resolve(State.class, new Converter<?>[0]);
+    Schema<Object> schema = Schema.of(State.class, Rows::empty);
     State state = (State) new Store<>(schema).state();
     Row row =
         new Row(

@@ -13,6 +13,7 @@ import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class SchemaTest {
   @MethodSource("refused")
   void aRefusalNamesThePlaceAndTheWayOut(Class<?> state, String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Store<>(Schema.of(state)))
+        .isThrownBy(() -> new Store<>(Store.schemaOf(state)))
         .withMessageContaining(text);
   }
 
@@ -121,7 +122,7 @@ class SchemaTest {
 
   @Test
   void keysAreComparedByTheirComponentsAsDeclared() {
-    Table<Wide, byte[]> all = new Store<>(Schema.<Wides>of(Wides.class)).state().all();
+    Table<Wide, byte[]> all = new Store<>(Store.<Wides>schemaOf(Wides.class)).state().all();
     List<Wide> ascending =
         List.of(
             wide(DayOfWeek.MONDAY, -30, true),
@@ -159,7 +160,7 @@ class SchemaTest {
   record Values(
       Table<String, Few> few, Table<Escaped, Escaped> escaped, Table<String, Chain> chains) {}
 
-  private final Schema<Values> schema = Schema.of(Values.class);
+  private final Schema<Values> schema = Store.schemaOf(Values.class);
   private final Store<Values> store = new Store<>(schema);
 
   @Test
@@ -221,7 +222,8 @@ class SchemaTest {
     store.state().escaped().put(new Escaped("A"), new Escaped("2"));
 
     assertThatThrownBy(
-            () -> new Store<>(Schema.of(Later.Values.class)).restore(snapshotOf(schema, store)))
+            () ->
+                new Store<>(Store.schemaOf(Later.Values.class)).restore(snapshotOf(schema, store)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("two stored keys count as the same");
   }
@@ -230,7 +232,7 @@ class SchemaTest {
 
   @Test
   void aScalarThatCannotBeReadFailsAtPut() {
-    Table<String, URI> all = new Store<>(Schema.<Links>of(Links.class)).state().all();
+    Table<String, URI> all = new Store<>(Store.<Links>schemaOf(Links.class)).state().all();
     URI relative = URI.create("http://h/d/").relativize(URI.create("http://h/d/12:30.txt"));
 
     assertThatIllegalArgumentException().isThrownBy(() -> all.put("k", relative));

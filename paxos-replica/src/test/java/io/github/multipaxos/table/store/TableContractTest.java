@@ -8,6 +8,7 @@ import com.google.common.collect.testing.features.CollectionFeature;
 import com.google.common.collect.testing.features.CollectionSize;
 import com.google.common.collect.testing.features.MapFeature;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.Schema;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ class TableContractTest {
 
   record State(Table<String, String> texts) {}
 
-  private static final Schema<State> SCHEMA = Schema.of(State.class);
+  private static final Schema<State> SCHEMA = Store.schemaOf(State.class);
 
   @Test
   void aTableIsANavigableMap() {

@@ -1,7 +1,8 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Keys.Cut;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.Keys.Cut;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Collections;

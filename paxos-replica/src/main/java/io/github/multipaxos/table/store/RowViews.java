@@ -1,5 +1,7 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.Versioned;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;

@@ -1,6 +1,10 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.RowHash;
+import io.github.multipaxos.table.format.StoredRows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,10 +18,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** One version of a table, a cell or some deadlines, with the sum of its hashes. Immutable. */
-public final class Rows {
-
-  /** The key of the only row of a cell. */
-  public static final Object CELL_KEY = true;
+public final class Rows implements StoredRows {
 
   /** About what a row takes besides its bytes: a node, the head of an array, and a key object. */
   private static final int ROW_BYTES = 96;
@@ -59,7 +60,7 @@ public final class Rows {
   }
 
   /** Collects the rows of a snapshot, and builds their trees at once. */
-  public static final class Builder {
+  public static final class Builder implements Loader {
     private final Rows empty;
     private final List<Map.Entry<Object, byte[]>> rows = new ArrayList<>();
     private long hash;
@@ -70,6 +71,7 @@ public final class Rows {
     }
 
     /** Adds a row. The rows of a RecordMachine come in any order. */
+    @Override
     public void add(Object key, byte[] value) {
       byte[] keyBytes = empty.format.encodeNewKey(empty.format.keys().checked(key));
       hash += RowHash.add(RowHash.add(empty.seed, keyBytes), value);
@@ -82,6 +84,7 @@ public final class Rows {
      *
      * @param twice returns the exception for a key that two rows have
      */
+    @Override
     public Rows build(Function<Object, RuntimeException> twice) {
       Keys keys = empty.format.keys();
       rows.sort(Map.Entry.comparingByKey(keys));
@@ -109,20 +112,24 @@ public final class Rows {
   }
 
   /** Returns these rows as a read-only table, cell or deadlines. */
+  @Override
   public Object asComponent() {
     return Component.at(() -> this, format.kind());
   }
 
   /** Returns these rows as a read-only table, whatever their kind. */
+  @Override
   public Object asTable() {
     return Component.at(() -> this, RowFormat.Kind.TABLE);
   }
 
+  @Override
   public int size() {
     return tree.size();
   }
 
   /** Passes each key and the bytes of its value, in the order of the keys. */
+  @Override
   public void forEach(BiConsumer<Object, byte[]> row) {
     tree.entrySet().forEach(it -> row.accept(it.getKey(), it.getValue()));
   }
@@ -150,6 +157,7 @@ public final class Rows {
   }
 
   /** Returns the bytes of a key's value, or null if it has no row. */
+  @Override
   public byte @Nullable [] get(Object key) {
     return tree.get(format.keys().checked(key));
   }
@@ -211,5 +219,10 @@ public final class Rows {
 
   private static TreePSet<Due> parked(TreePSet<Due> all) {
     return all.tailSet(new Due(Timers.NONE, Keys.end(/* isAfter= */ false)));
+  }
+
+  @Override
+  public Loader loader() {
+    return new Builder(this);
   }
 }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -21,12 +21,12 @@ public final class RowHash {
   private RowHash() {}
 
   /** Returns what the hashes of all rows of a component begin with. */
-  static long seed(String storedName) {
+  public static long seed(String storedName) {
     return add(0, storedName.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Continues a hash with some bytes and their number. */
-  static long add(long before, byte[] bytes) {
+  public static long add(long before, byte[] bytes) {
     long hash = add(before, bytes.length);
     int at = 0;
     for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
@@ -40,7 +40,7 @@ public final class RowHash {
   }
 
   /** Continues a hash with a number, by the mixing function of SplitMix64. */
-  static long add(long before, long word) {
+  public static long add(long before, long word) {
     long hash = (before + GOLDEN_RATIO) ^ word;
     hash = (hash ^ hash >>> 30) * 0xBF58_476D_1CE4_E5B9L;
     hash = (hash ^ hash >>> 27) * 0x94D0_49BB_1331_11EBL;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.table.format.RowHash;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,9 +3,12 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics.TableSize;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.format.Schema;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -116,6 +119,12 @@ public final class Store<S> {
     }
   }
 
+  /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
+  public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
+    Rehearsal.ensure();
+    return Schema.of(type, Rows::empty, converters);
+  }
+
   /** Creates an empty state. */
   public Store(Schema<S> schema) {
     this.schema = schema;
@@ -123,7 +132,7 @@ public final class Store<S> {
     Object[] views = new Object[owners.length];
     for (int i = 0; i < owners.length; i++) {
       Schema.Part part = schema.parts().get(i);
-      Rows empty = part.empty();
+      Rows empty = (Rows) part.empty();
       if (empty == null) {
         TokenSource source = new TokenSource(part.name(), part.place());
         tokens.add(source);
@@ -256,7 +265,7 @@ public final class Store<S> {
   /** Replaces the content of all components with that of a snapshot. */
   public void restore(InputStream in) throws IOException {
     for (Slot slot : slots) { // so that the heap need not hold two states
-      slot.rows = Objects.requireNonNull(slot.part.empty());
+      slot.rows = (Rows) Objects.requireNonNull(slot.part.empty());
       slot.before = slot.rows;
     }
     S restored = schema.type().restore(in);

@@ -1,4 +1,4 @@
-package io.github.multipaxos.table.store;
+package io.github.multipaxos.table.format;
 
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.table.format.Versioned;
 import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;

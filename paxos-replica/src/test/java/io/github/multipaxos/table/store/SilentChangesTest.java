@@ -1,13 +1,13 @@
-package io.github.multipaxos.codec;
+package io.github.multipaxos.table.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.store.Schema;
-import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.table.format.Schema;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,7 +37,7 @@ class SilentChangesTest {
 
   private static final Card CARD = new Card("12345678");
 
-  private final Store<State> store = new Store<>(Schema.of(State.class));
+  private final Store<State> store = new Store<>(Store.schemaOf(State.class));
 
   private static List<String> logOfTwo(Runnable call) {
     List<String> log = new ArrayList<>();
@@ -106,7 +106,7 @@ class SilentChangesTest {
       }
     }
     record Tagged(Cell<Tags> tags) {}
-    Schema<Tagged> schema = Schema.of(Tagged.class);
+    Schema<Tagged> schema = Store.schemaOf(Tagged.class);
 
     new Store<>(schema).state().tags().set(new Tags(Set.of("aa", "b")));
 

@@ -11,6 +11,7 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class StoreTest {
 
   record Texts(Table<String, Long> all) {}
 
-  private static final Schema<State> SCHEMA = Schema.of(State.class);
+  private static final Schema<State> SCHEMA = Store.schemaOf(State.class);
   private static final Moment AT = new Moment(1, 5);
 
   private final Store<State> store = new Store<>(SCHEMA);
@@ -141,7 +142,7 @@ class StoreTest {
 
   @Test
   void aLoopMayChangeItsTable() {
-    Table<String, Long> all = new Store<>(Schema.<Texts>of(Texts.class)).state().all();
+    Table<String, Long> all = new Store<>(Store.<Texts>schemaOf(Texts.class)).state().all();
     all.putAll(Map.of("a", 1L, "b", 2L));
 
     all.forEach((key, value) -> all.put(key + key, value));
@@ -151,7 +152,7 @@ class StoreTest {
 
   @Test
   void textsStartWithAText() {
-    Table<String, Long> all = new Store<>(Schema.<Texts>of(Texts.class)).state().all();
+    Table<String, Long> all = new Store<>(Store.<Texts>schemaOf(Texts.class)).state().all();
     List.of("a", "a\uFFFF", "a\uFFFFz", "ab", "b", "\uFFFF", "").forEach(it -> all.put(it, 1L));
 
     assertThat(all.startingWith("a").keySet()).containsExactly("a", "ab", "a\uFFFF", "a\uFFFFz");
