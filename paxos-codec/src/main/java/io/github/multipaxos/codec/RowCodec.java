@@ -50,14 +50,15 @@ record RowCodec(
   }
 
   @Override
-  public byte[] encodeValue(Object live) {
+  public Encoded encodeValue(Object live) {
     ValuePath given = path().checkingRow(changes);
     byte[] bytes = encode(value, live, given);
     if (isPlain(value)) {
-      return bytes;
+      return new Encoded(bytes, isImmutable() ? live : null);
     }
+    Object decoded = decode(value, bytes);
     ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
-    if (!Arrays.equals(bytes, encode(value, decode(value, bytes), copy))) {
+    if (!Arrays.equals(bytes, encode(value, decoded, copy))) {
       throw changedByRestore("value");
     }
     for (String field : given.reordered()) {
@@ -65,7 +66,12 @@ record RowCodec(
         changes.onReordered(field);
       }
     }
-    return bytes;
+    return new Encoded(bytes, isImmutable() ? decoded : null);
+  }
+
+  @Override
+  public boolean isImmutable() {
+    return value.isImmutable();
   }
 
   @Override

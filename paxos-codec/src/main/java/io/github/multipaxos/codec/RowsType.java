@@ -79,12 +79,12 @@ final class RowsType implements StoredType {
   public Object read(CborReader in) {
     StoredRows.Loader rows = empty.loader();
     if (codec.kind() == Kind.CELL) {
-      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
+      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)).bytes());
     } else {
       for (int left = in.startMap(); left > 0; left--) {
         Object key = present(codec.key(), in);
         try {
-          rows.add(key, codec.encodeValue(present(codec.value(), in)));
+          rows.add(key, codec.encodeValue(present(codec.value(), in)).bytes());
         } catch (IllegalArgumentException e) {
           throw new IllegalArgumentException(e.getMessage() + inRow(key), e);
         }
@@ -130,7 +130,7 @@ final class RowsType implements StoredType {
     if (codec.kind() != Kind.CELL) {
       return parts.visit(null, plain, rows.asTable());
     }
-    byte[] bytes = rows.get(StoredRows.CELL_KEY);
+    byte[] bytes = rows.bytesOf(StoredRows.CELL_KEY);
     return parts.visit(null, plain, bytes == null ? null : codec.decodeValue(bytes));
   }
 }

@@ -119,6 +119,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
         .store()
         .silentChanges()
         .ifPresent(it -> all.add(NodeWarning.of(NodeWarning.UNSAFE_STATE, it)));
+    transactions.store().findings().forEach(it -> all.add(transactions.warnings().of(it)));
     return all;
   }
 

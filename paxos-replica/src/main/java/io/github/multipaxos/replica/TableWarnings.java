@@ -5,13 +5,16 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateStatistics.Failures;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.table.store.Finding;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,7 @@ final class TableWarnings {
   /** One for each class of command and of exception, so that a frequent bug hides no other. */
   private final Map<Kind, RareWarning> logs = new HashMap<>();
 
+  private final Set<String> loggedFindings = new HashSet<>();
   private boolean isRunning;
   private long failures;
   private String lastCall = "";
@@ -116,6 +120,15 @@ final class TableWarnings {
                   + at.slot(),
               cause);
     }
+  }
+
+  /** Returns the warning for a finding. The node does not log this code, so the first call does. */
+  synchronized NodeWarning of(Finding finding) {
+    NodeWarning warning = NodeWarning.of(NodeWarning.UNSAFE_STATE, finding.message());
+    if (isRunning && loggedFindings.add(finding.kind())) {
+      AsyncLogger.of(Replica.class).warn("{}", warning, finding.cause());
+    }
+    return warning;
   }
 
   /** Notes whether a request has left timers that are due. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The order of the keys of one table, and of the places between them that bound its ranges. */
+/** The order of the keys of one table, and the ranges of those keys. */
 public final class Keys implements Comparator<Object> {
 
   /**
@@ -15,12 +15,6 @@ public final class Keys implements Comparator<Object> {
    * @param getter returns the component of a key
    */
   public record Part(UnaryOperator<Object> getter, Keys order) {}
-
-  /**
-   * The place just before or after all keys that begin with some components. A key that is no
-   * record counts as its only component. No key equals a cut.
-   */
-  public record Cut(List<Object> prefix, boolean isAfter) {}
 
   private final Class<?> type;
   private final boolean isRecord;
@@ -67,10 +61,6 @@ public final class Keys implements Comparator<Object> {
       return text.compareTo(otherText);
     } else if (one instanceof Long number && other instanceof Long otherNumber) {
       return Long.compare(number, otherNumber);
-    } else if (one instanceof Cut cut) {
-      return compareCuts(cut, other instanceof Cut its ? its : cut(other, !cut.isAfter));
-    } else if (other instanceof Cut cut) {
-      return compareCuts(cut(one, !cut.isAfter), cut);
     } else if (!isRecord) {
       return ((Comparable<Object>) one).compareTo(other);
     }
@@ -83,44 +73,37 @@ public final class Keys implements Comparator<Object> {
     return 0;
   }
 
-  private int compareCuts(Cut one, Cut other) {
-    int common = Math.min(one.prefix.size(), other.prefix.size());
-    for (int i = 0; i < common; i++) {
-      int order = parts[i].order.compare(one.prefix.get(i), other.prefix.get(i));
-      if (order != 0) {
-        return order;
+  /** Returns bytes whose unsigned order is that of {@link #compare}, for a checked key. */
+  public byte[] sortBytes(Object key) {
+    SortBytes out = new SortBytes(SortBytes.guessLength(key));
+    write(key, out);
+    return out.finish();
+  }
+
+  private void write(Object key, SortBytes out) {
+    if (isRecord) {
+      for (Part part : parts) {
+        part.order.write(part.getter.apply(key), out);
       }
+    } else {
+      out.add(key);
     }
-    if (one.prefix.size() == other.prefix.size()) {
-      return Boolean.compare(one.isAfter, other.isAfter);
-    }
-    // The cut with the shorter prefix lies outside all keys that have the longer one.
-    boolean isAfter = one.prefix.size() == common ? one.isAfter : !other.isAfter;
-    return isAfter ? 1 : -1;
   }
 
-  /** Returns the place just before or after a key. */
-  public Cut cut(Object key, boolean isAfter) {
-    Object[] components = new Object[parts.length];
-    for (int i = 0; i < parts.length; i++) {
-      components[i] = parts[i].getter.apply(key);
-    }
-    return new Cut(Arrays.asList(components), isAfter);
+  /** Returns the range that has only this key, and any longer key that has it as its first part. */
+  public KeyRange only(Object key) {
+    return KeyRange.startingWith(sortBytes(checked(key)));
   }
 
-  /** Returns the place before or after all keys. */
-  public static Cut end(boolean isAfter) {
-    return new Cut(List.of(), isAfter);
-  }
-
-  /** Returns the place just before or after the keys of {@code Table.startingWith}. */
-  public Cut cutAround(Object[] prefix, boolean isAfter) {
+  /** Returns the range of {@code Table.startingWith}. */
+  public KeyRange startingWith(Object... prefix) {
+    SortBytes out = new SortBytes(SortBytes.guessLength(prefix));
     if (type == String.class && prefix.length == 1 && prefix[0] instanceof String text) {
-      return isAfter ? afterTextsWith(text) : cut(text, /* isAfter= */ false);
+      out.addUnits(text);
+      return KeyRange.startingWith(out.finish());
     } else if (!isRecord || prefix.length > parts.length) {
       throw wrongPrefix();
     }
-    Object[] components = new Object[prefix.length];
     for (int i = 0; i < prefix.length; i++) {
       Keys order = parts[i].order;
       Object given =
@@ -130,19 +113,9 @@ public final class Keys implements Comparator<Object> {
       if (given != null && !order.type.isInstance(given)) {
         throw wrongPrefix();
       }
-      components[i] = order.checked(given);
+      order.write(order.checked(given), out);
     }
-    return new Cut(Arrays.asList(components), isAfter);
-  }
-
-  private Cut afterTextsWith(String prefix) {
-    for (int last = prefix.length() - 1; last >= 0; last--) {
-      if (prefix.charAt(last) != Character.MAX_VALUE) {
-        String next = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
-        return cut(next, /* isAfter= */ false);
-      }
-    }
-    return end(/* isAfter= */ true);
+    return KeyRange.startingWith(out.finish());
   }
 
   private IllegalArgumentException wrongPrefix() {

@@ -1,5 +1,7 @@
 package io.github.multipaxos.table.format;
 
+import org.jspecify.annotations.Nullable;
+
 /** How the rows of one component of the state become bytes. Thread-safe. */
 public interface RowFormat {
 
@@ -11,6 +13,14 @@ public interface RowFormat {
     /** The value of each row is its deadline. */
     DEADLINES
   }
+
+  /**
+   * A value that may be stored.
+   *
+   * @param copy what decoding the bytes gives, if the encoding has produced that anyway
+   */
+  @SuppressWarnings("ArrayRecordComponent") // it is never compared
+  record Encoded(byte[] bytes, @Nullable Object copy) {}
 
   Kind kind();
 
@@ -34,7 +44,10 @@ public interface RowFormat {
    *
    * @throws IllegalArgumentException if a restore would fail, or would make other bytes of it
    */
-  byte[] encodeValue(Object value);
+  Encoded encodeValue(Object value);
 
   Object decodeValue(byte[] bytes);
+
+  /** Returns whether no decoded value can change, so that one copy serves several readers. */
+  boolean isImmutable();
 }

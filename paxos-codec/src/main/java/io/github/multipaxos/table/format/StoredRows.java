@@ -34,7 +34,7 @@ public interface StoredRows {
   int size();
 
   /** Returns the bytes of a key's value, or null if it has no row. */
-  byte @Nullable [] get(Object key);
+  byte @Nullable [] bytesOf(Object key);
 
   /** Passes each key and the bytes of its value, in the order of the keys. */
   void forEach(BiConsumer<Object, byte[]> row);

@@ -33,7 +33,7 @@ final class DeadlinesView<K> implements Deadlines<K>, Component {
 
   @Override
   public long nextDeadlineMillis() {
-    Rows.Due first = place.rows().firstDue();
+    TimerOrder.Due first = place.rows().firstDue();
     return first == null ? Timers.NONE : first.atMillis();
   }
 

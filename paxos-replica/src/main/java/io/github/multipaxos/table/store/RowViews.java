@@ -2,11 +2,13 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.Versioned;
+import io.github.multipaxos.table.tree.Tree;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.BiFunction;
@@ -20,20 +22,26 @@ final class RowViews {
 
   /** Goes through the rows that a table has now. Only {@code remove} uses the table again. */
   static <T> Iterator<T> iterator(TableView<?, ?> table, BiFunction<Object, byte[], T> element) {
-    Iterator<Map.Entry<Object, byte[]>> rows = table.range().entrySet().iterator();
+    Tree.Cursor rows = table.scanVersion();
     return new Iterator<>() {
       private @Nullable Object lastKey;
+      private boolean isAtNext;
 
       @Override
       public boolean hasNext() {
-        return rows.hasNext();
+        isAtNext = isAtNext || rows.advance();
+        return isAtNext;
       }
 
       @Override
       public T next() {
-        Map.Entry<Object, byte[]> row = rows.next();
-        lastKey = row.getKey();
-        return element.apply(row.getKey(), row.getValue());
+        if (!hasNext()) {
+          throw new NoSuchElementException("the table has no further row");
+        }
+        isAtNext = false;
+        Object key = rows.key();
+        lastKey = key;
+        return element.apply(key, rows.value());
       }
 
       @Override
@@ -64,7 +72,7 @@ final class RowViews {
 
     @Override
     public Iterator<V> iterator() {
-      RowFormat format = table.place().rows().format();
+      RowFormat format = table.place().format();
       return RowViews.iterator(table, (key, bytes) -> (V) format.decodeValue(bytes));
     }
 
@@ -100,7 +108,7 @@ final class RowViews {
 
     @Override
     public Iterator<Map.Entry<K, V>> iterator() {
-      RowFormat format = table.place().rows().format();
+      RowFormat format = table.place().format();
       return RowViews.iterator(
           table, (key, bytes) -> new Row<>(table, (K) key, (V) format.decodeValue(bytes)));
     }

@@ -12,13 +12,13 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live state of a {@code TableMachine}. A change replaces the immutable rows of a component, so
- * a call is undone by putting the earlier rows back. One thread at a time uses it.
+ * The live state of a {@code TableMachine}. One thread at a time makes calls on it, each of which
+ * is kept or undone as a whole.
  *
  * @param <S> the record whose components are views of this store
  */
@@ -40,84 +40,9 @@ public final class Store<S> {
   private final List<Slot> slots = new ArrayList<>();
 
   private final List<TokenSource> tokens = new ArrayList<>();
-  private volatile boolean isGuarded;
-
-  /** Not volatile: only the caller and the threads to which it hands work must see it. */
-  private @Nullable Thread caller;
-
-  private boolean isWriting;
-
-  /** The rows of one component. */
-  private final class Slot implements Place {
-    private final Schema.Part part;
-    private final Component view;
-    private Rows rows;
-    private Rows before;
-
-    /** The last key that this call has looked up. A put usually follows a get of the same key. */
-    private @Nullable Object foundKey;
-
-    private byte @Nullable [] found;
-
-    /** For an outbox, the source of its keys. */
-    private volatile @Nullable TokenSource keys;
-
-    Slot(Schema.Part part, Rows empty) {
-      this.part = part;
-      this.view = Component.at(this, empty.format().kind());
-      this.rows = empty;
-      this.before = empty;
-    }
-
-    @Override
-    public Rows rows() {
-      // During a call any thread may read, or a parallel stream would fail on some replicas only.
-      if (caller == null && isGuarded) {
-        throw new IllegalStateException(
-            part.place()
-                + " is used outside the calls of its replica. Read it with Replica.read, which"
-                + " returns a version that any thread may keep");
-      }
-      return rows;
-    }
-
-    @Override
-    public void set(Rows next) {
-      if (isCaller() ? !isWriting : isGuarded) {
-        throw new IllegalStateException(
-            part.place()
-                + " can be changed only in apply(), in onSessionEnd() and in the handler of a"
-                + " timer; propose a command");
-      }
-      rows = next;
-      foundKey = null;
-    }
-
-    @Override
-    public void checkPut(Object key) {
-      TokenSource source = keys;
-      if (source != null && !source.isJustDrawn((Long) key)) {
-        throw new IllegalArgumentException(
-            part.place()
-                + " is an outbox, whose earlier rows may be delivered already; put only new rows,"
-                + " and draw each key from "
-                + source.place()
-                + " in the call that puts the row");
-      }
-    }
-
-    @Override
-    @SuppressWarnings("ReferenceEquality") // an equal key only costs another search
-    public byte @Nullable [] bytesOf(Object key) {
-      if (!isCaller()) {
-        return rows().get(key);
-      } else if (key != foundKey || foundKey == null) {
-        found = rows.get(key);
-        foundKey = key;
-      }
-      return found;
-    }
-  }
+  private final List<Slot> deadlines;
+  private final Access access = new Access();
+  private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
 
   /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
@@ -139,25 +64,30 @@ public final class Store<S> {
         owners[i] = source;
         views[i] = source.live();
       } else {
-        Slot slot = new Slot(part, empty);
+        Slot slot = new Slot(part, empty, access, journal);
         slots.add(slot);
         owners[i] = slot;
-        views[i] = slot.view;
+        views[i] = slot.view();
       }
     }
-    slots.sort(Comparator.comparing(it -> it.part.name()));
+    slots.sort(Comparator.comparing(it -> it.part().name()));
+    deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
     state = schema.create().apply(views);
   }
 
   /** Returns whether this thread is between {@link #begin} and the end of that call. */
-  @SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
   public boolean isCaller() {
-    return caller == Thread.currentThread();
+    return access.isCaller();
   }
 
   /** Describes where rows were not stored as they were given. Called by any thread. */
   public Optional<String> silentChanges() {
     return schema.changes().warning();
+  }
+
+  /** Returns the likely mistakes that have been noticed. Called by any thread. */
+  public List<Finding> findings() {
+    return Stream.ofNullable(access.strayRead()).toList();
   }
 
   /** Returns the live state, which is always the same object. */
@@ -170,42 +100,42 @@ public final class Store<S> {
   public void declareOutbox(Object table, Tokens keys) {
     Slot slot = slotOf(table);
     TokenSource source = tokens.stream().filter(it -> it.live() == keys).findAny().orElse(null);
-    if (slot == null || source == null || slot.keys != null) {
+    if (slot == null || source == null || slot.isOutbox()) {
       throw new IllegalArgumentException(
           "declareOutbox() takes a whole table of the state, once, and Tokens of the state; pass"
               + " their accessors, as in declareOutbox(State::mails, State::tokens)");
     }
-    slot.keys = source;
+    slot.declareOutbox(source);
   }
 
   /** Returns whether a table of the live state is declared as an outbox. Called by any thread. */
   public boolean isOutbox(Object table) {
     Slot slot = slotOf(table);
-    return slot != null && slot.keys != null;
+    return slot != null && slot.isOutbox();
   }
 
   /** Returns the places of the declared outboxes that had rows just now. Called by any thread. */
   public List<String> outboxesWithRows() {
     return slots.stream()
-        .filter(it -> it.keys != null && it.rows.size() > 0)
-        .map(it -> it.part.place())
+        .filter(it -> it.isOutbox() && it.live().size() > 0)
+        .map(it -> it.part().place())
         .toList();
   }
 
   @SuppressWarnings("ReferenceEquality") // empty tables are equal
   private @Nullable Slot slotOf(Object component) {
-    return slots.stream().filter(it -> it.view == component).findAny().orElse(null);
+    return slots.stream().filter(it -> it.view() == component).findAny().orElse(null);
   }
 
   /** Says whether a replica runs the machine, so that only its calls may use the state. */
   public void setGuarded(boolean isGuarded) {
     acceptTokens();
-    this.isGuarded = isGuarded;
+    access.setGuarded(isGuarded);
   }
 
   /** Tokens that were drawn outside a call count only while no replica runs the machine. */
   private void acceptTokens() {
-    if (!isGuarded && !isCaller()) {
+    if (!access.isGuarded() && !isCaller()) {
       tokens.forEach(TokenSource::commit);
     }
   }
@@ -216,12 +146,7 @@ public final class Store<S> {
     for (TokenSource source : tokens) {
       source.undo();
     }
-    for (Slot slot : slots) {
-      slot.before = slot.rows;
-      slot.foundKey = null;
-    }
-    isWriting = mayWrite;
-    caller = Thread.currentThread();
+    access.begin(mayWrite);
   }
 
   /** Ends a call, and keeps its changes. */
@@ -229,11 +154,9 @@ public final class Store<S> {
     for (TokenSource source : tokens) {
       source.commit();
     }
-    for (Slot slot : slots) {
-      slot.before = slot.rows; // so that the heap need not keep what the call has removed
-    }
-    caller = null;
-    if (isGuarded) { // not in put, where the stack may be too full for a logger
+    journal.commit();
+    end();
+    if (access.isGuarded()) { // not in put, where the stack may be too full for a logger
       schema.changes().logNew();
     }
   }
@@ -243,21 +166,28 @@ public final class Store<S> {
     for (TokenSource source : tokens) {
       source.undo();
     }
+    journal.undo();
+    end();
+  }
+
+  private void end() {
     for (Slot slot : slots) {
-      slot.rows = slot.before;
+      slot.afterCall();
     }
-    caller = null;
+    access.end();
   }
 
   /** Returns a read-only state that keeps the present content. Called between two calls. */
   public S version() {
     acceptTokens();
     Object[] components = new Object[owners.length];
-    for (int i = 0; i < owners.length; i++) {
-      components[i] =
-          owners[i] instanceof Store<?>.Slot slot
-              ? slot.rows.asComponent()
-              : ((TokenSource) owners[i]).version();
+    synchronized (journal) {
+      for (int i = 0; i < owners.length; i++) {
+        components[i] =
+            owners[i] instanceof Slot slot
+                ? slot.live().fork().asComponent()
+                : ((TokenSource) owners[i]).version();
+      }
     }
     return schema.create().apply(components);
   }
@@ -265,8 +195,7 @@ public final class Store<S> {
   /** Replaces the content of all components with that of a snapshot. */
   public void restore(InputStream in) throws IOException {
     for (Slot slot : slots) { // so that the heap need not hold two states
-      slot.rows = (Rows) Objects.requireNonNull(slot.part.empty());
-      slot.before = slot.rows;
+      slot.restore(null);
     }
     S restored = schema.type().restore(in);
     for (int i = 0; i < owners.length; i++) {
@@ -274,7 +203,7 @@ public final class Store<S> {
       if (owners[i] instanceof TokenSource source) {
         source.restore(component == null ? 0 : ((Tokens) component).last());
       } else if (component != null) {
-        ((Store<?>.Slot) owners[i]).rows = Rows.of(component);
+        ((Slot) owners[i]).restore(Rows.of(component));
       }
     }
   }
@@ -284,7 +213,7 @@ public final class Store<S> {
     acceptTokens();
     long sum = 0;
     for (Slot slot : slots) {
-      sum += slot.rows.hash();
+      sum += slot.live().hash();
     }
     for (TokenSource source : tokens) {
       sum += source.hash();
@@ -296,10 +225,13 @@ public final class Store<S> {
   @SuppressWarnings("unchecked") // only deadlines have timers
   public @Nullable Timer nextTimer() {
     Timer next = null;
-    for (Slot slot : slots) {
-      Rows.Due first = slot.rows.firstDue();
+    for (Slot slot : deadlines) {
+      TimerOrder.Due first;
+      synchronized (journal) {
+        first = slot.live().firstDue();
+      }
       if (first != null && (next == null || first.atMillis() < next.atMillis)) {
-        next = new Timer((Deadlines<Object>) slot.view, first.key(), first.atMillis());
+        next = new Timer((Deadlines<Object>) slot.view(), first.key(), first.atMillis());
       }
     }
     return next;
@@ -309,7 +241,7 @@ public final class Store<S> {
   public long heapBytes() {
     long sum = 0;
     for (Slot slot : slots) {
-      sum += slot.rows.heapBytes();
+      sum += slot.live().heapBytes();
     }
     return sum;
   }
@@ -318,18 +250,18 @@ public final class Store<S> {
   public List<TableSize> tableSizes() {
     List<TableSize> sizes = new ArrayList<>();
     for (Slot slot : slots) {
-      Rows rows = slot.rows;
-      sizes.add(TableSize.of(slot.part.name(), rows.size(), rows.heapBytes()));
+      Rows rows = slot.live();
+      sizes.add(TableSize.of(slot.part().name(), rows.size(), rows.heapBytes()));
     }
     return sizes;
   }
 
-  /** Returns the sizes of a recent moment. Any thread may call it, since rows are immutable. */
+  /** Returns the sizes of a recent moment. Called by any thread. */
   public List<Size> sizes() {
     List<Size> sizes = new ArrayList<>();
     for (Slot slot : slots) {
-      Rows rows = slot.rows;
-      sizes.add(new Size(slot.part.place(), rows.size(), rows.parkedCount(), rows.heapBytes()));
+      Rows rows = slot.live();
+      sizes.add(new Size(slot.part().place(), rows.size(), rows.parkedCount(), rows.heapBytes()));
     }
     return sizes;
   }

@@ -1,41 +1,40 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
-import io.github.multipaxos.table.format.Keys.Cut;
+import io.github.multipaxos.table.format.RowFormat.Encoded;
+import io.github.multipaxos.table.tree.Tree;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.NavigableSet;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /** A table, or a range of one in either direction. It keeps no rows, and asks its place. */
 @SuppressWarnings("unchecked") // the format of the rows is that of K and V
 final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Component {
 
   private final Place place;
-  private final Cut lower;
-  private final Cut upper;
+  private final KeyRange range;
   private final boolean isDescending;
   private final boolean isWhole;
 
   TableView(Place place) {
-    this(place, Keys.end(/* isAfter= */ false), Keys.end(/* isAfter= */ true), false);
+    this(place, KeyRange.ALL, false);
   }
 
-  private TableView(Place place, Cut lower, Cut upper, boolean isDescending) {
+  private TableView(Place place, KeyRange range, boolean isDescending) {
     this.place = place;
-    this.lower = lower;
-    this.upper = upper;
+    this.range = range;
     this.isDescending = isDescending;
-    this.isWhole =
-        lower.equals(Keys.end(/* isAfter= */ false)) && upper.equals(Keys.end(/* isAfter= */ true));
+    this.isWhole = range.isAll();
   }
 
   @Override
@@ -46,36 +45,36 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public TableView<K, V> version() {
     // A small range must not keep the whole table in the heap.
-    Rows rows = isWhole ? place.rows() : place.rows().onlyWith(ascending());
-    return new TableView<>(() -> rows, lower, upper, isDescending);
+    return new TableView<>(
+        isWhole ? place.version() : place.rows().fork(range), range, isDescending);
   }
 
   private Keys keys() {
-    return place.rows().format().keys();
+    return place.keys();
   }
 
-  /** Returns the present rows of this view, in its order. That takes logarithmic time. */
-  TreePMap<Object, byte[]> range() {
-    return isDescending ? ascending().descendingMap() : ascending();
+  /** Goes through the present rows of this view, whatever changes meanwhile. */
+  Tree.Cursor scanVersion() {
+    return place.rows().tree().fork(KeyRange.ALL).scan(range, isDescending);
   }
 
-  private TreePMap<Object, byte[]> ascending() {
-    TreePMap<Object, byte[]> tree = place.rows().tree();
-    return isWhole ? tree : tree.tailMap(lower).headMap(upper);
+  /** Returns a cursor at the first row, or null if there is none. */
+  private Tree.@Nullable Cursor first() {
+    Tree.Cursor rows = place.rows().tree().scan(range, isDescending);
+    return rows.advance() ? rows : null;
   }
 
   private boolean covers(Object key) {
-    return isWhole
-        || (keys().compare(lower, keys().checked(key)) < 0 && keys().compare(upper, key) > 0);
+    return isWhole || range.contains(keys().sortBytes(keys().checked(key)));
   }
 
   private @Nullable V decode(byte @Nullable [] bytes) {
-    return bytes == null ? null : (V) place.rows().format().decodeValue(bytes);
+    return (V) place.decode(bytes);
   }
 
   @Override
   public int size() {
-    return range().size();
+    return isWhole ? place.rows().size() : place.rows().tree().count(range);
   }
 
   @Override
@@ -99,12 +98,12 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
     return decode(store(key, place.encode(value)));
   }
 
-  private byte @Nullable [] store(K key, byte[] bytes) {
+  private byte @Nullable [] store(K key, Encoded value) {
     if (!covers(key)) {
       throw new IllegalArgumentException(
           "the key is outside the range of this view; put the row into the whole table");
     }
-    return place.replace(key, bytes);
+    return place.replace(key, value);
   }
 
   @Override
@@ -115,9 +114,11 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public void clear() {
     if (isWhole) {
-      place.set(Rows.empty(place.rows().format()));
+      place.clear();
     } else {
-      range().keySet().forEach(key -> place.replace(key, null));
+      for (Tree.Cursor row = scanVersion(); row.advance(); ) {
+        place.replace(row.key(), null);
+      }
     }
   }
 
@@ -133,9 +134,9 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
       remove(key);
       return null;
     }
-    byte[] bytes = place.encode(value);
-    store(key, bytes);
-    return decode(bytes);
+    Encoded encoded = place.encode(value);
+    store(key, encoded);
+    return encoded.copy() == null ? decode(encoded.bytes()) : (V) encoded.copy();
   }
 
   @Override
@@ -164,10 +165,9 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
     return isDescending ? Collections.reverseOrder(order) : order;
   }
 
-  private @Nullable Entry<K, V> copyOf(@Nullable Entry<Object, byte[]> row) {
-    return row == null
-        ? null
-        : new SimpleImmutableEntry<>((K) row.getKey(), decode(row.getValue()));
+  private @Nullable K firstKeyOrNull() {
+    Tree.Cursor row = first();
+    return row == null ? null : (K) row.key();
   }
 
   private @Nullable Entry<K, V> removed(@Nullable Entry<K, V> row) {
@@ -179,7 +179,8 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public @Nullable Entry<K, V> firstEntry() {
-    return isEmpty() ? null : copyOf(range().firstEntry());
+    Tree.Cursor row = first();
+    return row == null ? null : new SimpleImmutableEntry<>((K) row.key(), decode(row.value()));
   }
 
   @Override
@@ -199,73 +200,70 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public K firstKey() {
-    return (K) range().firstKey();
+    K key = firstKeyOrNull();
+    if (key == null) {
+      throw new NoSuchElementException();
+    }
+    return key;
   }
 
   @Override
   public K lastKey() {
-    return (K) range().lastKey();
+    return descendingMap().firstKey();
   }
 
   @Override
   public @Nullable Entry<K, V> lowerEntry(K key) {
-    return copyOf(range().lowerEntry(keys().checked(key)));
+    return headMap(key, false).descendingMap().firstEntry();
   }
 
   @Override
   public @Nullable Entry<K, V> floorEntry(K key) {
-    return copyOf(range().floorEntry(keys().checked(key)));
+    return headMap(key, true).descendingMap().firstEntry();
   }
 
   @Override
   public @Nullable Entry<K, V> ceilingEntry(K key) {
-    return copyOf(range().ceilingEntry(keys().checked(key)));
+    return tailMap(key, true).firstEntry();
   }
 
   @Override
   public @Nullable Entry<K, V> higherEntry(K key) {
-    return copyOf(range().higherEntry(keys().checked(key)));
+    return tailMap(key, false).firstEntry();
   }
 
   @Override
   public @Nullable K lowerKey(K key) {
-    return (K) range().lowerKey(keys().checked(key));
+    return headMap(key, false).descendingMap().firstKeyOrNull();
   }
 
   @Override
   public @Nullable K floorKey(K key) {
-    return (K) range().floorKey(keys().checked(key));
+    return headMap(key, true).descendingMap().firstKeyOrNull();
   }
 
   @Override
   public @Nullable K ceilingKey(K key) {
-    return (K) range().ceilingKey(keys().checked(key));
+    return tailMap(key, true).firstKeyOrNull();
   }
 
   @Override
   public @Nullable K higherKey(K key) {
-    return (K) range().higherKey(keys().checked(key));
+    return tailMap(key, false).firstKeyOrNull();
   }
 
-  private TableView<K, V> within(Cut from, Cut to) {
-    Keys keys = keys();
-    return new TableView<>(
-        place,
-        keys.compare(from, lower) > 0 ? from : lower,
-        keys.compare(to, upper) < 0 ? to : upper,
-        isDescending);
+  private TableView<K, V> within(KeyRange other) {
+    return new TableView<>(place, range.and(other), isDescending);
   }
 
   private TableView<K, V> beside(K key, boolean isAbove, boolean isInclusive) {
-    Cut cut = keys().cut(keys().checked(key), isAbove != isInclusive);
-    return isAbove ? within(cut, upper) : within(lower, cut);
+    KeyRange only = keys().only(key);
+    return within(isAbove ? only.above(isInclusive) : only.below(isInclusive));
   }
 
   @Override
   public TableView<K, V> startingWith(Object... prefix) {
-    return within(
-        keys().cutAround(prefix, /* isAfter= */ false),
-        keys().cutAround(prefix, /* isAfter= */ true));
+    return within(keys().startingWith(prefix));
   }
 
   @Override
@@ -304,7 +302,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public TableView<K, V> descendingMap() {
-    return new TableView<>(place, lower, upper, !isDescending);
+    return new TableView<>(place, range, !isDescending);
   }
 
   @Override

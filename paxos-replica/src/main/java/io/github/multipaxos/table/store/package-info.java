@@ -1,6 +1,6 @@
 /**
- * Keeps the state of a {@code TableMachine} in persistent trees, so that a version of it costs no
- * copy. Internal: only the codec and the replica use it.
+ * Keeps the state of a {@code TableMachine} in trees, with its undo log, hashes, timers and views.
+ * Internal. Start with {@code Store} and {@code Slot}.
  */
 @NullMarked
 package io.github.multipaxos.table.store;

@@ -11,6 +11,7 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -287,7 +288,7 @@ class StoreTest {
 
     var version = SCHEMA.type().detach(state.notes().startingWith("bob").descendingMap());
 
-    assertThat(Rows.of(version).size()).isOne();
+    assertThat(Rows.of(version).tree().count(KeyRange.ALL)).isOne();
     assertThat(version).containsOnlyKeys(new Entry("bob", 1));
   }
 }

@@ -1,0 +1,101 @@
+package io.github.multipaxos.table.format;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.UUID;
+
+/**
+ * Writes a key as unsigned bytes that sort like it (rule ST4). The bytes of one key never begin
+ * with those of another, or with 0xFF. They are never decoded, and never leave the process.
+ */
+final class SortBytes {
+
+  /** Characters from this one on take three bytes. */
+  private static final int FIRST_WIDE = 0xFD;
+
+  /** The first byte of the number 0. That of another number also says how many bytes follow. */
+  private static final int ZERO = 0x80;
+
+  private byte[] bytes;
+  private int size;
+
+  SortBytes(int expectedBytes) {
+    bytes = new byte[expectedBytes];
+  }
+
+  /** Returns the usual length of the bytes of a key. If it is exact, they need not be copied. */
+  static int guessLength(Object key) {
+    if (key instanceof String text) {
+      return text.length() + 1;
+    }
+    return key instanceof Long number ? 1 + digitsOf(number) : 48;
+  }
+
+  /** Adds a key that is no record. */
+  void add(Object key) {
+    if (key instanceof String text) {
+      addUnits(text);
+      bytes[size++] = 0;
+    } else if (key instanceof Long number) {
+      addNumber(number);
+    } else if (key instanceof Integer number) {
+      addNumber(number);
+    } else if (key instanceof UUID id) {
+      addNumber(id.getMostSignificantBits());
+      addNumber(id.getLeastSignificantBits());
+    } else if (key instanceof Instant time) {
+      addNumber(time.getEpochSecond());
+      addNumber(time.getNano());
+    } else if (key instanceof LocalDate day) {
+      addNumber(day.toEpochDay());
+    } else if (key instanceof Enum<?> constant) {
+      addNumber(constant.ordinal());
+    } else {
+      addNumber((Boolean) key ? 1 : 0);
+    }
+  }
+
+  /** Adds the UTF-16 units of a text, by which Java compares it, and leaves room for its end. */
+  void addUnits(String text) {
+    int length = text.length();
+    reserve(length + 1);
+    int narrow = 0;
+    for (; narrow < length && text.charAt(narrow) < FIRST_WIDE; narrow++) {
+      bytes[size + narrow] = (byte) (text.charAt(narrow) + 1);
+    }
+    size += narrow;
+    for (int i = narrow; i < length; i++) {
+      reserve(4);
+      char unit = text.charAt(i);
+      bytes[size++] = (byte) (Math.min(unit, FIRST_WIDE) + 1);
+      if (unit >= FIRST_WIDE) {
+        bytes[size++] = (byte) (unit >> Byte.SIZE);
+        bytes[size++] = (byte) unit;
+      }
+    }
+  }
+
+  private static int digitsOf(long number) {
+    return Long.BYTES - Long.numberOfLeadingZeros(number < 0 ? ~number : number) / Byte.SIZE;
+  }
+
+  private void addNumber(long number) {
+    int digits = digitsOf(number);
+    reserve(1 + digits);
+    bytes[size++] = (byte) (number < 0 ? ZERO - 1 - digits : ZERO + digits);
+    for (int digit = digits - 1; digit >= 0; digit--) {
+      bytes[size++] = (byte) (number >> Byte.SIZE * digit);
+    }
+  }
+
+  private void reserve(int count) {
+    if (count > bytes.length - size) {
+      bytes = Arrays.copyOf(bytes, Math.max(size + count, 2 * size));
+    }
+  }
+
+  byte[] finish() {
+    return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+  }
+}

@@ -1,0 +1,86 @@
+package io.github.multipaxos.table.store;
+
+import java.util.concurrent.ForkJoinTask;
+import org.jspecify.annotations.Nullable;
+
+/** Knows which thread may read or change the live state at present (rules TB4 and ST13). */
+@SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
+final class Access {
+
+  private volatile boolean isGuarded;
+
+  /** Not volatile: only the caller and the threads to which it hands work must see it. */
+  private @Nullable Thread caller;
+
+  private boolean isWriting;
+  private volatile @Nullable Finding strayRead;
+
+  boolean isGuarded() {
+    return isGuarded;
+  }
+
+  void setGuarded(boolean isGuarded) {
+    this.isGuarded = isGuarded;
+  }
+
+  void begin(boolean mayWrite) {
+    isWriting = mayWrite;
+    caller = Thread.currentThread();
+  }
+
+  void end() {
+    caller = null;
+  }
+
+  boolean isCaller() {
+    return caller == Thread.currentThread();
+  }
+
+  /** Throws unless this thread may read a component, and returns whether it is the caller. */
+  boolean checkRead(String place) {
+    if (isCaller()) {
+      return true;
+    } else if (isGuarded) {
+      checkOtherThread(place);
+    }
+    return false;
+  }
+
+  /** During a call any thread may read, or work that it hands out would fail on some replicas. */
+  private void checkOtherThread(String place) {
+    if (caller == null) {
+      throw new IllegalStateException(
+          place
+              + " is used outside the calls of its replica. Read it with Replica.read, which"
+              + " returns a version that any thread may keep");
+    } else if (strayRead == null && !ForkJoinTask.inForkJoinPool()) {
+      strayRead =
+          new Finding(
+              "another thread",
+              "the thread '"
+                  + Thread.currentThread().getName()
+                  + "' has read "
+                  + place
+                  + " while the replica ran a call on another thread, so it may have seen rows that were then undone."
+                  + " Read the state with Replica.read. Inside a call, hand out work only with a parallel stream",
+              new IllegalStateException("the state was read here"));
+    }
+  }
+
+  /** Throws unless this thread may change a component, and returns whether it is the caller. */
+  boolean checkWrite(String place) {
+    boolean isCaller = checkRead(place);
+    if (isCaller ? !isWriting : (isGuarded || caller != null)) {
+      throw new IllegalStateException(
+          place
+              + " can be changed only in apply(), in onSessionEnd() and in the handler of a"
+              + " timer; propose a command");
+    }
+    return isCaller;
+  }
+
+  /** Returns the first read by a thread that was probably unrelated to the call, if any. */
+  @Nullable Finding strayRead() {
+    return strayRead;
+  }
+}

@@ -1,0 +1,142 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.tree.Tree;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A tree with running totals. Its changes go through a journal, which can take both back. */
+final class CountedTree {
+
+  /** Brings back the tree and the totals from before a change. It may be repeated. */
+  private final class Before extends Journal.Step {
+    private final int oldSize = size;
+    private final long oldBytes = heapBytes;
+    private final long oldSum = sum;
+    private final Tree.@Nullable Position changed;
+    private final @Nullable Tree replaced;
+
+    Before(Tree.@Nullable Position changed, @Nullable Tree replaced) {
+      this.changed = changed;
+      this.replaced = replaced;
+    }
+
+    @Override
+    void undo() {
+      if (changed != null) {
+        tree.undo(changed);
+      } else if (replaced != null) {
+        tree = replaced;
+      }
+      size = oldSize;
+      heapBytes = oldBytes;
+      sum = oldSum;
+      firstKey = null;
+    }
+  }
+
+  private final Keys keys;
+  private Tree tree;
+  private int size;
+  private long heapBytes;
+  private long sum;
+
+  /** Null until it is asked for. */
+  private @Nullable Object firstKey;
+
+  /** Creates the totals of an empty tree. */
+  CountedTree(Keys keys, Tree tree) {
+    this.keys = keys;
+    this.tree = tree;
+  }
+
+  Keys keys() {
+    return keys;
+  }
+
+  Tree tree() {
+    return tree;
+  }
+
+  int size() {
+    return size;
+  }
+
+  /** Returns an estimate for a JVM with compressed pointers. */
+  long heapBytes() {
+    return heapBytes;
+  }
+
+  /** Returns the total of a number that the owner gives to each row, such as its hash. */
+  long sum() {
+    return sum;
+  }
+
+  /** Returns null if there is no row. */
+  @Nullable Object firstKey() {
+    if (firstKey == null && size > 0) {
+      Tree.Cursor rows = tree.scan(KeyRange.ALL, /* isDescending= */ false);
+      firstKey = rows.advance() ? rows.key() : null;
+    }
+    return firstKey;
+  }
+
+  /** Stores a value, or removes the row for null. */
+  void set(Tree.Position at, byte @Nullable [] value, Journal journal) {
+    journal.add(new Before(at, null));
+    firstKey = null;
+    tree.set(at, value);
+    size += (value == null ? 0 : 1) - (at.found() == null ? 0 : 1);
+  }
+
+  /** Accounts for the last {@link #set}, and is undone with that. */
+  void add(long bytes, long number) {
+    heapBytes += bytes;
+    sum += number;
+  }
+
+  void clear(Journal journal) {
+    journal.add(new Before(null, tree));
+    tree = tree.empty(keys);
+    size = 0;
+    heapBytes = 0;
+    sum = 0;
+    firstKey = null;
+  }
+
+  /** Puts a version into the journal, which then needs none of the later changes. */
+  void keepVersion(Journal journal) {
+    journal.add(new Before(null, tree.fork(KeyRange.ALL)));
+  }
+
+  /** Returns a version of a range. Its totals remain those of all rows. */
+  CountedTree fork(KeyRange range) {
+    CountedTree fork = new CountedTree(keys, tree.fork(range));
+    fork.size = size;
+    fork.add(heapBytes, sum);
+    return fork;
+  }
+
+  /** Returns an empty tree of the same store. */
+  CountedTree empty(Keys order) {
+    return new CountedTree(order, tree.empty(order));
+  }
+
+  /** Fills a new tree of the same store and order. */
+  final class Filler {
+    private final CountedTree result = empty(keys);
+    private final Tree.Loader rows = tree.loader();
+
+    void add(Object key, byte[] value, long bytes, long number) {
+      rows.add(key, value);
+      result.size++;
+      result.add(bytes, number);
+    }
+
+    CountedTree finish(Function<Object, RuntimeException> twice) {
+      result.tree = rows.finish(twice);
+      return result;
+    }
+  }
+}

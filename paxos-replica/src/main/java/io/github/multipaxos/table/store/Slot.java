@@ -1,0 +1,205 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.RowFormat.Encoded;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.tree.Tree;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live rows of one component. They change in place, so only the thread of the present call
+ * reads them directly, and every other thread reads a version (rule ST13).
+ */
+@SuppressWarnings("ReferenceEquality") // what is only equal is searched or decoded again
+final class Slot implements Place {
+
+  private final Schema.Part part;
+  private final RowFormat format;
+  private final Access access;
+  private final Journal journal;
+  private final Component view;
+  private volatile Rows rows;
+
+  /** The version that other threads have taken since the last write. */
+  private volatile @Nullable Rows shared;
+
+  /** For an outbox, the source of its keys. */
+  private volatile @Nullable TokenSource outboxKeys;
+
+  // A put usually follows a get of the same key, so the caller remembers what that has found.
+  private @Nullable Object foundKey;
+  private Tree.@Nullable Position found;
+  private byte @Nullable [] decodedBytes;
+  private @Nullable Object decoded;
+
+  Slot(Schema.Part part, Rows empty, Access access, Journal journal) {
+    this.part = part;
+    this.format = empty.format();
+    this.access = access;
+    this.journal = journal;
+    this.view = Component.at(this, format.kind());
+    this.rows = empty.fork();
+  }
+
+  Schema.Part part() {
+    return part;
+  }
+
+  Component view() {
+    return view;
+  }
+
+  @Override
+  public RowFormat format() {
+    return format;
+  }
+
+  @Override
+  public Keys keys() {
+    return format.keys();
+  }
+
+  /** Returns the rows without a check. Without the lock, other threads may read only totals. */
+  Rows live() {
+    return rows;
+  }
+
+  /** Replaces the rows between two calls; null stands for none. */
+  void restore(@Nullable Rows restored) {
+    Rows next = (restored == null ? (Rows) Objects.requireNonNull(part.empty()) : restored).fork();
+    synchronized (journal) {
+      beforeChange();
+      rows = next;
+    }
+  }
+
+  @Override
+  public Rows rows() {
+    if (access.checkRead(part.place())) {
+      journal.repair();
+      return rows;
+    }
+    Rows version = shared;
+    if (version == null) {
+      synchronized (journal) {
+        version = rows.fork();
+        shared = version;
+      }
+    }
+    return version;
+  }
+
+  @Override
+  public byte @Nullable [] bytesOf(Object key) {
+    return access.checkRead(part.place()) ? find(key).found() : rows().bytesOf(key);
+  }
+
+  private Tree.Position find(Object key) {
+    journal.repair();
+    if (key != foundKey || found == null) {
+      found = rows.find(key);
+      foundKey = key;
+    }
+    return found;
+  }
+
+  @Override
+  public @Nullable Object get(Object key) {
+    byte[] bytes = bytesOf(key);
+    Object value = bytes == null ? null : format.decodeValue(bytes);
+    if (access.isCaller() && format.isImmutable()) {
+      decodedBytes = bytes;
+      decoded = value;
+    }
+    return value;
+  }
+
+  @Override
+  public @Nullable Object decode(byte @Nullable [] bytes) {
+    return access.isCaller() && bytes == decodedBytes ? decoded : Place.super.decode(bytes);
+  }
+
+  @Override
+  public byte @Nullable [] replace(Object key, @Nullable Encoded value) {
+    if (access.checkWrite(part.place())) {
+      return write(find(key), value);
+    }
+    synchronized (journal) { // No replica runs the machine, so each write takes effect at once.
+      try {
+        return write(rows.find(key), value);
+      } finally {
+        journal.commit();
+      }
+    }
+  }
+
+  private byte @Nullable [] write(Tree.Position at, @Nullable Encoded value) {
+    if (value != null) {
+      checkPut(at.key());
+    } else if (at.found() == null) {
+      return null;
+    }
+    synchronized (journal) {
+      beforeChange();
+      journal.beginWrite(rows);
+      rows.set(at, value == null ? null : value.bytes(), journal);
+      journal.endWrite();
+    }
+    return at.found();
+  }
+
+  @Override
+  public void clear() {
+    boolean isCaller = access.checkWrite(part.place());
+    synchronized (journal) {
+      journal.repair();
+      beforeChange();
+      journal.beginWrite(rows);
+      for (CountedTree tree : rows.trees()) {
+        tree.clear(journal);
+      }
+      journal.endWrite();
+      if (!isCaller) {
+        journal.commit();
+      }
+    }
+  }
+
+  /** Forgets what a change of the rows outdates. Called with the lock. */
+  void beforeChange() {
+    found = null;
+    if (shared != null) {
+      shared = null;
+    }
+  }
+
+  /** Forgets what a call has found, so that the heap need not keep what that call has removed. */
+  void afterCall() {
+    foundKey = null;
+    found = null;
+    decodedBytes = null;
+    decoded = null;
+  }
+
+  boolean isOutbox() {
+    return outboxKeys != null;
+  }
+
+  void declareOutbox(TokenSource keys) {
+    outboxKeys = keys;
+  }
+
+  private void checkPut(Object key) {
+    TokenSource source = outboxKeys;
+    if (source != null && !source.isJustDrawn((Long) key)) {
+      throw new IllegalArgumentException(
+          part.place()
+              + " is an outbox, whose earlier rows may be delivered already; put only new rows,"
+              + " and draw each key from "
+              + source.place()
+              + " in the call that puts the row");
+    }
+  }
+}

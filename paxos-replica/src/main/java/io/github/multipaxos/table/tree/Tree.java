@@ -1,0 +1,77 @@
+package io.github.multipaxos.table.tree;
+
+import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.Keys;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sorted map from checked keys to bytes (rule ST2). Undo, hashes, timers and indexes are built on
+ * it. Any threads may read or fork a tree while no thread changes it. A change that throws, also
+ * for lack of stack or heap, has no effect.
+ */
+public interface Tree {
+
+  /** Where a key is or would be. It serves for one {@link #set}, and for undoing that. */
+  interface Position {
+
+    /** Returns the object that the tree keeps as the key, so that other trees can share it. */
+    Object key();
+
+    /** Returns the value that the key had when it was found; null if it had no row. */
+    byte @Nullable [] found();
+  }
+
+  /** Goes through the rows of a range. It begins before the first one. */
+  interface Cursor {
+
+    /** Moves to the next row, and returns false if there is none. */
+    boolean advance();
+
+    Object key();
+
+    byte[] value();
+  }
+
+  /** Fills a new tree, and needs little more heap than that. */
+  interface Loader {
+
+    /** Adds a row. Any order works, but ascending keys are fastest. */
+    void add(Object key, byte[] value);
+
+    /**
+     * Returns the tree.
+     *
+     * @param twice returns the exception for a key that two rows have
+     */
+    Tree finish(Function<Object, RuntimeException> twice);
+  }
+
+  Position find(Object key);
+
+  /** Stores a value, or removes the row for null. The tree must be as it was when it was asked. */
+  void set(Position at, byte @Nullable [] value);
+
+  /**
+   * Takes back the {@link #set} at a position, if that has taken effect. All later changes must
+   * have been taken back, or this tree must be a fork from before them. Runs no code of the keys.
+   */
+  void undo(Position at);
+
+  /**
+   * Returns an independent tree with the rows of a range, without copying them. Only the fork of
+   * all rows may be changed.
+   */
+  Tree fork(KeyRange range);
+
+  /** Returns a cursor that is valid until this tree changes. */
+  Cursor scan(KeyRange range, boolean isDescending);
+
+  int count(KeyRange range);
+
+  /** Returns an empty tree of the same store. */
+  Tree empty(Keys keys);
+
+  /** Begins a tree of the same store, with the same order. */
+  Loader loader();
+}
