@@ -80,7 +80,6 @@
          supports. It is also tested with the newest, which all other modules use. -->
     <protobuf.oldest>3.25.5</protobuf.oldest>
     <protobuf.version>4.36.2</protobuf.version>
-    <pcollections.version>5.0.0</pcollections.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
     <jackson.version>2.22.3</jackson.version>
@@ -243,11 +242,6 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.pcollections</groupId>
-        <artifactId>pcollections</artifactId>
-        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -3,7 +3,6 @@ module io.github.multipaxos.replica {
   requires transitive io.github.multipaxos.client;
   requires transitive io.github.multipaxos.codec;
   requires transitive io.github.multipaxos.host;
-  requires org.pcollections;
   requires org.slf4j;
   requires static io.github.multipaxos.testkit; // only for TestCluster
   requires static org.jspecify;

@@ -90,6 +90,24 @@ public final class Keys implements Comparator<Object> {
     }
   }
 
+  /** Estimates the heap of a restored key, rather too low than too high. */
+  public long heapBytes(Object key) {
+    if (key instanceof String text) {
+      return 40L + text.length();
+    } else if (!isRecord) {
+      return key instanceof Enum || key instanceof Boolean ? 0 : key instanceof Integer ? 16 : 24;
+    }
+    long sum = 12;
+    for (Part part : parts) {
+      Class<?> its = part.order.type; // Numbers are usually primitive components.
+      sum +=
+          its == Long.class
+              ? 8
+              : its == Integer.class ? 4 : 4 + part.order.heapBytes(part.getter.apply(key));
+    }
+    return sum;
+  }
+
   /** Returns the range that has only this key, and any longer key that has it as its first part. */
   public KeyRange only(Object key) {
     return KeyRange.startingWith(sortBytes(checked(key)));

@@ -52,6 +52,7 @@ final class Rehearsal {
     state.rows().put(2L, schema.type().detach(row));
     state.rows().tailMap(1L).forEach((key, value) -> state.timers().schedule(key, 1));
     state.rows().remove(1L);
+    state.rows().clear();
     // The JVM reads a stack trace when it records an overflow in the linking of a lambda.
     var unused = Thread.currentThread().getStackTrace();
     isDone = true;

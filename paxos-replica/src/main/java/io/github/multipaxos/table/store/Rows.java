@@ -5,6 +5,7 @@ import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowHash;
 import io.github.multipaxos.table.format.StoredRows;
+import io.github.multipaxos.table.heap.HeapTree;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rows implements StoredRows, Place {
 
-  /** About what a row takes besides its bytes: a node, the head of an array, and a key object. */
-  private static final int ROW_BYTES = 96;
+  /**
+   * About what a row takes besides its key and its bytes: its share of a node, and the head of an
+   * array.
+   */
+  private static final int ROW_BYTES = 40;
 
   private final RowFormat format;
   private final long seed;
@@ -35,7 +39,7 @@ final class Rows implements StoredRows, Place {
 
   /** Returns no rows, in the heap. */
   static Rows empty(RowFormat format) {
-    CountedTree byKey = new CountedTree(format.keys(), new PersistentTree(format.keys()));
+    CountedTree byKey = new CountedTree(format.keys(), new HeapTree(format.keys()));
     TimerOrder timers =
         format.kind() == RowFormat.Kind.DEADLINES ? TimerOrder.emptyFor(byKey) : null;
     return new Rows(format, RowHash.seed(format.name()), byKey, timers);
@@ -54,7 +58,7 @@ final class Rows implements StoredRows, Place {
       public void add(Object key, byte[] value) {
         byte[] keyBytes = format.encodeNewKey(keys().checked(key));
         long hash = RowHash.add(RowHash.add(seed, keyBytes), value);
-        rows.add(key, value, ROW_BYTES + keyBytes.length + (long) value.length, hash);
+        rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       }
 
       @Override
@@ -151,7 +155,7 @@ final class Rows implements StoredRows, Place {
     byte[] old = at.found();
     byte[] keyBytes = old == null ? format.encodeNewKey(key) : format.encodeKey(key);
     long ofKey = RowHash.add(seed, keyBytes);
-    long overhead = ROW_BYTES + (long) keyBytes.length;
+    long overhead = ROW_BYTES + keys().heapBytes(key);
     byKey.set(at, value, journal);
     if (old != null) {
       byKey.add(-overhead - old.length, -RowHash.add(ofKey, old));

@@ -21,7 +21,7 @@ record TimerOrder(CountedTree entries) {
   record Due(long atMillis, Object key) {}
 
   /** About what a timer takes besides its row: a place in another tree, and its {@link Due}. */
-  private static final int TIMER_BYTES = 64;
+  private static final int TIMER_BYTES = 44;
 
   private static final byte[] NO_VALUE = {};
 

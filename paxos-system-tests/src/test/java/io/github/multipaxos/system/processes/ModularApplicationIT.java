@@ -33,7 +33,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 
 /**
@@ -198,7 +197,6 @@ class ModularApplicationIT {
           PaxosHost.class,
           Replica.class,
           Logger.class,
-          TreePMap.class,
           ByteString.class,
           ByteBuf.class,
           Timer.class,

@@ -105,8 +105,7 @@ class FrameworkIT {
         Pattern.compile(
             "("
                 + String.join("|", names)
-                + "|paxos-(core|log|transport|codec|host|client)|slf4j|netty|protobuf-java"
-                + "|pcollections)-.*");
+                + "|paxos-(core|log|transport|codec|host|client)|slf4j|netty|protobuf-java)-.*");
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(jar -> wanted.matcher(new File(jar).getName()).matches())
         .collect(Collectors.joining(File.pathSeparator));

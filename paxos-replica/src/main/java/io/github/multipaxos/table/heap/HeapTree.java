@@ -1,0 +1,255 @@
+package io.github.multipaxos.table.heap;
+
+import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.tree.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A B+tree that counts its rows. It changes the nodes that have its token in place, and copies the
+ * others. A fork discards the token, so that all nodes are shared from then on.
+ *
+ * <p>A change first builds its new nodes, and then links them in by statements that call nothing.
+ * So it cannot be cut in half by a stack overflow or a full heap. It finds its place by the number
+ * of rows before it, its <em>rank</em>, so an undo compares no keys.
+ */
+public final class HeapTree implements Tree {
+
+  private static final int WIDTH = 32;
+
+  private static final class Found implements Position {
+    private Object key;
+    private final byte[] sortBytes;
+    private int rank;
+    private byte @Nullable [] found;
+
+    /** The value after the last change that has taken effect. */
+    private byte @Nullable [] present;
+
+    Found(Object key, byte[] sortBytes) {
+      this.key = key;
+      this.sortBytes = sortBytes;
+    }
+
+    @Override
+    public Object key() {
+      return key;
+    }
+
+    @Override
+    public byte @Nullable [] found() {
+      return found;
+    }
+  }
+
+  private final Keys order;
+  private final int maxWidth;
+  private Node root;
+  private @Nullable Object token;
+
+  /** Creates an empty tree. */
+  public HeapTree(Keys order) {
+    this(order, WIDTH, Node.EMPTY);
+  }
+
+  /** Creates a tree whose nodes have at most {@code maxWidth} slots, which is at least four. */
+  HeapTree(Keys order, int maxWidth, Node root) {
+    this.order = order;
+    this.maxWidth = maxWidth;
+    this.root = root;
+  }
+
+  Node root() {
+    return root;
+  }
+
+  @Override
+  public Position find(Object key) {
+    Found at = new Found(key, order.sortBytes(key));
+    at.rank = rankOf(at.sortBytes, at);
+    return at;
+  }
+
+  /** Returns the number of rows before a bound, or before a key whose row it then notes. */
+  private int rankOf(byte[] sortBytes, @Nullable Found at) {
+    Object key = at == null ? null : at.key;
+    int rank = 0;
+    for (Node node = root; ; ) {
+      int index = node.keys().search(sortBytes, key, order);
+      if (node.isLeaf()) {
+        if (at != null && index >= 0) {
+          at.key = node.keys().get(index);
+          at.found = (byte[]) node.slots()[index];
+          at.present = at.found;
+        }
+        return rank + (index < 0 ? ~index : index);
+      }
+      int child = index < 0 ? ~index : index + 1;
+      rank += node.rowsBefore(child);
+      node = node.child(child);
+    }
+  }
+
+  @Override
+  public void set(Position at, byte @Nullable [] value) {
+    change((Found) at, value, /* mayReadKeys= */ true);
+  }
+
+  @Override
+  public void undo(Position at) {
+    change((Found) at, at.found(), /* mayReadKeys= */ false);
+  }
+
+  private void change(Found at, byte @Nullable [] value, boolean mayReadKeys) {
+    Object own = token;
+    if (own == null) {
+      own = new Object();
+      root = root.copyFor(own);
+      token = own;
+    }
+    if (at.present != null && value != null) {
+      update(own, at.rank, value);
+    } else if (at.present != null || value != null) {
+      insertOrRemove(own, at, value, mayReadKeys);
+    }
+    at.present = value;
+  }
+
+  private void update(Object own, int rank, byte[] value) {
+    Node node = root;
+    int index = rank;
+    while (!node.isLeaf()) {
+      int child = node.childWith(index);
+      index -= node.rowsBefore(child);
+      node = ownChild(own, node, child);
+    }
+    node.slots()[index] = value;
+  }
+
+  /** A copy has the same rows, so it is linked in at once. */
+  @SuppressWarnings("ReferenceEquality") // a token is nothing but its identity
+  private static Node ownChild(Object own, Node parent, int index) {
+    Node child = parent.child(index);
+    if (child.owner() != own) {
+      child = child.copyFor(own);
+      parent.slots()[index] = child;
+    }
+    return child;
+  }
+
+  private void insertOrRemove(Object own, Found at, byte @Nullable [] value, boolean mayReadKeys) {
+    Node[] path = new Node[root.height()];
+    int[] turns = new int[path.length];
+    Node node = root;
+    int index = at.rank;
+    for (int level = 0; level < path.length; level++) {
+      // A new row follows its predecessor, so that the first key of the next leaf stays.
+      int child = node.childWith(value == null ? index : index - 1);
+      path[level] = node;
+      turns[level] = child;
+      index -= node.rowsBefore(child);
+      node = node.height() == 1 ? node.child(child) : ownChild(own, node, child);
+    }
+    Node fresh =
+        value == null
+            ? node.withoutRow(own, index)
+            : node.withRow(own, index, at.key, at.sortBytes, value);
+    boolean isKeyOfAncestor = index == 0 && at.rank > 0;
+    int level = path.length - 1;
+    for (;
+        level >= 0 && (isKeyOfAncestor || isSparse(fresh) || fresh.width() > maxWidth);
+        level--) {
+      fresh = withChild(own, path[level], turns[level], fresh, mayReadKeys);
+      isKeyOfAncestor &= turns[level] == 0;
+    }
+    if (level >= 0) {
+      link(path, turns, level, fresh, value == null ? -1 : 1);
+    } else if (fresh.width() > maxWidth) {
+      root = parentOf(own, fresh, mayReadKeys);
+    } else {
+      root = fresh.width() == 1 && !fresh.isLeaf() ? ownChild(own, fresh, 0) : fresh;
+    }
+  }
+
+  /** Puts a node below the given level of a path, and counts its added rows on that path. */
+  private static void link(Node[] path, int[] turns, int level, Node fresh, int added) {
+    int[][] counts = new int[level + 1][];
+    for (int i = 0; i <= level; i++) {
+      counts[i] = path[i].ends();
+    }
+    path[level].slots()[turns[level]] = fresh; // No call may follow.
+    for (int i = 0; i <= level; i++) {
+      int[] ends = counts[i];
+      for (int child = turns[i]; child < ends.length; child++) {
+        ends[child] += added;
+      }
+    }
+  }
+
+  private boolean isSparse(Node node) {
+    return node.width() < Math.max(2, maxWidth / 4);
+  }
+
+  /** Returns a node with another child, which is merged with a neighbour or split if need be. */
+  private Node withChild(Object own, Node parent, int index, Node child, boolean mayReadKeys) {
+    int from = index;
+    int to = index + 1;
+    Node merged = child;
+    if (isSparse(child)) {
+      merged =
+          index > 0
+              ? parent.child(--from).followedBy(own, child)
+              : child.followedBy(own, parent.child(to++));
+    }
+    Node next = parent.replacing(own, from, to, parentOf(own, merged, mayReadKeys));
+    return mayReadKeys ? next.tightened(order) : next;
+  }
+
+  /** Returns the parent of a node, or of its two halves if it is too wide. */
+  private Node parentOf(Object own, Node node, boolean mayReadKeys) {
+    if (node.width() <= maxWidth) {
+      return Node.over(own, node);
+    }
+    Node left = node.slice(own, 0, node.width() / 2);
+    Node right = node.slice(own, left.width(), node.width());
+    return mayReadKeys
+        ? Node.over(own, left.tightened(order), right.tightened(order))
+        : Node.over(own, left, right);
+  }
+
+  private int start(KeyRange range) {
+    return range.isAll() ? 0 : rankOf(range.from(), null);
+  }
+
+  private int end(KeyRange range) {
+    return range.isAll() ? root.size() : rankOf(range.to(), null);
+  }
+
+  @Override
+  public Tree fork(KeyRange range) {
+    token = null;
+    int from = start(range);
+    int to = end(range);
+    return new HeapTree(order, maxWidth, from == to ? Node.EMPTY : root.onlyRows(from, to));
+  }
+
+  @Override
+  public Cursor scan(KeyRange range, boolean isDescending) {
+    return new RankCursor(root, start(range), end(range), isDescending);
+  }
+
+  @Override
+  public int count(KeyRange range) {
+    return end(range) - start(range);
+  }
+
+  @Override
+  public Tree empty(Keys keys) {
+    return new HeapTree(keys, maxWidth, Node.EMPTY);
+  }
+
+  @Override
+  public Loader loader() {
+    return new BulkLoader(order, maxWidth);
+  }
+}

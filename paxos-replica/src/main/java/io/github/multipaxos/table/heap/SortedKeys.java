@@ -1,0 +1,168 @@
+package io.github.multipaxos.table.heap;
+
+import io.github.multipaxos.table.format.Keys;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of one node. Beside them it has a prefix that all their sort bytes share, and the next
+ * eight bytes of each as its <em>head</em>. So a search seldom reads a key. Immutable.
+ */
+final class SortedKeys {
+
+  private static final VarHandle WORD =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+  static final SortedKeys NONE = new SortedKeys(new byte[0], new long[0], new Object[0]);
+
+  private final byte[] prefix;
+  private final long[] heads;
+  private final Object[] keys;
+
+  private SortedKeys(byte[] prefix, long[] heads, Object[] keys) {
+    this.prefix = prefix;
+    this.heads = heads;
+    this.keys = keys;
+  }
+
+  /** Takes at least one key, in ascending order, and the sort bytes of each. */
+  static SortedKeys of(Object[] keys, byte[][] bytes) {
+    int shared = sharedLength(bytes[0], bytes[keys.length - 1]);
+    long[] heads = new long[keys.length];
+    for (int i = 0; i < heads.length; i++) {
+      heads[i] = head(bytes[i], shared);
+    }
+    return new SortedKeys(Arrays.copyOf(bytes[0], shared), heads, keys);
+  }
+
+  /** Returns eight bytes as an unsigned number, with zeros for those after the end. */
+  static long head(byte[] bytes, int from) {
+    if (from + Long.BYTES <= bytes.length) {
+      return (long) WORD.get(bytes, from);
+    }
+    long head = 0;
+    for (int i = bytes.length - 1; i >= from; i--) {
+      head = head >>> Byte.SIZE | (long) bytes[i] << (Long.SIZE - Byte.SIZE);
+    }
+    return head;
+  }
+
+  private static int sharedLength(byte[] one, byte[] other) {
+    int mismatch = Arrays.mismatch(one, other);
+    return mismatch < 0 ? one.length : mismatch;
+  }
+
+  Object get(int index) {
+    return keys[index];
+  }
+
+  /**
+   * Searches like {@link Arrays#binarySearch}.
+   *
+   * @param key null for a bound, which lies just before the key with the same bytes
+   */
+  int search(byte[] bytes, @Nullable Object key, Keys order) {
+    int shared = sharedLength(bytes, prefix);
+    if (shared < prefix.length) {
+      boolean isBelow =
+          shared == bytes.length || Byte.compareUnsigned(bytes[shared], prefix[shared]) < 0;
+      return isBelow ? ~0 : ~keys.length;
+    }
+    long head = head(bytes, shared);
+    int low = 0;
+    int high = heads.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int side =
+          heads[middle] == head
+              ? breakTie(middle, bytes, key, order)
+              : Long.compareUnsigned(head, heads[middle]);
+      if (side == 0 && key != null) {
+        return middle;
+      } else if (side > 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return ~low;
+  }
+
+  private int breakTie(int index, byte[] bytes, @Nullable Object key, Keys order) {
+    if (bytes.length <= prefix.length + Long.BYTES) {
+      return 0;
+    }
+    return key == null
+        ? Arrays.compareUnsigned(bytes, order.sortBytes(keys[index]))
+        : order.compare(key, keys[index]);
+  }
+
+  SortedKeys slice(int from, int to) {
+    return from == to
+        ? NONE
+        : new SortedKeys(
+            prefix, Arrays.copyOfRange(heads, from, to), Arrays.copyOfRange(keys, from, to));
+  }
+
+  SortedKeys inserting(int index, Object key, byte[] bytes) {
+    return replacing(index, index, new SortedKeys(bytes, new long[1], new Object[] {key}));
+  }
+
+  SortedKeys followedBy(SortedKeys others) {
+    return replacing(keys.length, keys.length, others);
+  }
+
+  /** Returns these keys with others in place of some. The prefix can only get shorter. */
+  SortedKeys replacing(int from, int to, SortedKeys others) {
+    if (to - from == keys.length) {
+      return others;
+    }
+    int added = others.keys.length;
+    int shared = added == 0 ? prefix.length : sharedLength(prefix, others.prefix);
+    int size = keys.length - (to - from) + added;
+    SortedKeys result =
+        new SortedKeys(
+            shared == prefix.length ? prefix : Arrays.copyOf(prefix, shared),
+            new long[size],
+            new Object[size]);
+    copy(0, from, result, 0);
+    others.copy(0, added, result, from);
+    copy(to, keys.length - to, result, from + added);
+    return result;
+  }
+
+  /** The bytes that the target's prefix lacks move into the heads. */
+  private void copy(int from, int count, SortedKeys target, int at) {
+    System.arraycopy(keys, from, target.keys, at, count);
+    int lost = prefix.length - target.prefix.length;
+    if (lost <= 0) {
+      System.arraycopy(heads, from, target.heads, at, count);
+      return;
+    }
+    long first = head(prefix, target.prefix.length);
+    for (int i = 0; i < count; i++) {
+      target.heads[at + i] =
+          lost < Long.BYTES ? first | heads[from + i] >>> Byte.SIZE * lost : first;
+    }
+  }
+
+  /** Returns these keys with the longest prefix, if equal heads show that they may need it. */
+  SortedKeys tightened(Keys order) {
+    int tie = 1;
+    while (tie < heads.length && heads[tie - 1] != heads[tie]) {
+      tie++;
+    }
+    if (tie >= heads.length
+        || (heads[0] ^ heads[heads.length - 1]) >>> (Long.SIZE - Byte.SIZE) != 0) {
+      return this;
+    }
+    byte[][] bytes = new byte[keys.length][];
+    for (int i = 0; i < keys.length; i++) {
+      bytes[i] = order.sortBytes(keys[i]);
+    }
+    return of(keys, bytes);
+  }
+}
