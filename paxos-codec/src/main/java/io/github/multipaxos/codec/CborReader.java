@@ -45,6 +45,13 @@ final class CborReader {
     this.path = path;
   }
 
+  CborReader(byte[] bytes, ValuePath path) {
+    this.limit = bytes.length;
+    this.in = Arrays.copyOf(bytes, limit + PADDING);
+    this.source = null;
+    this.path = path;
+  }
+
   /**
    * Reads one value of a stream, and no byte after it. Failures become an {@link
    * UncheckedIOException}.

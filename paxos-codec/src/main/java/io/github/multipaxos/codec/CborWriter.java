@@ -185,7 +185,7 @@ final class CborWriter {
     writeBytes(Wtf8.encode(text));
   }
 
-  private static boolean isAscii(String text) {
+  static boolean isAscii(String text) {
     int all = 0;
     for (int i = 0; i < text.length(); i++) {
       all |= text.charAt(i);
@@ -264,10 +264,15 @@ final class CborWriter {
       bytes[size++] = (byte) (major | (int) argument);
       return;
     }
-    int log = argument <= 0xFF ? 0 : argument <= 0xFFFF ? 1 : argument <= 0xFFFF_FFFFL ? 2 : 3;
+    int log = logOfWidth(argument);
     reserve(1 + (1 << log));
     bytes[size++] = (byte) (major | MajorType.ONE_BYTE + log);
     writeBigEndian(argument, 1 << log);
+  }
+
+  /** Returns the binary logarithm of the number of bytes that the argument of a head needs. */
+  static int logOfWidth(long argument) {
+    return argument <= 0xFF ? 0 : argument <= 0xFFFF ? 1 : argument <= 0xFFFF_FFFFL ? 2 : 3;
   }
 
   private void writeBigEndian(long value, int count) {

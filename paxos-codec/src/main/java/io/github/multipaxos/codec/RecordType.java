@@ -31,6 +31,7 @@ final class RecordType implements StoredType {
   private final RecordField[] fields;
   private final Map<String, Integer> positionByName = new HashMap<>();
   private final boolean isImmutable;
+  private final boolean isFlat;
   private final String use;
   private final String[] usesWith;
   private final String[] usesWithout;
@@ -60,6 +61,10 @@ final class RecordType implements StoredType {
     Arrays.sort(
         fields, Comparator.comparing(it -> it.encodedName().bytes(), Arrays::compareUnsigned));
     isImmutable = components.stream().allMatch(it -> it.type().isImmutable());
+    isFlat =
+        isImmutable
+            && components.stream()
+                .allMatch(it -> it.optional() == null && RowCodec.isPlain(it.type()));
     use = TypeGraph.use(typeName(), "");
     usesWith = new String[fields.length];
     usesWithout = new String[fields.length];
@@ -216,6 +221,25 @@ final class RecordType implements StoredType {
     }
     Object adopted = create(values, new ValuePath("copy", type).forState());
     return hasExactly(adopted, values) ? adopted : value;
+  }
+
+  /**
+   * Returns what decoding would make of a record of texts and numbers, if that has the same
+   * components (rule TB2). Returns null if only the bytes can tell.
+   */
+  @Nullable Object flatCopy(Object value, ValuePath path) {
+    if (!isFlat) {
+      return null;
+    }
+    @Nullable Object[] values = new Object[fields.length];
+    for (RecordField field : fields) {
+      values[field.index()] = field.valueIn(value, path);
+      if (values[field.index()] == null) {
+        return null;
+      }
+    }
+    Object copy = create(values, path);
+    return hasExactly(copy, values) ? copy : null;
   }
 
   /** Returns whether the constructor has neither copied nor altered a component. */

@@ -4,9 +4,12 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.SilentChanges;
-import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the keys and values of a table like the components of a command (rule TB2).
@@ -33,17 +36,33 @@ record RowCodec(
   private static final int USUAL_BYTES = 48;
   private static final byte[] NO_BYTES = {};
   private static final Set<Class<?>> PLAIN =
-      Set.of(Long.class, Integer.class, Boolean.class, String.class, byte[].class, Bytes.class);
+      Set.of(
+          Long.class,
+          Integer.class,
+          Boolean.class,
+          String.class,
+          byte[].class,
+          Bytes.class,
+          UUID.class,
+          Instant.class,
+          LocalDate.class);
 
   @Override
   public byte[] encodeKey(Object live) {
-    return kind == Kind.CELL ? NO_BYTES : encode(key, live, path());
+    byte[] direct = kind == Kind.CELL ? NO_BYTES : encodeDirectly(key, live);
+    return direct != null ? direct : encode(key, live, path());
   }
 
   @Override
   public byte[] encodeNewKey(Object live) {
-    byte[] bytes = kind == Kind.CELL ? NO_BYTES : encode(key, live, path().checkingRow(changes));
-    if (!isPlain(key) && keys.compare(live, decode(key, bytes)) != 0) {
+    byte[] direct = kind == Kind.CELL ? NO_BYTES : encodeDirectly(key, live);
+    if (direct != null) {
+      return direct;
+    }
+    byte[] bytes = encode(key, live, path().checkingRow(changes));
+    if (!isPlain(key)
+        && flatCopy(key, live, path()) == null
+        && keys.compare(live, decode(key, bytes)) != 0) {
       throw changedByRestore("key");
     }
     return bytes;
@@ -51,10 +70,18 @@ record RowCodec(
 
   @Override
   public Encoded encodeValue(Object live) {
+    byte[] direct = encodeDirectly(value, live);
+    if (direct != null) {
+      return new Encoded(direct, live);
+    }
     ValuePath given = path().checkingRow(changes);
     byte[] bytes = encode(value, live, given);
     if (isPlain(value)) {
       return new Encoded(bytes, isImmutable() ? live : null);
+    }
+    Object flat = flatCopy(value, live, given);
+    if (flat != null) {
+      return new Encoded(bytes, flat);
     }
     Object decoded = decode(value, bytes);
     ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
@@ -76,11 +103,21 @@ record RowCodec(
 
   @Override
   public Object decodeValue(byte[] bytes) {
-    return decode(value, bytes);
+    Object direct =
+        value instanceof ScalarType<?> scalar ? ScalarRows.decode(scalar.type(), bytes) : null;
+    return direct != null ? direct : decode(value, bytes);
+  }
+
+  private static byte @Nullable [] encodeDirectly(StoredType type, Object live) {
+    return type instanceof ScalarType<?> scalar ? ScalarRows.encode(scalar.type(), live) : null;
+  }
+
+  private static @Nullable Object flatCopy(StoredType type, Object live, ValuePath path) {
+    return type instanceof RecordType record ? record.flatCopy(live, path) : null;
   }
 
   /** Returns whether every value is known to come back. Not every URI does, for example. */
-  private static boolean isPlain(StoredType type) {
+  static boolean isPlain(StoredType type) {
     return type instanceof EnumType
         || (type instanceof ScalarType<?> scalar && PLAIN.contains(scalar.type()));
   }
@@ -101,7 +138,7 @@ record RowCodec(
   }
 
   private Object decode(StoredType type, byte[] bytes) {
-    return type.read(new CborReader(ByteBuffer.wrap(bytes), path()));
+    return type.read(new CborReader(bytes, path()));
   }
 
   private ValuePath path() {
