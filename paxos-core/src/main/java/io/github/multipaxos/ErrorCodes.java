@@ -80,6 +80,14 @@ public final class ErrorCodes {
   public static final String STATE_FULL = "STATE_FULL";
 
   /**
+   * The code of a {@link RefusedException}: the command would give two rows the same value in a
+   * unique index, which the message names.
+   *
+   * @since 0.1.0
+   */
+  public static final String DUPLICATE = "DUPLICATE";
+
+  /**
    * The replicas have different states, and none serves until an operator has settled which one is
    * right. A rejection has the reason {@code OVERLOADED}, or {@code DEADLINE} if a client has tried
    * until its timeout: retry after a pause.

@@ -11,14 +11,21 @@ import java.util.Objects;
  */
 public final class StateStatistics {
 
-  private static final StateStatistics EMPTY = new StateStatistics(List.of(), List.of(), 0);
+  private static final StateStatistics EMPTY =
+      new StateStatistics(List.of(), List.of(), List.of(), 0);
 
   private final List<TableSize> tables;
+  private final List<TableSize> indexes;
   private final List<Failures> failures;
   private final long snapshotBytes;
 
-  private StateStatistics(List<TableSize> tables, List<Failures> failures, long snapshotBytes) {
+  private StateStatistics(
+      List<TableSize> tables,
+      List<TableSize> indexes,
+      List<Failures> failures,
+      long snapshotBytes) {
     this.tables = List.copyOf(tables);
+    this.indexes = List.copyOf(indexes);
     this.failures = List.copyOf(failures);
     this.snapshotBytes = snapshotBytes;
   }
@@ -30,17 +37,26 @@ public final class StateStatistics {
 
   /** Returns a copy with other {@link #tables}. */
   public StateStatistics withTables(List<TableSize> tables) {
-    return new StateStatistics(tables, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes);
+  }
+
+  /**
+   * Returns a copy with other {@link #indexes}.
+   *
+   * @since 0.1.0
+   */
+  public StateStatistics withIndexes(List<TableSize> indexes) {
+    return new StateStatistics(tables, indexes, failures, snapshotBytes);
   }
 
   /** Returns a copy with other {@link #failures}. */
   public StateStatistics withFailures(List<Failures> failures) {
-    return new StateStatistics(tables, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes);
   }
 
   /** Returns a copy with other {@link #snapshotBytes}. */
   public StateStatistics withSnapshotBytes(long snapshotBytes) {
-    return new StateStatistics(tables, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes);
   }
 
   /**
@@ -49,6 +65,16 @@ public final class StateStatistics {
    */
   public List<TableSize> tables() {
     return tables;
+  }
+
+  /**
+   * Returns the sizes of the indexes, which those of the tables do not include. The name of each is
+   * that of its table, a dot, and its own.
+   *
+   * @since 0.1.0
+   */
+  public List<TableSize> indexes() {
+    return indexes;
   }
 
   /**
@@ -67,8 +93,8 @@ public final class StateStatistics {
 
   @Override
   public String toString() {
-    return "StateStatistics[tables=%s, failures=%s, snapshotBytes=%s]"
-        .formatted(tables, failures, snapshotBytes);
+    return "StateStatistics[tables=%s, indexes=%s, failures=%s, snapshotBytes=%s]"
+        .formatted(tables, indexes, failures, snapshotBytes);
   }
 
   /** The size of one table. Immutable. Later releases may add methods. */

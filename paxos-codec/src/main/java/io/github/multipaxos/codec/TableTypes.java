@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -93,12 +94,22 @@ final class TableTypes {
               field.type() instanceof RowsType rows ? rows.emptyRows() : null,
               it -> field.valueIn(it, null)));
     }
+    Map<Class<?>, Keys> indexed = new ConcurrentHashMap<>();
     Constructor<?> constructor = TypeResolver.constructor(raw);
     return new Schema<>(
         CborState.ofTables(raw, stored, converters),
         List.copyOf(parts),
         components -> create(constructor, fields, components),
-        rules.changes);
+        rules.changes,
+        (key, place) ->
+            indexed.computeIfAbsent(
+                key,
+                any ->
+                    keys(
+                        Declared.of(key),
+                        place,
+                        TypeResolver.ofTables(new TableTypes(raw, empty), converters),
+                        List.of())));
   }
 
   private static Object create(

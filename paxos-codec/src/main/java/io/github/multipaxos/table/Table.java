@@ -1,5 +1,7 @@
 package io.github.multipaxos.table;
 
+import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.index.Indexed;
 import java.util.NavigableMap;
 
 /**
@@ -38,6 +40,47 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    * @throws IllegalArgumentException if the keys cannot begin in this way
    */
   Table<K, V> startingWith(Object... prefix);
+
+  /**
+   * Returns a read-only view of the rows that have a value in an index. Call it on a whole table,
+   * or on a version of one.
+   *
+   * @param prefix the indexed value, which must match exactly, also if it is a string; or the first
+   *     components of one that is a record; or nothing, for all rows of the index
+   * @throws IllegalArgumentException if the state machine has not declared the index for this
+   *     table, or if its values cannot begin in this way
+   * @throws UnsupportedOperationException if this is a range or another view
+   * @since 0.1.0
+   */
+  default <I> Table<Indexed<I, K>, V> by(Index<? super V, I> index, Object... prefix) {
+    throw withoutIndexes();
+  }
+
+  /**
+   * Returns a view like {@link #by}, of the rows whose indexed value is at least {@code from} and
+   * below {@code to}.
+   *
+   * @throws IllegalArgumentException if {@code from} comes after {@code to}
+   * @since 0.1.0
+   */
+  default <I> Table<Indexed<I, K>, V> between(Index<? super V, I> index, I from, I to) {
+    throw withoutIndexes();
+  }
+
+  /**
+   * Returns a view like {@link #by}, of the rows that an index lacks because its function has
+   * thrown.
+   *
+   * @since 0.1.0
+   */
+  default Table<K, V> unindexed(Index<? super V, ?> index) {
+    throw withoutIndexes();
+  }
+
+  private static UnsupportedOperationException withoutIndexes() {
+    return new UnsupportedOperationException(
+        "only a whole table of the state has indexes; use the index first, and then take a range or the descendingMap() of its rows");
+  }
 
   @Override
   Table<K, V> descendingMap();

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -58,31 +59,37 @@ final class StateMetrics {
   StateStatistics addMissing() {
     StateStatistics now = statistics();
     if (!isClosed) {
-      now.tables().forEach(it -> addTable(it.name()));
+      now.tables().forEach(it -> addSize("table", it.name(), StateStatistics::tables));
+      now.indexes().forEach(it -> addSize("index", it.name(), StateStatistics::indexes));
       now.failures().forEach(it -> addFailures(it.command(), it.exception()));
     }
     return now;
   }
 
-  private void addTable(String name) {
-    Tags own = tags.and("table", name);
+  private void addSize(String kind, String name, Function<StateStatistics, List<TableSize>> all) {
+    Tags own = tags.and(kind, name);
     if (known.add(own)) {
       keep(
-          Gauge.builder("paxos.table.rows", node, it -> sizeOf(name, TableSize::rows))
-              .description("the rows of the table")
+          Gauge.builder(
+                  "paxos." + kind + ".rows",
+                  node,
+                  it -> sizeOf(all.apply(statistics()), name, TableSize::rows))
+              .description("the rows of the " + kind)
               .tags(own)
               .register(registry));
       keep(
-          Gauge.builder("paxos.table.size", node, it -> sizeOf(name, TableSize::bytes))
-              .description("the heap that the rows of the table take; an estimate")
+          Gauge.builder(
+                  "paxos." + kind + ".size",
+                  node,
+                  it -> sizeOf(all.apply(statistics()), name, TableSize::bytes))
+              .description("the heap that the rows of the " + kind + " take; an estimate")
               .baseUnit("bytes")
               .tags(own)
               .register(registry));
     }
   }
 
-  private long sizeOf(String table, ToLongFunction<TableSize> part) {
-    List<TableSize> tables = statistics().tables();
+  private static long sizeOf(List<TableSize> tables, String table, ToLongFunction<TableSize> part) {
     return tables.stream().filter(it -> it.name().equals(table)).mapToLong(part).sum();
   }
 

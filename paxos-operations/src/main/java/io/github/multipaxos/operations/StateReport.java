@@ -18,6 +18,7 @@ final class StateReport {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("snapshotBytes", state.snapshotBytes());
     json.put("tables", state.tables().stream().map(StateReport::json).toList());
+    json.put("indexes", state.indexes().stream().map(StateReport::json).toList());
     json.put("failures", state.failures().stream().map(StateReport::json).toList());
     return json;
   }
@@ -42,16 +43,21 @@ final class StateReport {
   static String text(StateStatistics state) {
     long snapshot = state.snapshotBytes();
     return (snapshot == 0 ? "" : "newest snapshot: " + number(snapshot) + " bytes\n")
-        + table(
-            List.of("TABLE", "ROWS", "BYTES"),
-            state.tables().stream()
-                .map(it -> List.of(it.name(), number(it.rows()), number(it.bytes())))
-                .toList())
+        + sizes("TABLE", state.tables())
+        + sizes("INDEX", state.indexes())
         + table(
             List.of("FAILED COMMAND", "EXCEPTION", "COUNT"),
             state.failures().stream()
                 .map(it -> List.of(it.command(), it.exception(), number(it.count())))
                 .toList());
+  }
+
+  private static String sizes(String kind, List<TableSize> sizes) {
+    return table(
+        List.of(kind, "ROWS", "BYTES"),
+        sizes.stream()
+            .map(it -> List.of(it.name(), number(it.rows()), number(it.bytes())))
+            .toList());
   }
 
   private static String table(List<String> heading, List<List<String>> rows) {

@@ -247,10 +247,15 @@ function cell(value, column) {
 
 /** Returns the counts of the state in the form of the application's tables, without empty ones. */
 function counts(state) {
+  const size = (it) => [it.name, number.format(it.rows), bytes(it.bytes)];
   return [{
     title: 'State',
     columns: ['Table', 'Rows', 'Size in memory'],
-    rows: state.tables.map((it) => [it.name, number.format(it.rows), bytes(it.bytes)]),
+    rows: state.tables.map(size),
+  }, {
+    title: 'Indexes',
+    columns: ['Index', 'Rows', 'Size in memory'],
+    rows: (state.indexes ?? []).map(size),
   }, {
     title: 'Failed commands',
     columns: ['Command', 'Exception', 'Count'],

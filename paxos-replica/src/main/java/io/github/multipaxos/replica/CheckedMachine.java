@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.table.store.StoreFailure;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -188,6 +189,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       twin(); // now, so that a state that cannot be stored is blamed on this step
     } catch (RuntimeException | AssertionError e) {
       report(step + " would stop the cluster, or lose its result: " + e + placeOf(e));
+    } catch (StoreFailure e) {
+      report(step + " would stop a replica: " + e.getMessage());
     }
     return problem.get() == null ? reply : refusal();
   }
@@ -253,10 +256,22 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       } catch (IOException e) {
         throw new IllegalStateException("a snapshot cannot be restored: " + e.getMessage(), e);
       }
+      compareIndexes(fresh);
       twin = served;
       stepsLeft = types.state().size(served.runner().state(), Long.MAX_VALUE) / ENTRIES_PER_STEP;
     }
     return twin;
+  }
+
+  /** A restore has just built the indexes of the other machine from the rows of this one. */
+  private void compareIndexes(RecordMachine<S, C, R> restored) {
+    if (machine() instanceof TableMachine<S, C, R> own
+        && restored instanceof TableMachine<S, C, R> other) {
+      Transactions.of(own)
+          .store()
+          .indexUnlike(Transactions.of(other).store())
+          .ifPresent(it -> report(it + " would differ after a restart" + CAUSES));
+    }
   }
 
   /** Returns the frames of an exception up to the first one of the library. */

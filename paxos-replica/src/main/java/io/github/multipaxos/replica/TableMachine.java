@@ -7,6 +7,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.wrapper.Adapters;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +43,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code apply}, {@code onSessionEnd} and the {@linkplain #onDue handlers of timers} may change
  * the state, and all other calls may only read it. While a replica runs the machine, the state
- * throws outside its calls. In a unit test you can call {@code apply} and {@code onTime} yourself,
- * but then an exception in {@code apply} undoes nothing.
+ * throws between its calls. During a call any thread can read it, as a parallel stream must, and
+ * sees changes that may still be undone. So other code must use {@link Replica#read}.
+ *
+ * <p>In a unit test you can call {@code apply} and {@code onTime} yourself, but then an exception
+ * in {@code apply} undoes nothing.
  *
  * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
  * or {@code nextDeadlineMillis}.
@@ -70,7 +75,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   }
 
   private final transient List<Transactions.OnDue<S>> handlers = new ArrayList<>();
-  private final transient List<Transactions.Declared<S>> outboxes = new ArrayList<>();
+  private final transient List<Consumer<Transactions<S>>> declarations = new ArrayList<>();
   private transient @Nullable Transactions<S> transactions;
 
   /**
@@ -140,7 +145,28 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
       Function<? super S, ? extends Table<Long, ?>> table, Function<? super S, Tokens> keys) {
     Objects.requireNonNull(table, "declareOutbox(…) needs a table, which is null");
     Objects.requireNonNull(keys, "declareOutbox(…) needs tokens, which are null");
-    outboxes.add(new Transactions.Declared<>(table, keys));
+    declarations.add(it -> it.declareOutbox(table, keys));
+  }
+
+  /**
+   * Gives a table an index, which {@link Table#by} reads. Call it in the constructor, as in {@code
+   * declareIndex(State::users, MAIL)}. The replica builds the index when it starts, so the table
+   * may have rows already.
+   *
+   * @throws IllegalStateException if a replica runs the machine already
+   * @since 0.1.0
+   */
+  protected <V> void declareIndex(
+      Function<? super S, ? extends Table<?, ? extends V>> table, Index<V, ?> index) {
+    Objects.requireNonNull(table, "declareIndex(…) needs a table, which is null");
+    Objects.requireNonNull(index, "declareIndex(…) needs an index, which is null");
+    if (transactions != null && transactions.isStarted()) {
+      throw new IllegalStateException(
+          "a restart would forget the index '"
+              + index
+              + "'; call declareIndex(…) in the constructor");
+    }
+    declarations.add(it -> it.declareIndex(table, index));
   }
 
   /** Returns the state, which is always the same object. Other threads use {@link Replica#read}. */
@@ -187,11 +213,16 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   private Transactions<S> transactions() {
     if (transactions
         == null) { // not in the constructor, where converters() could not use its fields
-      transactions = new Transactions<>(Objects.requireNonNull(types().tables()), feed(), handlers);
+      transactions =
+          new Transactions<>(
+              Objects.requireNonNull(types().tables()),
+              feed(),
+              handlers,
+              this::newestCommandVersion);
     }
-    while (!outboxes.isEmpty()) {
-      transactions.declare(outboxes.get(0));
-      outboxes.remove(0);
+    while (!declarations.isEmpty()) {
+      declarations.get(0).accept(transactions);
+      declarations.remove(0);
     }
     return transactions;
   }

@@ -84,6 +84,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   }
 
   private Object apply(C command, @Nullable SessionId session, Moment at) {
+    transactions.setMoment(at);
     return session == null ? machine.apply(command, at) : machine.apply(command, session, at);
   }
 
@@ -125,9 +126,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public StateStatistics statistics() {
-    return StateStatistics.empty()
-        .withTables(transactions.store().tableSizes())
-        .withFailures(transactions.warnings().failures());
+    return transactions.store().statistics().withFailures(transactions.warnings().failures());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +44,6 @@ final class Transactions<S> {
   record OnDue<S>(
       Function<? super S, ? extends Deadlines<?>> deadlines, BiConsumer<Object, Moment> handler) {}
 
-  /** What the constructor of a machine has passed to {@code declareOutbox}. */
-  record Declared<S>(Function<? super S, ?> table, Function<? super S, Tokens> keys) {}
-
   /** Learns of a call without a caller that has thrown and was undone. */
   interface FailedAttempts {
     void add(String call, Throwable cause, Moment at);
@@ -66,6 +65,9 @@ final class Transactions<S> {
   private final List<OnDue<S>> given;
   private final IdentityHashMap<Object, Handler> handlers = new IdentityHashMap<>();
   private final TableWarnings warnings;
+  private final IntSupplier newestVersion;
+  private int commandVersion;
+  private boolean isStarted;
   private FailedAttempts failedAttempts = (call, cause, at) -> {};
 
   /** The timers that the present request has fired, also before an interruption. */
@@ -75,8 +77,10 @@ final class Transactions<S> {
    * Creates an empty state.
    *
    * @param given the handlers, to which a constructor that is still running may add
+   * @param newestVersion gives the command version when a unit test calls {@code apply} itself
    */
-  Transactions(Schema<S> schema, Feed<?> feed, List<OnDue<S>> given) {
+  Transactions(Schema<S> schema, Feed<?> feed, List<OnDue<S>> given, IntSupplier newestVersion) {
+    this.newestVersion = newestVersion;
     this.schema = schema;
     this.store = new Store<>(schema);
     this.calls = new BoundedCalls(store, feed.driver());
@@ -116,6 +120,7 @@ final class Transactions<S> {
 
   /** Refuses a machine that has data which its log lacks, or deadlines without a handler. */
   void requireReadyToStart(Class<?> machine) {
+    isStarted = true;
     findHandlers();
     if (store.digest() != 0) {
       throw new IllegalArgumentException(
@@ -144,8 +149,24 @@ final class Transactions<S> {
     }
   }
 
-  void declare(Declared<S> outbox) {
-    store.declareOutbox(outbox.table.apply(store.state()), outbox.keys.apply(store.state()));
+  boolean isStarted() {
+    return isStarted;
+  }
+
+  void declareOutbox(Function<? super S, ?> table, Function<? super S, Tokens> keys) {
+    store.declareOutbox(table.apply(store.state()), keys.apply(store.state()));
+  }
+
+  void declareIndex(Function<? super S, ?> table, Index<?, ?> index) {
+    store.declareIndex(
+        table.apply(store.state()),
+        index,
+        () -> store.isCaller() ? commandVersion : newestVersion.getAsInt());
+  }
+
+  /** Must precede each call that may write, because uniqueness follows the version (rule IX5). */
+  void setMoment(Moment at) {
+    commandVersion = at.commandVersion();
   }
 
   boolean isDeclaredOutbox(Function<? super S, ?> table) {
@@ -172,6 +193,7 @@ final class Transactions<S> {
 
   /** Makes the call for the end of a session, which has no caller to tell of a failure. */
   void endSession(Runnable call, Moment at) {
+    setMoment(at);
     Throwable failure = attempt(SESSION_END, call);
     if (failure != null) {
       report(SESSION_END, WORK_IS_LOST, failure, at);
@@ -236,6 +258,7 @@ final class Transactions<S> {
             deadlines.schedule(timer.key(), at.timeMillis() + 1); // rule BD7
           }
         };
+    setMoment(at);
     Throwable failure = attempt(handler.description, call);
     if (failure instanceof RefusedException refusal
         && refusal.retryAfter().isPresent()) { // rule BD6

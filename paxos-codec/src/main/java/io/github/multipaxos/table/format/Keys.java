@@ -113,6 +113,28 @@ public final class Keys implements Comparator<Object> {
     return KeyRange.startingWith(sortBytes(checked(key)));
   }
 
+  /** Returns the range of {@code Table.by}, if these are the indexed values. */
+  public KeyRange matching(Object... prefix) {
+    if (prefix.length == 0) {
+      return KeyRange.ALL;
+    } else if (prefix.length == 1 && type.isInstance(widened(prefix[0]))) {
+      return only(widened(prefix[0]));
+    } else if (isRecord) {
+      return startingWith(prefix);
+    }
+    throw new IllegalArgumentException(
+        "the indexed values are of "
+            + type.getSimpleName()
+            + "; pass one of that type, or none for all rows");
+  }
+
+  /** A literal without an L arrives as an Integer. */
+  private Object widened(Object given) {
+    return type == Long.class && given instanceof Integer narrow
+        ? Long.valueOf(narrow.longValue())
+        : given;
+  }
+
   /** Returns the range of {@code Table.startingWith}. */
   public KeyRange startingWith(Object... prefix) {
     SortBytes out = new SortBytes(SortBytes.guessLength(prefix));
@@ -124,10 +146,7 @@ public final class Keys implements Comparator<Object> {
     }
     for (int i = 0; i < prefix.length; i++) {
       Keys order = parts[i].order;
-      Object given =
-          order.type == Long.class && prefix[i] instanceof Integer narrow
-              ? Long.valueOf(narrow.longValue())
-              : prefix[i];
+      Object given = order.widened(prefix[i]);
       if (given != null && !order.type.isInstance(given)) {
         throw wrongPrefix();
       }

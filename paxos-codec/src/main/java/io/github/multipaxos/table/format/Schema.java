@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param parts the components, in the order of the record's constructor
  * @param create calls that constructor
  * @param changes where rows were not stored as they were given
+ * @param keys returns the order of a class, or throws with the given place if it cannot be a key
  */
 public record Schema<S>(
-    CborState<S> type, List<Part> parts, Function<Object[], S> create, SilentChanges changes) {
+    CborState<S> type,
+    List<Part> parts,
+    Function<Object[], S> create,
+    SilentChanges changes,
+    BiFunction<Class<?>, String, Keys> keys) {
 
   /**
    * A component of the state.

@@ -1,9 +1,12 @@
 package io.github.multipaxos.table.store;
 
+import java.util.Objects;
 import java.util.concurrent.ForkJoinTask;
 import org.jspecify.annotations.Nullable;
 
-/** Knows which thread may read or change the live state at present (rules TB4 and ST13). */
+/**
+ * Knows which thread may read or change the live state at present (rules TB4, ST7, ST13 and IX2).
+ */
 @SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
 final class Access {
 
@@ -14,6 +17,24 @@ final class Access {
 
   private boolean isWriting;
   private volatile @Nullable Finding strayRead;
+  private volatile @Nullable StoreFailure failure;
+
+  /** The thread that runs the function of an index. Only that thread must see it. */
+  @Nullable Thread indexing;
+
+  /** Records a failure, since the application may catch it, and returns it to be thrown. */
+  StoreFailure fail(String problem, @Nullable Throwable cause) {
+    StoreFailure first = Objects.requireNonNullElse(failure, new StoreFailure(problem, cause));
+    failure = first;
+    return first;
+  }
+
+  void checkIntact() {
+    StoreFailure known = failure;
+    if (known != null) {
+      throw known;
+    }
+  }
 
   boolean isGuarded() {
     return isGuarded;
@@ -24,12 +45,14 @@ final class Access {
   }
 
   void begin(boolean mayWrite) {
+    checkIntact();
     isWriting = mayWrite;
     caller = Thread.currentThread();
   }
 
   void end() {
     caller = null;
+    checkIntact();
   }
 
   boolean isCaller() {
@@ -38,7 +61,12 @@ final class Access {
 
   /** Throws unless this thread may read a component, and returns whether it is the caller. */
   boolean checkRead(String place) {
-    if (isCaller()) {
+    if (indexing == Thread.currentThread()) {
+      throw new IllegalStateException(
+          "the function of an index uses "
+              + place
+              + "; let it depend only on the value that it gets");
+    } else if (isCaller()) {
       return true;
     } else if (isGuarded) {
       checkOtherThread(place);

@@ -3,6 +3,7 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.tree.Tree;
+import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +117,20 @@ final class CountedTree {
     fork.size = size;
     fork.add(heapBytes, sum);
     return fork;
+  }
+
+  /** Returns whether another tree has the same rows and totals. */
+  boolean isLike(CountedTree other) {
+    Tree.Cursor own = tree.scan(KeyRange.ALL, false);
+    Tree.Cursor its = other.tree.scan(KeyRange.ALL, false);
+    while (own.advance()) {
+      if (!its.advance()
+          || keys.compare(own.key(), its.key()) != 0
+          || !Arrays.equals(own.value(), its.value())) {
+        return false;
+      }
+    }
+    return size == other.size && heapBytes == other.heapBytes && sum == other.sum;
   }
 
   /** Returns an empty tree of the same store. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.index.Index;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,7 +40,10 @@ final class Rehearsal {
       return;
     }
     Schema<Object> schema = Schema.of(State.class, Rows::empty);
-    State state = (State) new Store<>(schema).state();
+    Store<Object> store = new Store<>(schema);
+    State state = (State) store.state();
+    Index<Row, LocalDate> days = Index.of("days", LocalDate.class, Row::day);
+    store.declareIndex(state.rows(), days, () -> 1);
     Row row =
         new Row(
             List.of("a", "€"),
@@ -51,7 +55,7 @@ final class Rehearsal {
     state.rows().put(1L, row);
     state.rows().put(2L, schema.type().detach(row));
     state.rows().tailMap(1L).forEach((key, value) -> state.timers().schedule(key, 1));
-    state.rows().remove(1L);
+    state.rows().remove(state.rows().by(days, LocalDate.EPOCH).firstKey().key());
     state.rows().clear();
     // The JVM reads a stack trace when it records an overflow in the linking of a lambda.
     var unused = Thread.currentThread().getStackTrace();

@@ -29,12 +29,19 @@ final class Rows implements StoredRows, Place {
   private final long seed;
   private final CountedTree byKey;
   private final @Nullable TimerOrder timers;
+  private final List<IndexRows> indexes;
 
-  private Rows(RowFormat format, long seed, CountedTree byKey, @Nullable TimerOrder timers) {
+  private Rows(
+      RowFormat format,
+      long seed,
+      CountedTree byKey,
+      @Nullable TimerOrder timers,
+      List<IndexRows> indexes) {
     this.format = format;
     this.seed = seed;
     this.byKey = byKey;
     this.timers = timers;
+    this.indexes = indexes;
   }
 
   /** Returns no rows, in the heap. */
@@ -42,7 +49,7 @@ final class Rows implements StoredRows, Place {
     CountedTree byKey = new CountedTree(format.keys(), new HeapTree(format.keys()));
     TimerOrder timers =
         format.kind() == RowFormat.Kind.DEADLINES ? TimerOrder.emptyFor(byKey) : null;
-    return new Rows(format, RowHash.seed(format.name()), byKey, timers);
+    return new Rows(format, RowHash.seed(format.name()), byKey, timers, List.of());
   }
 
   /** Returns the rows behind a table, a cell or some deadlines that the library has created. */
@@ -65,7 +72,11 @@ final class Rows implements StoredRows, Place {
       public Rows build(Function<Object, RuntimeException> twice) {
         CountedTree loaded = rows.finish(twice);
         return new Rows(
-            format, seed, loaded, timers == null ? null : timers.of(loaded.tree(), format));
+            format,
+            seed,
+            loaded,
+            timers == null ? null : timers.of(loaded.tree(), format),
+            List.of());
       }
     };
   }
@@ -88,12 +99,35 @@ final class Rows implements StoredRows, Place {
   /** Returns independent rows with the same content, in constant time. */
   Rows fork() {
     TimerOrder times = timers == null ? null : new TimerOrder(timers.entries().fork(KeyRange.ALL));
-    return new Rows(format, seed, byKey.fork(KeyRange.ALL), times);
+    List<IndexRows> forks = new ArrayList<>(indexes.size());
+    for (IndexRows index : indexes) {
+      forks.add(index.fork());
+    }
+    return new Rows(format, seed, byKey.fork(KeyRange.ALL), times, forks);
   }
 
   /** Returns a version of which only a range can be read, and which keeps no other rows. */
   Rows fork(KeyRange range) {
-    return new Rows(format, seed, byKey.fork(range), null);
+    return showing(byKey.fork(range));
+  }
+
+  /** Returns another tree with values of this table, as rows that are only read. */
+  Rows showing(CountedTree other) {
+    return new Rows(format, seed, other, null, List.of());
+  }
+
+  /** Returns these rows with newly built indexes. */
+  Rows indexedBy(List<IndexFunction> functions) {
+    return new Rows(
+        format,
+        seed,
+        byKey,
+        timers,
+        functions.stream().map(it -> IndexRows.emptyFor(byKey, it).of(this)).toList());
+  }
+
+  List<IndexRows> indexes() {
+    return indexes;
   }
 
   @Override
@@ -129,6 +163,10 @@ final class Rows implements StoredRows, Place {
     if (timers != null) {
       all.add(timers.entries());
     }
+    for (IndexRows index : indexes) {
+      all.add(index.entries());
+      all.add(index.unindexed());
+    }
     return all;
   }
 
@@ -136,6 +174,7 @@ final class Rows implements StoredRows, Place {
     return byKey.sum();
   }
 
+  /** Returns the estimated size, without that of the indexes. */
   long heapBytes() {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
   }

@@ -5,6 +5,8 @@ import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowFormat.Encoded;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ final class Slot implements Place {
   private final Access access;
   private final Journal journal;
   private final Component view;
+  private final List<IndexFunction> declared = new ArrayList<>();
   private volatile Rows rows;
 
   /** The version that other threads have taken since the last write. */
@@ -68,7 +71,10 @@ final class Slot implements Place {
 
   /** Replaces the rows between two calls; null stands for none. */
   void restore(@Nullable Rows restored) {
-    Rows next = (restored == null ? (Rows) Objects.requireNonNull(part.empty()) : restored).fork();
+    Rows next =
+        (restored == null ? (Rows) Objects.requireNonNull(part.empty()) : restored)
+            .indexedBy(declared)
+            .fork();
     synchronized (journal) {
       beforeChange();
       rows = next;
@@ -108,17 +114,21 @@ final class Slot implements Place {
   @Override
   public @Nullable Object get(Object key) {
     byte[] bytes = bytesOf(key);
-    Object value = bytes == null ? null : format.decodeValue(bytes);
-    if (access.isCaller() && format.isImmutable()) {
-      decodedBytes = bytes;
-      decoded = value;
+    if (access.isCaller()) {
+      decodedBytes = null; // Each get returns an object of its own.
     }
-    return value;
+    return decode(bytes);
   }
 
   @Override
   public @Nullable Object decode(byte @Nullable [] bytes) {
-    return access.isCaller() && bytes == decodedBytes ? decoded : Place.super.decode(bytes);
+    if (bytes == null || !format.isImmutable() || !access.isCaller()) {
+      return Place.super.decode(bytes);
+    } else if (bytes != decodedBytes) {
+      decoded = format.decodeValue(bytes);
+      decodedBytes = bytes;
+    }
+    return decoded;
   }
 
   @Override
@@ -141,10 +151,20 @@ final class Slot implements Place {
     } else if (at.found() == null) {
       return null;
     }
+    List<IndexRows> indexes = rows.indexes();
+    IndexRows.Move[] moves = new IndexRows.Move[indexes.size()];
+    for (int i = 0; i < moves.length; i++) {
+      moves[i] = indexes.get(i).plan(at, value, this);
+    }
+    byte[] bytes = value == null ? null : value.bytes();
     synchronized (journal) {
       beforeChange();
       journal.beginWrite(rows);
-      rows.set(at, value == null ? null : value.bytes(), journal);
+      rows.set(at, bytes, journal);
+      for (int i = 0; i < moves.length; i++) {
+        indexes.get(i).apply(moves[i], at.key(), bytes, journal);
+        indexes.get(i).checkSize(rows.size());
+      }
       journal.endWrite();
     }
     return at.found();
@@ -181,6 +201,15 @@ final class Slot implements Place {
     found = null;
     decodedBytes = null;
     decoded = null;
+  }
+
+  void declareIndex(IndexFunction index) {
+    if (declared.stream().anyMatch(it -> it.rule().name().equals(index.rule().name()))) {
+      throw new IllegalArgumentException(
+          index + " is declared twice; give each index of a table its own name");
+    }
+    declared.add(index);
+    restore(rows);
   }
 
   boolean isOutbox() {

@@ -1,11 +1,14 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.TableSize;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.index.Index;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +31,7 @@ public final class Store<S> {
   /** The timer that fires next. */
   public record Timer(Deadlines<Object> deadlines, Object key, long atMillis) {}
 
-  /** The size of a component that has rows. */
+  /** The size of a component that has rows, or of an index. */
   public record Size(String place, int rows, int parked, long heapBytes) {}
 
   private final Schema<S> schema;
@@ -87,7 +91,9 @@ public final class Store<S> {
 
   /** Returns the likely mistakes that have been noticed. Called by any thread. */
   public List<Finding> findings() {
-    return Stream.ofNullable(access.strayRead()).toList();
+    List<Finding> all = new ArrayList<>(Stream.ofNullable(access.strayRead()).toList());
+    slots.forEach(slot -> slot.live().indexes().forEach(it -> it.addFindings(all)));
+    return all;
   }
 
   /** Returns the live state, which is always the same object. */
@@ -106,6 +112,41 @@ public final class Store<S> {
               + " their accessors, as in declareOutbox(State::mails, State::tokens)");
     }
     slot.declareOutbox(source);
+  }
+
+  /** Gives a table of the live state an index (rule IX1). */
+  public void declareIndex(Object table, Index<?, ?> index, IntSupplier commandVersion) {
+    Slot slot = slotOf(table);
+    if (slot == null) {
+      throw new IllegalArgumentException(
+          "declareIndex() takes a whole table of the state; pass its accessor, as in declareIndex(State::users, MAIL)");
+    }
+    IndexRule rule = IndexRule.of(index);
+    String description = "the index '" + rule.name() + "' of " + slot.part().place();
+    slot.declareIndex(
+        new IndexFunction(
+            rule,
+            description,
+            schema.keys().apply(rule.type(), description),
+            access,
+            commandVersion));
+  }
+
+  /**
+   * Describes an index that differs in another store with the same rows. Called between two calls.
+   */
+  public Optional<String> indexUnlike(Store<S> other) {
+    for (int i = 0; i < slots.size(); i++) {
+      List<IndexRows> its = other.slots.get(i).live().indexes();
+      for (IndexRows own : slots.get(i).live().indexes()) {
+        String name = own.function().rule().name();
+        if (its.stream()
+            .anyMatch(it -> it.function().rule().name().equals(name) && !it.isLike(own))) {
+          return Optional.of(own.function().toString());
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether a table of the live state is declared as an outbox. Called by any thread. */
@@ -166,7 +207,12 @@ public final class Store<S> {
     for (TokenSource source : tokens) {
       source.undo();
     }
-    journal.undo();
+    try {
+      journal.undo();
+    } catch (VirtualMachineError e) {
+      throw access.fail(
+          "a call could not be undone because of " + e + "; give the JVM more memory", e);
+    }
     end();
   }
 
@@ -179,6 +225,7 @@ public final class Store<S> {
 
   /** Returns a read-only state that keeps the present content. Called between two calls. */
   public S version() {
+    access.checkIntact();
     acceptTokens();
     Object[] components = new Object[owners.length];
     synchronized (journal) {
@@ -210,6 +257,7 @@ public final class Store<S> {
 
   /** Returns the sum of the hashes of all rows (rule TB8). Called between two calls. */
   public long digest() {
+    access.checkIntact();
     acceptTokens();
     long sum = 0;
     for (Slot slot : slots) {
@@ -237,23 +285,33 @@ public final class Store<S> {
     return next;
   }
 
-  /** Returns the estimated size of all rows, with the changes of the present call. */
+  /** Returns the estimated size of all rows and indexes, with the changes of the present call. */
   public long heapBytes() {
     long sum = 0;
     for (Slot slot : slots) {
       sum += slot.live().heapBytes();
+      for (IndexRows index : slot.live().indexes()) {
+        sum += index.heapBytes();
+      }
     }
     return sum;
   }
 
-  /** Returns the sizes like {@link #sizes}, under the stored names of the components. */
-  public List<TableSize> tableSizes() {
-    List<TableSize> sizes = new ArrayList<>();
+  /** Returns the {@link #sizes} under the stored names of the components. */
+  public StateStatistics statistics() {
+    List<TableSize> tables = new ArrayList<>();
+    List<TableSize> indexes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
-      sizes.add(TableSize.of(slot.part().name(), rows.size(), rows.heapBytes()));
+      String name = slot.part().name();
+      tables.add(TableSize.of(name, rows.size(), rows.heapBytes()));
+      for (IndexRows it : rows.indexes()) {
+        indexes.add(
+            TableSize.of(
+                name + "." + it.function().rule().name(), it.entries().size(), it.heapBytes()));
+      }
     }
-    return sizes;
+    return StateStatistics.empty().withTables(tables).withIndexes(indexes);
   }
 
   /** Returns the sizes of a recent moment. Called by any thread. */
@@ -262,6 +320,11 @@ public final class Store<S> {
     for (Slot slot : slots) {
       Rows rows = slot.live();
       sizes.add(new Size(slot.part().place(), rows.size(), rows.parkedCount(), rows.heapBytes()));
+      rows.indexes()
+          .forEach(
+              it ->
+                  sizes.add(
+                      new Size(it.function().toString(), it.entries().size(), 0, it.heapBytes())));
     }
     return sizes;
   }

@@ -4,8 +4,11 @@ import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat.Encoded;
+import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.AbstractMap;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -264,6 +267,39 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public TableView<K, V> startingWith(Object... prefix) {
     return within(keys().startingWith(prefix));
+  }
+
+  @Override
+  public <I> Table<Indexed<I, K>, V> by(Index<? super V, I> index, Object... prefix) {
+    if (!isWhole || isDescending) {
+      return Table.super.by(index, prefix);
+    } else if (prefix == null || Arrays.asList(prefix).contains(null)) {
+      throw new NullPointerException(
+          "an index has no nulls; to find such rows, let its function return a value for them");
+    }
+    IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
+    return new TableView<>(rows, rows.values().matching(prefix), false);
+  }
+
+  @Override
+  public <I> Table<Indexed<I, K>, V> between(Index<? super V, I> index, I from, I to) {
+    if (!isWhole || isDescending) {
+      return Table.super.between(index, from, to);
+    }
+    IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
+    Keys values = rows.values();
+    KeyRange between = values.only(from).above(true).and(values.only(to).below(false));
+    if (values.compare(from, to) > 0) {
+      throw new IllegalArgumentException("from comes after to; swap them");
+    }
+    return new TableView<>(rows, between, false);
+  }
+
+  @Override
+  public Table<K, V> unindexed(Index<? super V, ?> index) {
+    return isWhole && !isDescending
+        ? new TableView<>(IndexPlace.of(place, index, /* showsUnindexed= */ true))
+        : Table.super.unindexed(index);
   }
 
   @Override

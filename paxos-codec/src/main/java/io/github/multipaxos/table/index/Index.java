@@ -1,0 +1,96 @@
+package io.github.multipaxos.table.index;
+
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.table.format.IndexRule;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows of a table by a function of their values. The library keeps it up to date. It is
+ * not stored: each replica builds it when it starts, so a release may add it to a table that has
+ * rows. Immutable.
+ *
+ * <pre>{@code
+ * static final Index<User, String> MAIL = Index.of("mail", String.class, User::mail);
+ *
+ * Users() { declareIndex(State::users, MAIL); }
+ *
+ * // in apply or in a read:
+ * state().users().by(MAIL, "ann@example.org").firstEntry();
+ * }</pre>
+ *
+ * <p>If commands use the index, or if it is unique, its function is a part of {@code apply}. To
+ * change such a function, declare a second index, and switch to it with a command version.
+ *
+ * @param <V> the type of the table's values
+ * @param <I> the type of the indexed values
+ * @since 0.1.0
+ */
+public final class Index<V, I> {
+
+  static {
+    IndexRule.register(it -> it.rule);
+  }
+
+  private final IndexRule rule;
+
+  private Index(IndexRule rule) {
+    this.rule = rule;
+  }
+
+  /**
+   * Creates an index that allows duplicates.
+   *
+   * @param name names the index in messages and in the status. It has 1 to 64 ASCII letters,
+   *     digits, {@code _}, {@code .} and {@code -}
+   * @param type any class that can be the key of a {@link io.github.multipaxos.table.Table}
+   * @param function returns the indexed value of a row, or null to leave the row out. It must
+   *     depend only on its argument, or the replica stops. If it throws an exception, the row is
+   *     {@linkplain io.github.multipaxos.table.Table#unindexed unindexed}
+   */
+  @SuppressWarnings("unchecked") // the function gets only the values of its table
+  public static <V, I> Index<V, I> of(
+      String name, Class<I> type, Function<V, ? extends @Nullable I> function) {
+    Objects.requireNonNull(name, "an index needs a name, which is null");
+    Objects.requireNonNull(type, "an index needs a type, which is null");
+    Objects.requireNonNull(function, "an index needs a function, which is null");
+    if (!Coded.FORM.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "'"
+              + name
+              + "' cannot name an index; use 1 to 64 ASCII letters, digits, '_', '.' and '-'");
+    }
+    return new Index<>(
+        new IndexRule(name, type, (Function<Object, @Nullable Object>) function, null));
+  }
+
+  /**
+   * Returns this index as {@linkplain #uniqueWhen unique} in every command version. Use it only for
+   * a new table, because replicas also run old commands again, and must not refuse those.
+   */
+  public Index<V, I> unique() {
+    return uniqueWhen(version -> true);
+  }
+
+  /**
+   * Returns this index as unique in some command versions. There, a put that would give a row the
+   * indexed value of another row changes nothing, and throws a {@code RefusedException} with the
+   * code {@link io.github.multipaxos.ErrorCodes#DUPLICATE}. An exception of the function then fails
+   * the put too. Earlier duplicates stay, and can be updated.
+   *
+   * @param versions gets the {@linkplain io.github.multipaxos.Moment#commandVersion() command
+   *     version} of the call, as in {@code version -> version >= 2}
+   */
+  public Index<V, I> uniqueWhen(IntPredicate versions) {
+    Objects.requireNonNull(versions, "uniqueWhen(…) needs a condition, which is null");
+    return new Index<>(new IndexRule(rule.name(), rule.type(), rule.function(), versions));
+  }
+
+  /** Returns the name. */
+  @Override
+  public String toString() {
+    return rule.name();
+  }
+}

@@ -1,0 +1,136 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.failure.LargeStack;
+import io.github.multipaxos.failure.Overflows;
+import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.Keys;
+import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the code of one declared index, and decides what a throw means (rules IX2 and IX4). */
+final class IndexFunction {
+
+  /** Takes the place of the indexed value of a row for which the function throws. */
+  record Failed(RuntimeException exception) {}
+
+  /** The causes of an exception can form a circle. */
+  private static final int MAX_CAUSES = 20;
+
+  private final IndexRule rule;
+  private final String description;
+  private final Keys values;
+  private final Access access;
+  private final IntSupplier commandVersion;
+  private volatile @Nullable Throwable lastFailure;
+
+  IndexFunction(
+      IndexRule rule, String description, Keys values, Access access, IntSupplier commandVersion) {
+    this.rule = rule;
+    this.description = description;
+    this.values = values;
+    this.access = access;
+    this.commandVersion = commandVersion;
+  }
+
+  IndexRule rule() {
+    return rule;
+  }
+
+  /** Returns the order of the indexed values. */
+  Keys values() {
+    return values;
+  }
+
+  @Nullable Throwable lastFailure() {
+    return lastFailure;
+  }
+
+  boolean isUniqueNow() {
+    IntPredicate versions = rule.uniqueness();
+    return versions != null && versions.test(commandVersion.getAsInt());
+  }
+
+  /**
+   * Returns the indexed value of a row, null if it has none, or {@link Failed}.
+   *
+   * @param decoded the value if it is at hand and immutable
+   */
+  @Nullable Object valueOf(byte[] bytes, @Nullable Object decoded, Place table) {
+    try {
+      return run(bytes, decoded, table);
+    } catch (Throwable e) { // Kotlin throws checked ones too.
+      Overflows.passOn(e);
+      return overflowIn(e) == null ? failed(e) : onLargeStack(bytes, table);
+    }
+  }
+
+  private @Nullable Object run(byte[] bytes, @Nullable Object decoded, Place table) {
+    access.indexing = Thread.currentThread();
+    try {
+      Object value = rule.function().apply(decoded == null ? table.decode(bytes) : decoded);
+      return value == null ? null : values.checked(value);
+    } finally {
+      access.indexing = null; // A call could overflow the stack here.
+    }
+  }
+
+  @SuppressWarnings("NullAway") // a null is passed through
+  private @Nullable Object onLargeStack(byte[] bytes, Place table) {
+    try {
+      return LargeStack.repeat(() -> run(bytes, null, table), new StackOverflowError());
+    } catch (Throwable e) {
+      return failed(
+          overflowIn(e) == null
+              ? e
+              : new IllegalArgumentException(
+                  "the function of "
+                      + this
+                      + " overflows the stack; limit its input or its recursion"));
+    }
+  }
+
+  private Failed failed(Throwable thrown) {
+    lastFailure = thrown;
+    return new Failed(
+        thrown instanceof RuntimeException unchecked
+            ? unchecked
+            : new IllegalArgumentException("the function of " + this + " fails", thrown));
+  }
+
+  /**
+   * Returns the overflow among the causes, and stops the member for any other error of the process.
+   */
+  private @Nullable Throwable overflowIn(Throwable thrown) {
+    Throwable cause = thrown;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+      if (cause instanceof StackOverflowError) {
+        return cause;
+      } else if (cause instanceof VirtualMachineError || cause instanceof LinkageError) {
+        throw access.fail(
+            "the function of "
+                + this
+                + " has failed with "
+                + cause
+                + "; repair that, or run the previous release",
+            thrown);
+      }
+      cause = cause.getCause();
+    }
+    return null;
+  }
+
+  /** Returns the error for a row whose entry is not where the function now says. */
+  StoreFailure notDeterministic() {
+    return access.fail(
+        "the function of "
+            + this
+            + " has given two results for the same row; let it depend only on its argument, and not on a clock, a random number or a field",
+        null);
+  }
+
+  @Override
+  public String toString() {
+    return description;
+  }
+}

@@ -1,0 +1,66 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.index.Index;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows an index of a live table, or of a version, as read-only rows (rule IX3).
+ *
+ * @param number the position of the index among those of the table
+ */
+record IndexPlace(Place table, int number, boolean showsUnindexed) implements Place {
+
+  static IndexPlace of(Place table, Index<?, ?> index, boolean showsUnindexed) {
+    IndexRule wanted = IndexRule.of(index);
+    List<IndexRows> all = table.rows().indexes();
+    for (int i = 0; i < all.size(); i++) {
+      IndexRule declared = all.get(i).function().rule();
+      if (declared.name().equals(wanted.name()) && declared.function().equals(wanted.function())) {
+        return new IndexPlace(table, i, showsUnindexed);
+      }
+    }
+    throw new IllegalArgumentException(
+        "this index '"
+            + index
+            + "' is not declared for the table "
+            + table.format().name()
+            + ", or is used on a view of another index; keep it in a static final field, and pass that to declareIndex(…) in the constructor of the state machine");
+  }
+
+  /** Returns the order of the indexed values. */
+  Keys values() {
+    return table.rows().indexes().get(number).function().values();
+  }
+
+  @Override
+  public Rows rows() {
+    Rows rows = table.rows();
+    IndexRows index = rows.indexes().get(number);
+    return rows.showing(showsUnindexed ? index.unindexed() : index.entries());
+  }
+
+  @Override
+  public RowFormat format() {
+    return table.format();
+  }
+
+  @Override
+  public Keys keys() {
+    return rows().keys();
+  }
+
+  @Override
+  public byte @Nullable [] bytesOf(Object key) {
+    return rows().bytesOf(key);
+  }
+
+  @Override
+  public UnsupportedOperationException readOnly() {
+    return new UnsupportedOperationException(
+        "the view of an index is read-only; put or remove the row in its table, with the key() of its Indexed");
+  }
+}
