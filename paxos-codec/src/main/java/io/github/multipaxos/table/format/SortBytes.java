@@ -29,7 +29,7 @@ final class SortBytes {
     if (key instanceof String text) {
       return text.length() + 1;
     }
-    return key instanceof Long number ? 1 + digitsOf(number) : 48;
+    return key instanceof Long number ? 1 + digitsOf(number) : 24;
   }
 
   /** Adds a key that is no record. */
@@ -60,12 +60,19 @@ final class SortBytes {
   void addUnits(String text) {
     int length = text.length();
     reserve(length + 1);
-    int narrow = 0;
-    for (; narrow < length && text.charAt(narrow) < FIRST_WIDE; narrow++) {
-      bytes[size + narrow] = (byte) (text.charAt(narrow) + 1);
+    byte[] out = bytes;
+    int start = size;
+    int allBits = 0;
+    for (int i = 0; i < length; i++) {
+      char unit = text.charAt(i);
+      allBits |= unit;
+      out[start + i] = (byte) (unit + 1);
     }
-    size += narrow;
-    for (int i = narrow; i < length; i++) {
+    if (allBits < FIRST_WIDE) {
+      size += length;
+      return;
+    }
+    for (int i = 0; i < length; i++) {
       reserve(4);
       char unit = text.charAt(i);
       bytes[size++] = (byte) (Math.min(unit, FIRST_WIDE) + 1);

@@ -54,7 +54,10 @@ final class BulkLoader implements Tree.Loader {
     private final ArrayDeque<Node> leaves = new ArrayDeque<>();
     private final List<Row> open = new ArrayList<>();
     private @Nullable Row last;
-    private int readInLeaf;
+    private final Queue<Row> unpacked = new ArrayDeque<>();
+
+    @SuppressWarnings("UnusedVariable") // see Node.prefetch
+    private int prefetched;
 
     boolean takes(Row row) {
       return last == null || last.compareTo(row) < 0;
@@ -93,13 +96,15 @@ final class BulkLoader implements Tree.Loader {
 
     /** Moves the next row, if there is one. */
     void moveNextTo(Queue<Row> firsts) {
-      Node leaf = leaves.peek();
-      if (leaf != null) {
-        firsts.add(new Row(leaf.keys().get(readInLeaf), leaf.slots()[readInLeaf], this));
-        if (++readInLeaf == leaf.width()) {
-          leaves.remove();
-          readInLeaf = 0;
+      if (unpacked.isEmpty() && !leaves.isEmpty()) {
+        Node leaf = leaves.remove();
+        prefetched = leaf.prefetch();
+        for (int i = 0; i < leaf.width(); i++) {
+          unpacked.add(new Row(leaf.keys().get(i), leaf.slots()[i], this));
         }
+      }
+      if (!unpacked.isEmpty()) {
+        firsts.add(unpacked.remove());
       }
     }
   }
@@ -127,7 +132,8 @@ final class BulkLoader implements Tree.Loader {
     }
     batch.add(row);
     batchBytes += ROW_BYTES + row.sortBytes.length;
-    if (batchBytes >= (long) width * BATCH_BYTES_PER_SLOT) {
+    // The merge unpacks one leaf of each run, which must be a small part of that run.
+    if (batchBytes >= (long) width * BATCH_BYTES_PER_SLOT && batch.size() >= width * width) {
       endBatch();
     }
   }

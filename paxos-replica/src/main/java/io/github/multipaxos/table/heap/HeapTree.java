@@ -21,6 +21,8 @@ public final class HeapTree implements Tree {
     private Object key;
     private final byte[] sortBytes;
     private int rank;
+    private Node leaf = Node.EMPTY;
+    private int index;
     private byte @Nullable [] found;
 
     /** The value after the last change that has taken effect. */
@@ -39,6 +41,16 @@ public final class HeapTree implements Tree {
     @Override
     public byte @Nullable [] found() {
       return found;
+    }
+
+    @Override
+    public long keyHash() {
+      return leaf.keys().hashAt(index);
+    }
+
+    @Override
+    public void keepKeyHash(long hash) {
+      leaf.keys().keepHash(index, hash);
     }
   }
 
@@ -81,6 +93,8 @@ public final class HeapTree implements Tree {
           at.key = node.keys().get(index);
           at.found = (byte[]) node.slots()[index];
           at.present = at.found;
+          at.leaf = node;
+          at.index = index;
         }
         return rank + (index < 0 ? ~index : index);
       }
@@ -91,8 +105,15 @@ public final class HeapTree implements Tree {
   }
 
   @Override
-  public void set(Position at, byte @Nullable [] value) {
-    change((Found) at, value, /* mayReadKeys= */ true);
+  @SuppressWarnings("ReferenceEquality") // a token is nothing but its identity
+  public void set(Position position, byte @Nullable [] value) {
+    Found at = (Found) position;
+    if (value != null && token != null && at.leaf.owner() == token) {
+      at.leaf.slots()[at.index] = value;
+      at.present = value;
+    } else {
+      change(at, value, /* mayReadKeys= */ true);
+    }
   }
 
   @Override

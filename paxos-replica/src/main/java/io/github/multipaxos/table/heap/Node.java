@@ -64,11 +64,24 @@ record Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots,
 
   /** Returns the index of the child that has the row with this number, counted from 0. */
   int childWith(int rank) {
-    int before = 0;
-    for (int end : ends) { // It has no branch that the processor could guess wrong.
-      before += (end - rank - 1) >>> (Integer.SIZE - 1);
+    int child = 0;
+    for (int open = ends.length; open > 1; open -= open >>> 1) {
+      int half = open >>> 1;
+      child += half & ((ends[child + half - 1] - rank - 1) >> (Integer.SIZE - 1));
     }
-    return before;
+    return child;
+  }
+
+  /**
+   * Reads a little of each row of this leaf, so that the processor fetches them all at once. The
+   * caller must keep the meaningless result, or the compiler leaves out the reads.
+   */
+  int prefetch() {
+    int sum = 0;
+    for (int i = 0; i < slots.length; i++) {
+      sum += ((byte[]) slots[i]).length + (keys.get(i) instanceof String text ? text.length() : 0);
+    }
+    return sum;
   }
 
   private SortedKeys firstKey() {

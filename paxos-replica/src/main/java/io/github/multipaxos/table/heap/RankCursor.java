@@ -12,6 +12,9 @@ final class RankCursor implements Tree.Cursor {
   private Node leaf = Node.EMPTY;
   private int rowsBeforeLeaf;
 
+  @SuppressWarnings("UnusedVariable") // see Node.prefetch
+  private int prefetched;
+
   RankCursor(Node root, int from, int to, boolean isDescending) {
     this.root = root;
     this.step = isDescending ? -1 : 1;
@@ -32,6 +35,9 @@ final class RankCursor implements Tree.Cursor {
         int child = node.childWith(next - before);
         before += node.rowsBefore(child);
         node = node.child(child);
+      }
+      if (leaf.width() > 0) { // Most scans end within their first leaf.
+        prefetched = node.prefetch();
       }
       leaf = node;
       rowsBeforeLeaf = before;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one node. Beside them it has a prefix that all their sort bytes share, and the next
- * eight bytes of each as its <em>head</em>. So a search seldom reads a key. Immutable.
+ * eight bytes of each as its <em>head</em>. So a search seldom reads a key. The keys never change.
  */
 final class SortedKeys {
 
@@ -21,6 +21,9 @@ final class SortedKeys {
   private final byte[] prefix;
   private final long[] heads;
   private final Object[] keys;
+
+  /** Only the writer uses them. They begin with the first update, so inserts copy none. */
+  private long @Nullable [] hashes;
 
   private SortedKeys(byte[] prefix, long[] heads, Object[] keys) {
     this.prefix = prefix;
@@ -59,6 +62,17 @@ final class SortedKeys {
     return keys[index];
   }
 
+  long hashAt(int index) {
+    return hashes == null ? 0 : hashes[index];
+  }
+
+  void keepHash(int index, long hash) {
+    if (hashes == null) {
+      hashes = new long[keys.length];
+    }
+    hashes[index] = hash;
+  }
+
   /**
    * Searches like {@link Arrays#binarySearch}.
    *
@@ -72,14 +86,38 @@ final class SortedKeys {
       return isBelow ? ~0 : ~keys.length;
     }
     long head = head(bytes, shared);
-    int low = 0;
-    int high = heads.length;
+    int first = firstNotBelow(head);
+    if (first == heads.length || heads[first] != head) {
+      return ~first;
+    } else if (bytes.length <= shared + Long.BYTES) {
+      return key == null ? ~first : first;
+    }
+    return searchTies(first, bytes, key, order);
+  }
+
+  /** The number of steps does not depend on the head, so the processor need not guess it. */
+  private int firstNotBelow(long head) {
+    long wanted = head + Long.MIN_VALUE;
+    int first = 0;
+    for (int open = heads.length + 1; open > 1; open -= open >>> 1) {
+      int next = first + (open >>> 1);
+      first = heads[next - 1] + Long.MIN_VALUE < wanted ? next : first;
+    }
+    return first;
+  }
+
+  private int searchTies(int first, byte[] bytes, @Nullable Object key, Keys order) {
+    int low = first;
+    int high = first + 1;
+    while (high < heads.length && heads[high] == heads[first]) {
+      high++;
+    }
     while (low < high) {
       int middle = (low + high) >>> 1;
       int side =
-          heads[middle] == head
-              ? breakTie(middle, bytes, key, order)
-              : Long.compareUnsigned(head, heads[middle]);
+          key == null
+              ? Arrays.compareUnsigned(bytes, order.sortBytes(keys[middle]))
+              : order.compare(key, keys[middle]);
       if (side == 0 && key != null) {
         return middle;
       } else if (side > 0) {
@@ -89,15 +127,6 @@ final class SortedKeys {
       }
     }
     return ~low;
-  }
-
-  private int breakTie(int index, byte[] bytes, @Nullable Object key, Keys order) {
-    if (bytes.length <= prefix.length + Long.BYTES) {
-      return 0;
-    }
-    return key == null
-        ? Arrays.compareUnsigned(bytes, order.sortBytes(keys[index]))
-        : order.compare(key, keys[index]);
   }
 
   SortedKeys slice(int from, int to) {

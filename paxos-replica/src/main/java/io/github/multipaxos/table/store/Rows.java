@@ -192,9 +192,15 @@ final class Rows implements StoredRows, Place {
   void set(Tree.Position at, byte @Nullable [] value, Journal journal) {
     Object key = at.key();
     byte[] old = at.found();
-    byte[] keyBytes = old == null ? format.encodeNewKey(key) : format.encodeKey(key);
-    long ofKey = RowHash.add(seed, keyBytes);
-    long overhead = ROW_BYTES + keys().heapBytes(key);
+    boolean isUpdate = old != null && value != null;
+    long ofKey = at.keyHash();
+    if (ofKey == 0) {
+      ofKey = RowHash.add(seed, old == null ? format.encodeNewKey(key) : format.encodeKey(key));
+      if (isUpdate) {
+        at.keepKeyHash(ofKey);
+      }
+    }
+    long overhead = isUpdate ? 0 : ROW_BYTES + keys().heapBytes(key);
     byKey.set(at, value, journal);
     if (old != null) {
       byKey.add(-overhead - old.length, -RowHash.add(ofKey, old));

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ReferenceEquality") // what is only equal is searched or decoded again
 final class Slot implements Place {
 
+  private static final IndexRows.Move[] NO_MOVES = {};
+
   private final Schema.Part part;
   private final RowFormat format;
   private final Access access;
@@ -152,7 +154,7 @@ final class Slot implements Place {
       return null;
     }
     List<IndexRows> indexes = rows.indexes();
-    IndexRows.Move[] moves = new IndexRows.Move[indexes.size()];
+    IndexRows.Move[] moves = indexes.isEmpty() ? NO_MOVES : new IndexRows.Move[indexes.size()];
     for (int i = 0; i < moves.length; i++) {
       moves[i] = indexes.get(i).plan(at, value, this);
     }

@@ -20,6 +20,12 @@ public interface Tree {
 
     /** Returns the value that the key had when it was found; null if it had no row. */
     byte @Nullable [] found();
+
+    /** Returns what {@link #keepKeyHash} has got for this row, or 0. Only the writer may ask. */
+    long keyHash();
+
+    /** Spares later updates of an existing row the encoding of its key. The tree may forget it. */
+    void keepKeyHash(long hash);
   }
 
   /** Goes through the rows of a range. It begins before the first one. */
