@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.child;
 
 import io.github.multipaxos.benchmarks.limit.Limit;
 import io.github.multipaxos.benchmarks.paxos.Paxos;
+import io.github.multipaxos.benchmarks.paxos.PaxosBank;
 import io.github.multipaxos.benchmarks.paxos.PaxosExec;
 import io.github.multipaxos.benchmarks.paxos.PaxosFollower;
 import io.github.multipaxos.benchmarks.paxos.PaxosMetrics;
@@ -28,7 +29,9 @@ public final class Systems {
       List.of(
           "aeron",
           "aeron-backoff",
+          "aeron-bank",
           "jgroups",
+          "jgroups-bank",
           "jraft",
           "jraft-segments",
           "ratis",
@@ -49,6 +52,7 @@ public final class Systems {
         List.of(
             new Limit(),
             new Paxos(),
+            new PaxosBank(),
             new PaxosExec(),
             new PaxosFollower(),
             new PaxosMetrics(),

@@ -2,10 +2,8 @@ package io.github.multipaxos.benchmarks.paxos;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
-import java.util.List;
-import java.util.stream.LongStream;
 
-/** The commands of the systems that use records, with components as an application has them. */
+/** The commands of the benchmark of the codec, with components as an application has them. */
 public sealed interface Order {
 
   Codec<Order> CODEC = CborCodec.of(Order.class);
@@ -27,15 +25,6 @@ public sealed interface Order {
       length--; // a longer text has a longer header
     }
     return withNote(length);
-  }
-
-  /** Returns commands like that of {@link #ofSize}, each for another customer. */
-  static List<Order> ofCustomers(int customers, int bytes) {
-    Place first = (Place) ofSize(bytes);
-    return LongStream.range(first.customer(), first.customer() + customers)
-        .<Order>mapToObj(
-            it -> new Place(it, first.article(), first.quantity(), first.cents(), first.note()))
-        .toList();
   }
 
   private static Order withNote(int length) {

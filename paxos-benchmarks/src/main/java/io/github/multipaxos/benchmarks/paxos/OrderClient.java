@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.paxos;
 
+import io.github.multipaxos.benchmarks.accounts.Payment;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.Workload;
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The one client of an application. It starts with the first load, and serves all later ones. */
 final class OrderClient implements ReplicaAdapter {
 
-  private final Supplier<PaxosClient<Order, ?, ?>> start;
-  private @Nullable PaxosClient<Order, ?, ?> client;
+  private final Supplier<PaxosClient<Payment, ?, ?>> start;
+  private @Nullable PaxosClient<Payment, ?, ?> client;
 
-  OrderClient(Supplier<PaxosClient<Order, ?, ?>> start) {
+  OrderClient(Supplier<PaxosClient<Payment, ?, ?>> start) {
     this.start = start;
   }
 

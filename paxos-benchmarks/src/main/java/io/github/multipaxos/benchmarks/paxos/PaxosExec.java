@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.paxos;
 
+import io.github.multipaxos.benchmarks.accounts.TableBank;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.host.PaxosHost;
@@ -22,7 +23,7 @@ public final class PaxosExec extends PaxosPath {
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
     PaxosHost host = startHost(placement);
-    var replica = Replica.start(new Orders(), host.main());
+    var replica = Replica.start(new TableBank(), host.main());
     return adapter(replica.node(), new OrderClient(replica::client)::driver, host::close);
   }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.paxos;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.benchmarks.accounts.Payment;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
@@ -8,15 +9,12 @@ import io.github.multipaxos.benchmarks.system.Workload;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.Role;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A way for an application's records into this library, to be compared with that of bytes. */
 abstract class PaxosPath extends Paxos {
-
-  private static final int CUSTOMERS = 10_000;
 
   @Override
   public boolean isComparedWithPaxos() {
@@ -40,10 +38,10 @@ abstract class PaxosPath extends Paxos {
         .start();
   }
 
-  static Driver driver(Workload workload, Function<Order, CompletableFuture<?>> write) {
-    List<Order> orders = Order.ofCustomers(CUSTOMERS, workload.payloadBytes());
-    return Driver.ofWrites(
-        workload, () -> write.apply(orders.get(ThreadLocalRandom.current().nextInt(CUSTOMERS))));
+  static Driver driver(Workload workload, Function<Payment, CompletableFuture<?>> write) {
+    Supplier<Payment.Credit> credits =
+        Payment.random(workload.payloadBytes(), Payment.CODEC::encode);
+    return Driver.ofWrites(workload, () -> write.apply(credits.get()));
   }
 
   static ReplicaAdapter adapter(

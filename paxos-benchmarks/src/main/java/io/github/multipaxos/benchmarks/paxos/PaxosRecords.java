@@ -4,6 +4,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.benchmarks.accounts.Payment;
 import io.github.multipaxos.benchmarks.paxos.Order.Receipt;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
@@ -21,24 +22,24 @@ public final class PaxosRecords extends PaxosPath {
 
   @Override
   public String settings() {
-    return "as paxos, with records of five components through CborCodec";
+    return "as paxos, with records of four components through CborCodec";
   }
 
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
-    var builder = PaxosNode.builder(new Counter(), Order.CODEC);
+    var builder = PaxosNode.builder(new Counter(), Payment.CODEC);
     PaxosReplica.place(builder, placement, network());
     var node = builder.start();
     return adapter(node, workload -> driver(workload, node::propose), node::close);
   }
 
-  /** Counts orders, and has no digest, like the state machine of {@code paxos}. */
-  private static final class Counter implements StateMachine<Order, Receipt> {
+  /** Counts commands, and has no digest, like the state machine of {@code paxos}. */
+  private static final class Counter implements StateMachine<Payment, Receipt> {
     private final CborSnapshots<Receipt> snapshots = CborSnapshots.of(Receipt.class);
     private long count;
 
     @Override
-    public Receipt apply(Order command, Moment at) {
+    public Receipt apply(Payment command, Moment at) {
       return new Receipt(++count);
     }
 

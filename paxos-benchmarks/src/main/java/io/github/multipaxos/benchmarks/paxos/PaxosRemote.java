@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.paxos;
 
+import io.github.multipaxos.benchmarks.accounts.TableBank;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.client.member.ClientServer;
@@ -41,7 +42,7 @@ public final class PaxosRemote extends PaxosPath {
       seeds.add(address(placement, id));
     }
     return new OrderClient(
-        () -> RemoteClient.builder(new Orders().service()).seeds(seeds.toString()).start());
+        () -> RemoteClient.builder(new TableBank().service()).seeds(seeds.toString()).start());
   }
 
   @Override
@@ -51,7 +52,7 @@ public final class PaxosRemote extends PaxosPath {
       addresses.add(id + "=" + address(placement, id));
     }
     PaxosHost host = startHost(placement);
-    var replica = Replica.start(new Orders(), host.main());
+    var replica = Replica.start(new TableBank(), host.main());
     var server =
         ClientServer.builder(replica.endpoint())
             .bind(ReplicaPlacement.HOST)

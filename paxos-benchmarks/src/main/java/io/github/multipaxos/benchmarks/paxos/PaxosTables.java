@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.paxos;
 
+import io.github.multipaxos.benchmarks.accounts.TableBank;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.host.PaxosHost;
@@ -16,13 +17,13 @@ public final class PaxosTables extends PaxosPath {
 
   @Override
   public String settings() {
-    return "records of five components through Replica.propose to a table of 10,000 rows";
+    return "records through Replica.propose to a table of 10,000 accounts";
   }
 
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) throws IOException {
     PaxosHost host = startHost(placement);
-    var replica = Replica.start(new Orders(), host.main());
+    var replica = Replica.start(new TableBank(), host.main());
     return adapter(replica.node(), workload -> driver(workload, replica::propose), host::close);
   }
 }

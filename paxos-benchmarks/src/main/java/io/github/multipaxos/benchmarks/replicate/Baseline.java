@@ -11,26 +11,36 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The system {@code paxos} with the jars of another build of the library, and the same driver. */
+/** A system with the jars of another build of the library, and the same driver. */
 final class Baseline extends Paxos {
 
   static final String NAME = "baseline";
 
-  /** The system that it is compared with, and that its processes run. */
-  static final String OF = "paxos";
+  static final String PLAIN = "paxos";
+  static final String TABLES = "paxos-replica";
 
   private static final int DEPTH = 3; // MODULE/target/JAR
 
   private final String jars;
+  private final String of;
+
+  /** Has the libraries that only the other build needs. It need not exist. */
+  private final Path dependencies;
 
   /**
    * Finds the jars in a built checkout, or in a directory of jars.
    *
    * @throws IllegalArgumentException if one is missing or ambiguous
    */
-  Baseline(Path directory) {
+  Baseline(Path directory, String of) {
+    this.of = of;
+    dependencies = directory.resolve("paxos-examples/target/kv-server.jar").toAbsolutePath();
+    Stream<String> above =
+        of.equals(TABLES)
+            ? Stream.of("paxos-codec", "paxos-client", "paxos-host", "paxos-replica")
+            : Stream.empty();
     jars =
-        Stream.of("paxos-core", "paxos-log", "paxos-transport-netty")
+        Stream.concat(Stream.of("paxos-core", "paxos-log", "paxos-transport-netty"), above)
             .map(module -> jar(directory, module).toAbsolutePath().toString())
             .collect(Collectors.joining(File.pathSeparator));
   }
@@ -63,11 +73,17 @@ final class Baseline extends Paxos {
 
   @Override
   public String settings() {
-    return "as paxos, with " + jars;
+    return "as " + of + ", with " + jars;
   }
 
   /** Returns the class path of its processes, on which its jars hide the classes of this build. */
   String classPath() {
-    return jars + File.pathSeparator + System.getProperty("java.class.path");
+    return String.join(
+        File.pathSeparator, jars, System.getProperty("java.class.path"), dependencies.toString());
+  }
+
+  /** Returns the system that it is compared with, and that its processes run. */
+  String of() {
+    return of;
   }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.child.Systems;
+import io.github.multipaxos.benchmarks.paxos.PaxosBank;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The measurements to run.
@@ -137,14 +139,28 @@ record BenchmarkPlan(
   }
 
   /** Returns the other build of the library, if one is measured. */
-  Optional<ReplicatedSystem> baseline() {
-    return systems.stream().filter(Baseline.class::isInstance).findFirst();
+  Optional<Baseline> baseline() {
+    return systems.stream()
+        .filter(Baseline.class::isInstance)
+        .map(Baseline.class::cast)
+        .findFirst();
   }
 
-  /** Returns the systems that are reported relative to {@code paxos}; none without that. */
+  /** Returns the name of the system with which the {@link #paths} are compared. */
+  String yardstick() {
+    return Stream.of("paxos", PaxosBank.NAME).filter(this::has).findFirst().orElse("");
+  }
+
+  private boolean has(String name) {
+    return systems.stream().anyMatch(it -> it.name().equals(name));
+  }
+
+  /** Returns the systems that take turns with the {@link #yardstick}; none without that. */
   List<ReplicatedSystem> paths() {
-    boolean hasPaxos = systems.stream().anyMatch(it -> it.name().equals(Baseline.OF));
-    return systems.stream().filter(it -> hasPaxos && it.isComparedWithPaxos()).toList();
+    return systems.stream()
+        .filter(
+            it -> has(yardstick()) && it.isComparedWithPaxos() && !it.name().equals(yardstick()))
+        .toList();
   }
 
   /** Returns the number of measurements, without the warm ones of the {@link #reference}. */

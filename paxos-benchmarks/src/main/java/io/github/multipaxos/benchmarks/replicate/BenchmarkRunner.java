@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs all measurements of a plan, one system after the other. The speed of a machine drifts, so
  * {@code limit} stays up and is measured as close as possible to each measurement of another
- * system. A {@link Baseline} and the {@linkplain BenchmarkPlan#paths paths} take turns with {@code
- * paxos}.
+ * system. A {@link Baseline} and the {@linkplain BenchmarkPlan#paths paths} take turns with the
+ * system that they are compared with.
  */
 final class BenchmarkRunner {
 
@@ -98,10 +98,13 @@ final class BenchmarkRunner {
   private void measureAll(ReplicatedSystem system, @Nullable MeasuredSystem limit)
       throws IOException, InterruptedException {
     List<ReplicatedSystem> turns = new ArrayList<>(List.of(system));
-    if (system.name().equals(Baseline.OF)) {
-      plan.baseline().ifPresent(baseline -> turns.add(0, baseline));
+    if (system.name().equals(plan.yardstick())) {
       turns.addAll(plan.paths());
     }
+    List<String> names = turns.stream().map(ReplicatedSystem::name).toList();
+    plan.baseline()
+        .filter(it -> names.contains(it.of()))
+        .ifPresent(it -> turns.add(names.indexOf(it.of()), it));
     Map<String, MeasuredSystem> measured = new LinkedHashMap<>();
     turns.forEach(each -> measured.put(each.name(), systems.apply(each)));
     try {

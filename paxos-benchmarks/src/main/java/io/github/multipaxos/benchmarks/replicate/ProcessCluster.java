@@ -95,7 +95,11 @@ final class ProcessCluster implements AutoCloseable {
         .main(ReplicaCommand.class)
         .environment(
             started instanceof Baseline other ? Map.of("CLASSPATH", other.classPath()) : Map.of())
-        .add("--system", started instanceof Baseline ? Baseline.OF : system, "--ids", joined(ids))
+        .add(
+            "--system",
+            started instanceof Baseline other ? other.of() : system,
+            "--ids",
+            joined(ids))
         .add("--ports", ports.stream().map(ProcessCluster::plus).collect(Collectors.joining(",")))
         .add("--directory", site.directory())
         .add("--kept", setting.directory().resolve("kept"), "--durability", setting.durability());

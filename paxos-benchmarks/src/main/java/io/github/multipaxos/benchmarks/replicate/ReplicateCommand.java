@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
             + " of operations in flight at one replica, and reports throughput and latency. limit"
             + " is measured before each measurement of another system; if that system spins while"
             + " idle, before it starts and after it ends. The other paths of a command, such as"
-            + " paxos-exec, take turns with paxos and are reported relative to it. r+w calls are the system calls that /proc counts: reads and"
+            + " paxos-exec, take turns with paxos, or else with paxos-bank, and are reported relative"
+            + " to it. r+w calls are the system calls that /proc counts: reads and"
             + " writes, but no send, recv, sync or wait. Wake-ups are voluntary context switches. JIT is"
             + " the CPU time of the compilers.",
     footerHeading = "%nExit codes: 0 success, 1 all measurements failed, 2 invalid options.%n")
@@ -128,13 +129,13 @@ public final class ReplicateCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(Table.lines(Summary.of(runs)));
     if (plan.baseline().isPresent()) {
       lines.add("");
-      lines.addAll(Table.ratios(runs, Baseline.OF, Baseline.NAME));
+      lines.addAll(Table.ratios(runs, plan.baseline().get().of(), Baseline.NAME));
     }
     if (!plan.paths().isEmpty()) {
       lines.add("");
       lines.addAll(
           Table.paths(
-              runs, plan.paths().stream().map(ReplicatedSystem::name).toList(), Baseline.OF));
+              runs, plan.paths().stream().map(ReplicatedSystem::name).toList(), plan.yardstick()));
     }
     report(plan, lines);
     return runs;

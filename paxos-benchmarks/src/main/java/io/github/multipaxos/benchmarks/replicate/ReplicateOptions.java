@@ -36,7 +36,8 @@ final class ReplicateOptions {
       paramLabel = "DIR",
       description =
           "A built checkout of another version of the library, or a directory with its jars. It"
-              + " takes turns with paxos as the system baseline, with the same driver.")
+              + " takes turns with paxos, or else with paxos-replica, as the system baseline,"
+              + " with the same driver.")
   private @Nullable Path baseline;
 
   @Option(
@@ -241,11 +242,12 @@ final class ReplicateOptions {
     }
     List<ReplicatedSystem> all = new ArrayList<>(names.stream().map(Systems::named).toList());
     if (baseline != null) {
-      if (!names.contains(Baseline.OF)) {
+      String of = names.contains(Baseline.PLAIN) ? Baseline.PLAIN : Baseline.TABLES;
+      if (!names.contains(of)) {
         throw new IllegalArgumentException(
-            "--baseline is compared with paxos; add it to --systems");
+            "--baseline is compared with paxos or paxos-replica; add one to --systems");
       }
-      all.add(names.indexOf(Baseline.OF) + 1, new Baseline(baseline));
+      all.add(names.indexOf(of) + 1, new Baseline(baseline, of));
     }
     return all;
   }

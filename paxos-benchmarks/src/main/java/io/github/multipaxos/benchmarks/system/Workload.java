@@ -1,5 +1,7 @@
 package io.github.multipaxos.benchmarks.system;
 
+import java.util.function.Supplier;
+
 /**
  * The size of commands and the receivers of completions.
  *
@@ -16,5 +18,11 @@ public record Workload(int payloadBytes, Completions proposals, Completions read
       payload[i] = (byte) (i * 31 + 7);
     }
     return payload;
+  }
+
+  /** Returns a source that always gives the same {@link #payload}. */
+  public Supplier<byte[]> payloads() {
+    byte[] payload = payload();
+    return () -> payload;
   }
 }

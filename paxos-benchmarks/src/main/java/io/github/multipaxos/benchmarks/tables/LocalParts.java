@@ -58,6 +58,28 @@ record LocalParts(Site site, Report report, Progress progress, int repeat, int o
     process.stop();
   }
 
+  /** Compares a table that has one index with one that has none. */
+  void index(int small, int large) throws IOException, InterruptedException {
+    ReplicaProcess process = start(RowsProcess.class);
+    for (int rows : List.of(small, large)) {
+      progress.say("an index of " + rows + " rows");
+      call(process, Line.of("fill").with("rows", rows));
+      for (int turn = rows == small ? -2 * WARMUP_TURNS : 0; turn < repeat; turn++) {
+        Line cpu = call(process, Line.of("index").with("times", operations));
+        for (String step : turn < 0 ? List.<String>of() : List.of("insert", "update", "restore")) {
+          compare(
+              rows + " rows: " + step + " a row, CPU ns",
+              cpu,
+              "indexed-" + step,
+              "no index",
+              "plain-" + step,
+              1);
+        }
+      }
+    }
+    process.stop();
+  }
+
   /** The first use of tables allocates what must not count as the heap of rows. */
   private static void loadClasses(ReplicaProcess process) throws IOException, InterruptedException {
     call(process, Line.of("fill").with("rows", 100));

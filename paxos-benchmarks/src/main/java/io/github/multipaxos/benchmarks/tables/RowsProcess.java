@@ -4,11 +4,14 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,10 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /** A process with a table and a {@code TreeMap} of the same random keys, and no replica. */
 final class RowsProcess implements Answers {
@@ -63,6 +68,7 @@ final class RowsProcess implements Answers {
       case "fill" -> fill(request.count("rows"));
       case "transact" -> transact(request.count("times"));
       case "save" -> save();
+      case "index" -> index(request.count("times"));
       case "schedule" -> schedule();
       case "capture" -> capture();
       default -> throw new IllegalArgumentException("unknown request " + request);
@@ -138,6 +144,45 @@ final class RowsProcess implements Answers {
       throw new IOException("the restored state differs");
     }
     return Line.of("figures").with("snapshot", middle - start).with("restore", end - middle);
+  }
+
+  record Customer(String mail, String name, long cents) {}
+
+  record Customers(Table<Long, Customer> all) {}
+
+  /** Times the same work on a table of records, without and with an index of a random text. */
+  private Line index(int times) throws IOException {
+    Schema<Customers> type = Store.schemaOf(Customers.class);
+    Line figures = Line.of("figures");
+    for (String kind : List.of("plain", "indexed")) {
+      Store<Customers> own = new Store<>(type);
+      Table<Long, Customer> all = own.state().all();
+      if (kind.equals("indexed")) {
+        own.declareIndex(all, Index.of("mail", String.class, Customer::mail), () -> 1);
+      }
+      figures = figures.with(kind + "-insert", put(own, keys.length, it -> it) / keys.length);
+      figures =
+          figures.with(
+              kind + "-update", put(own, times, it -> random.nextInt(keys.length)) / times);
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      type.type().capture(own.version()).writeTo(bytes);
+      InputStream in = new ByteArrayInputStream(bytes.toByteArray());
+      long start = cpuNanos();
+      own.restore(in);
+      figures = figures.with(kind + "-restore", (cpuNanos() - start) / keys.length);
+    }
+    return figures;
+  }
+
+  private long put(Store<Customers> into, int times, IntUnaryOperator ids) {
+    long start = cpuNanos();
+    for (int i = 0; i < times; i++) {
+      int id = ids.applyAsInt(i);
+      into.begin(/* mayWrite= */ true);
+      into.state().all().put((long) id, new Customer(keys[id], "Ann Example", i));
+      into.commit();
+    }
+    return cpuNanos() - start;
   }
 
   /** Gives each row a timer, and tells the heap that this adds. */

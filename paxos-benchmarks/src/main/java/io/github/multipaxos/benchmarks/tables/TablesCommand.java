@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Measures a TableMachine, and prints medians with their ratios to a reference. The parts:",
       "rows: a transaction and the heap against a TreeMap; taking a version.",
+      "index: inserts, updates and a restore with one index against none.",
       "codec: CborCodec against a hand-written codec, warm and in a new process.",
       "growth: snapshot, restore and heap against a tenth of the rows.",
       "propose: three members against a RecordMachine with a map; ten times the rows; 10,000"
@@ -31,7 +32,8 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExit codes: 0 success, 1 the measurement failed, 2 invalid options.%n")
 public final class TablesCommand implements Callable<Integer> {
 
-  private static final List<String> PARTS = List.of("rows", "codec", "growth", "propose", "jobs");
+  private static final List<String> PARTS =
+      List.of("rows", "index", "codec", "growth", "propose", "jobs");
 
   @Option(
       names = "--parts",
@@ -43,13 +45,15 @@ public final class TablesCommand implements Callable<Integer> {
   @Option(
       names = "--rows",
       paramLabel = "COUNT",
-      description = "The rows of a small table, in rows and propose. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The rows of a small table, in rows, index and propose. Default: ${DEFAULT-VALUE}.")
   private int rows = 10_000;
 
   @Option(
       names = "--large-rows",
       paramLabel = "COUNT",
-      description = "The rows of a large table, in rows and growth. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The rows of a large table, in rows, index and growth. Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
   @Option(
@@ -126,6 +130,7 @@ public final class TablesCommand implements Callable<Integer> {
       ClusterParts cluster = new ClusterParts(site, report, progress, seconds);
       switch (part) {
         case "rows" -> local.rows(rows, largeRows);
+        case "index" -> local.index(rows, largeRows);
         case "codec" -> local.codec();
         case "growth" -> local.growth(largeRows);
         case "propose" -> cluster.propose(rows, warmupSeconds, repeat);

@@ -3,6 +3,7 @@ package io.github.multipaxos.benchmarks.aeron;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.benchmarks.system.Workload;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -52,6 +53,6 @@ public class Aeron implements ReplicatedSystem {
 
   @Override
   public ReplicaAdapter start(ReplicaPlacement placement) {
-    return AeronReplica.start(placement, this::idle);
+    return AeronReplica.start(placement, this::idle, new CountingService(), Workload::payloads);
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -29,6 +30,7 @@ final class AeronClient implements Driver, Agent, EgressListener, AutoCloseable 
 
   private final Workload workload;
   private final UnsafeBuffer command;
+  private final Supplier<byte[]> commands;
   private final AeronCluster cluster;
   private final AgentRunner runner;
   private final Queue<PendingCommands> asked = new ConcurrentLinkedQueue<>();
@@ -43,20 +45,29 @@ final class AeronClient implements Driver, Agent, EgressListener, AutoCloseable 
   private int answered;
   private long keptAliveNanos = System.nanoTime();
 
-  private AeronClient(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
+  private AeronClient(
+      AeronCluster.Context context,
+      Workload workload,
+      Supplier<byte[]> commands,
+      IdleStrategy idle) {
     if (workload.payloadBytes() < Long.BYTES) {
       throw new IllegalArgumentException(
           "aeron numbers its commands to tell the answers apart; give it at least 8 bytes");
     }
     this.workload = workload;
-    this.command = new UnsafeBuffer(workload.payload());
+    this.command = new UnsafeBuffer(commands.get());
+    this.commands = commands;
     this.cluster = AeronCluster.connect(context.egressListener(this));
     this.runner =
         new AgentRunner(idle, e -> System.err.println("aeron: its client fails: " + e), null, this);
   }
 
-  static AeronClient start(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
-    AeronClient client = new AeronClient(context, workload, idle);
+  static AeronClient start(
+      AeronCluster.Context context,
+      Workload workload,
+      Supplier<byte[]> commands,
+      IdleStrategy idle) {
+    AeronClient client = new AeronClient(context, workload, commands, idle);
     AgentRunner.startOnThread(client.runner);
     return client;
   }
@@ -110,6 +121,7 @@ final class AeronClient implements Driver, Agent, EgressListener, AutoCloseable 
   }
 
   private boolean offer(long startedNanos) {
+    command.wrap(commands.get());
     command.putLong(0, nextNumber);
     if (cluster.offer(command, 0, command.capacity()) < 0) {
       return false; // the buffer is full, or there is no leader

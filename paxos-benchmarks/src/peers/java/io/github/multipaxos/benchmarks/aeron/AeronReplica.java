@@ -19,6 +19,7 @@ import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.benchmarks.system.Workload;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -44,19 +45,30 @@ final class AeronReplica implements ReplicaAdapter {
   private final ReplicaPlacement placement;
   private final AeronPorts ports;
   private final Supplier<IdleStrategy> idle;
-  private final CountingService service = new CountingService();
+  private final CountingService service;
+  private final Function<Workload, Supplier<byte[]>> commands;
   private @Nullable ClusteredMediaDriver member;
   private @Nullable ClusteredServiceContainer container;
   private @Nullable AeronClient client;
 
-  private AeronReplica(ReplicaPlacement placement, Supplier<IdleStrategy> idle) {
+  private AeronReplica(
+      ReplicaPlacement placement,
+      Supplier<IdleStrategy> idle,
+      CountingService service,
+      Function<Workload, Supplier<byte[]>> commands) {
     this.placement = placement;
     this.ports = new AeronPorts(placement);
     this.idle = idle;
+    this.service = service;
+    this.commands = commands;
   }
 
-  static AeronReplica start(ReplicaPlacement placement, Supplier<IdleStrategy> idle) {
-    AeronReplica replica = new AeronReplica(placement, idle);
+  static AeronReplica start(
+      ReplicaPlacement placement,
+      Supplier<IdleStrategy> idle,
+      CountingService service,
+      Function<Workload, Supplier<byte[]>> commands) {
+    AeronReplica replica = new AeronReplica(placement, idle, service, commands);
     replica.member =
         ClusteredMediaDriver.launch(replica.driver(), replica.archive(), replica.module());
     replica.container = ClusteredServiceContainer.launch(replica.container());
@@ -152,7 +164,8 @@ final class AeronReplica implements ReplicaAdapter {
   @Override
   public Driver driver(Workload workload) {
     CloseHelper.close(client);
-    AeronClient next = AeronClient.start(clientContext(), workload, idle.get());
+    AeronClient next =
+        AeronClient.start(clientContext(), workload, commands.apply(workload), idle.get());
     client = next;
     return next;
   }

@@ -15,9 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Counts commands and replies to each with the number at its start. */
-final class CountingService implements ClusteredService {
+class CountingService implements ClusteredService {
 
-  private final UnsafeBuffer answer = new UnsafeBuffer(new byte[Long.BYTES]);
+  private final UnsafeBuffer answer = new UnsafeBuffer(new byte[2 * Long.BYTES]);
   private IdleStrategy idle = NoOpIdleStrategy.INSTANCE;
   private volatile boolean leads;
   private long count;
@@ -35,18 +35,24 @@ final class CountingService implements ClusteredService {
       int offset,
       int length,
       Header header) {
-    count++;
+    int answerBytes = apply(buffer, offset, length, answer);
     if (session != null) {
       answer.putLong(0, buffer.getLong(offset));
-      answer(session);
+      answer(session, answerBytes);
     }
   }
 
-  private void answer(ClientSession session) {
-    long position = session.offer(answer, 0, Long.BYTES);
+  /** Applies a command, and returns the length of its answer, with the number at its start. */
+  int apply(DirectBuffer buffer, int offset, int length, UnsafeBuffer answer) {
+    count++;
+    return Long.BYTES;
+  }
+
+  private void answer(ClientSession session, int length) {
+    long position = session.offer(answer, 0, length);
     while (position == Publication.BACK_PRESSURED || position == Publication.ADMIN_ACTION) {
       idle.idle();
-      position = session.offer(answer, 0, Long.BYTES);
+      position = session.offer(answer, 0, length);
     }
   }
 

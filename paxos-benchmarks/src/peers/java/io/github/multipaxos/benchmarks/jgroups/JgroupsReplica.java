@@ -7,11 +7,14 @@ import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.Workload;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jgroups.JChannel;
 import org.jgroups.raft.Options;
 import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,19 +31,36 @@ final class JgroupsReplica implements ReplicaAdapter {
 
   private final JChannel channel;
   private final RaftHandle handle;
+  private final Function<Workload, Supplier<byte[]>> commands;
+  private final Options options;
 
-  private JgroupsReplica(JChannel channel, RaftHandle handle) {
+  private JgroupsReplica(
+      JChannel channel,
+      RaftHandle handle,
+      Function<Workload, Supplier<byte[]>> commands,
+      Options options) {
     this.channel = channel;
     this.handle = handle;
+    this.commands = commands;
+    this.options = options;
   }
 
   static JgroupsReplica start(ReplicaPlacement placement) throws Exception {
+    return start(placement, new JgroupsCounter(), Workload::payloads, NO_RESULT);
+  }
+
+  static JgroupsReplica start(
+      ReplicaPlacement placement,
+      StateMachine machine,
+      Function<Workload, Supplier<byte[]>> commands,
+      Options options)
+      throws Exception {
     LOGGER.setLevel(Level.WARNING);
     JChannel channel = new JChannel(JgroupsStack.of(placement));
     channel.name(String.valueOf(placement.id()));
-    RaftHandle handle = new RaftHandle(channel, new JgroupsCounter());
+    RaftHandle handle = new RaftHandle(channel, machine);
     channel.connect(GROUP);
-    return new JgroupsReplica(channel, handle);
+    return new JgroupsReplica(channel, handle, commands, options);
   }
 
   @Override
@@ -50,7 +70,7 @@ final class JgroupsReplica implements ReplicaAdapter {
 
   @Override
   public Driver driver(Workload workload) {
-    byte[] payload = workload.payload();
+    Supplier<byte[]> payloads = commands.apply(workload);
     return new Driver() {
       @Override
       public void propose(long startNanos, int operations) {
@@ -58,7 +78,10 @@ final class JgroupsReplica implements ReplicaAdapter {
             workload.proposals(),
             startNanos,
             operations,
-            () -> handle.setAsync(payload, 0, payload.length, NO_RESULT));
+            () -> {
+              byte[] payload = payloads.get();
+              return handle.setAsync(payload, 0, payload.length, options);
+            });
       }
 
       @Override

@@ -14,6 +14,7 @@ class SystemsTest {
       Set.of(
           "limit",
           "paxos",
+          "paxos-bank",
           "paxos-exec",
           "paxos-follower",
           "paxos-metrics",
@@ -46,7 +47,7 @@ class SystemsTest {
     assertThat(message)
         .isEqualTo(
             "unknown system 'ratis'; this build supports jraft, limit, paxos; a build with -Ppeers"
-                + " also supports aeron, aeron-backoff, jgroups, jraft-segments, ratis, zookeeper,"
+                + " also supports aeron, aeron-backoff, aeron-bank, jgroups, jgroups-bank, jraft-segments, ratis, zookeeper,"
                 + " zookeeper-remote");
   }
 }

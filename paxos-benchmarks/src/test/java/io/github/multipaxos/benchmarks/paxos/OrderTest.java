@@ -14,14 +14,6 @@ class OrderTest {
   }
 
   @Test
-  void hasTheSameSizeForEveryCustomer() {
-    assertThat(Order.ofCustomers(10_000, 128))
-        .hasSize(10_000)
-        .doesNotHaveDuplicates()
-        .allSatisfy(it -> assertThat(Order.CODEC.encode(it)).hasSize(128));
-  }
-
-  @Test
   void keepsItsComponentsIfThePayloadIsTooSmall() {
     assertThat(Order.ofSize(1))
         .isInstanceOfSatisfying(Order.Place.class, it -> assertThat(it.note()).isEmpty());

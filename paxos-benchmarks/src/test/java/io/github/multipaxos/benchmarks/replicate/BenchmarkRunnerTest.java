@@ -161,4 +161,12 @@ class BenchmarkRunnerTest {
     assertThat(result(0.04, 0)).isEqualTo("1,000/s, p99 99 µs");
     assertThat(result(Double.NaN, 3)).isEqualTo("1,000/s, p99 99 µs, 3 failed");
   }
+
+  @Test
+  void letsThePathsTakeTurnsWithTheHandWrittenBank() throws Exception {
+    run("--systems paxos-replica,paxos-bank --window 1 --repeat 1", 1, 2);
+
+    assertThat(events)
+        .startsWith("+paxos-bank", "+paxos-replica", "paxos-bank/1", "paxos-replica/1");
+  }
 }
