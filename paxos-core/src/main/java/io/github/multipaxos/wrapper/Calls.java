@@ -15,6 +15,9 @@ public interface Calls {
 
     /** Returns the estimated size of the tables. Called between two requests. */
     long bytes();
+
+    /** Returns the limit that the heap sets for the tables if they have reached it, or else 0. */
+    long reachedDefaultLimit();
   }
 
   /**

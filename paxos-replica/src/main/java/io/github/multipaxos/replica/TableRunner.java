@@ -69,6 +69,11 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   }
 
   @Override
+  public long reachedDefaultLimit() {
+    return transactions.warnings().room().reachedLimit(bytes());
+  }
+
+  @Override
   public Trials.Effect tryOut(Supplier<C> command, @Nullable SessionId session, Moment at) {
     return transactions.calls().tryOut(() -> apply(command.get(), session, at));
   }

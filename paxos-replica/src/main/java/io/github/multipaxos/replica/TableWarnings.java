@@ -61,6 +61,7 @@ final class TableWarnings {
   private static final Label OTHER = new Label("other", "other");
 
   private final Supplier<List<Store.Size>> sizes;
+  private final HeapRoom room;
   private final Map<Label, Long> counts = new LinkedHashMap<>();
 
   /** One for each class of command and of exception, so that a frequent bug hides no other. */
@@ -80,6 +81,17 @@ final class TableWarnings {
 
   TableWarnings(Supplier<List<Store.Size>> sizes) {
     this.sizes = sizes;
+    this.room = new HeapRoom(sizes, Runtime.getRuntime().maxMemory(), TableWarnings::neededByAll);
+  }
+
+  HeapRoom room() {
+    return room;
+  }
+
+  private static long neededByAll() {
+    synchronized (RUNNING) {
+      return RUNNING.stream().mapToLong(it -> it.room.needed()).sum();
+    }
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */

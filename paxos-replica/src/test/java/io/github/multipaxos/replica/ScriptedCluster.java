@@ -46,9 +46,15 @@ final class ScriptedCluster implements AutoCloseable {
 
   /** Starts a member with these settings, after killing it if it runs. */
   void start(int id, Map<String, String> settings) {
+    start(id, settings, machine -> {});
+  }
+
+  /** Starts a member likewise, with a release whose constructor does more. */
+  void start(int id, Map<String, String> settings, Consumer<Scripted> constructor) {
     kill(id);
     MemoryDisk disk = disks.computeIfAbsent(id, any -> new MemoryDisk());
     machines.put(id, new Scripted(script));
+    constructor.accept(machines.get(id));
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {
           node.self(id).members(DrivenCluster.members(size)).settings(Settings.of(settings));

@@ -8,13 +8,17 @@ import java.util.Optional;
  * The settings that bound a state machine of tables.
  *
  * @param stackBytes the stack of a call's second run (rule BD2)
- * @param maxBytes the size from which on the member is full (rule BD5); 0 for no limit
+ * @param maxBytes the size from which on the member is full (rule BD5); 0 for no limit, or {@link
+ *     #BY_HEAP}
  * @param failedCalls the calls that fail without running (rule BD11)
  */
 public record TableLimits(long stackBytes, long maxBytes, List<CallName> failedCalls) {
 
+  /** Lets the limit follow from the size of the heap. */
+  public static final long BY_HEAP = -1;
+
   public static final TableLimits DEFAULT =
-      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, 0, List.of());
+      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, BY_HEAP, List.of());
 
   /** Returns the size if a thread can have such a stack, and throws otherwise. */
   public static long checkedStack(long bytes) {

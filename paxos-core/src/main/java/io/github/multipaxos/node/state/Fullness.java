@@ -4,6 +4,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
@@ -30,10 +31,13 @@ public final class Fullness implements Capacity {
   private final NodeSettings<?, ?> settings;
   private final UserCode userCode;
   private final Calls.@Nullable Maker tables;
-  private final long limit;
+  private final long maxBytes;
   private final Map<NodeId, Noted> notes = new ConcurrentSkipListMap<>();
   private final GrowthWatch growth = new GrowthWatch();
   private volatile boolean isFull;
+
+  /** The limit that this member has last reached. */
+  private volatile long limit;
 
   // Only the protocol thread uses these two.
   private @Nullable ClusterNote sent;
@@ -43,7 +47,7 @@ public final class Fullness implements Capacity {
     this.settings = settings;
     this.userCode = userCode;
     this.tables = tables;
-    this.limit = settings.attachments().tables().maxBytes();
+    this.maxBytes = settings.attachments().tables().maxBytes();
   }
 
   void onNote(NodeId origin, ClusterNote note, long slotMillis) {
@@ -56,8 +60,12 @@ public final class Fullness implements Capacity {
 
   /** Called before a result is returned, so that its caller's next command meets the limit. */
   void measure() {
-    if (limit > 0 && tables != null && isFull != (tables.bytes() >= limit)) {
-      isFull = tables.bytes() >= limit;
+    long reached = reachedLimit();
+    if (reached > 0) {
+      limit = reached;
+    }
+    if (isFull != (reached > 0)) {
+      isFull = reached > 0;
     }
     if (tables != null && !notes.isEmpty()) {
       // If the own estimate has confirmed a note, it also tells when that member has room again.
@@ -77,12 +85,27 @@ public final class Fullness implements Capacity {
     }
   }
 
+  /** Returns 0 while this member has room. */
+  private long reachedLimit() {
+    if (tables == null) {
+      return 0;
+    }
+    long byHeap = tables.reachedDefaultLimit(); // This also tells the other groups of the process.
+    if (maxBytes == TableLimits.BY_HEAP) {
+      return byHeap;
+    }
+    return tables.bytes() >= maxBytes ? maxBytes : 0;
+  }
+
   private boolean isAnotherFull() {
     return !notes.isEmpty() && notes.keySet().stream().anyMatch(it -> !it.equals(settings.self()));
   }
 
   @Override
   public void onTrial() {
+    if (isFull && maxBytes == TableLimits.BY_HEAP) {
+      measure(); // Another group may have made room.
+    }
     growth.onTrial();
   }
 

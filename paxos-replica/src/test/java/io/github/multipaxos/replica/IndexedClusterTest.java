@@ -1,0 +1,148 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.table.index.Index;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Indexes in replicas. {@code IndexRowsTest} has their details. */
+class IndexedClusterTest {
+
+  private static final Index<String, String> VALUE = Index.of("value", String.class, it -> it);
+
+  /** Runs steps of the form KEY=VALUE. */
+  private static void put(Scripted machine, String step, Moment at) {
+    machine.state().rows().put(step.split("=", -1)[0], step.split("=", -1)[1]);
+  }
+
+  private static Consumer<Scripted> with(Index<String, ?> index) {
+    return it -> it.declareIndex(Scripted.State::rows, index);
+  }
+
+  @Test
+  void oneMemberAddsAnIndexAndRemovesItAndAgreesWithTheOthers() {
+    Index<String, Integer> number = Index.of("number", Integer.class, Integer::valueOf);
+    try (var cluster = new ScriptedCluster(3, IndexedClusterTest::put)) {
+      List.of("a=1", "b=none").forEach(it -> cluster.propose(it).join());
+      cluster.node(3).snapshot().join();
+
+      cluster.start(3, Map.of(), with(number));
+      List.of("c=01", "d=many").forEach(it -> cluster.propose(it).join());
+      cluster.rest(5);
+
+      assertThat(cluster.state(3).rows().by(number, 1).values()).containsExactly("1", "01");
+      assertThat(cluster.state(3).rows().unindexed(number)).containsOnlyKeys("b", "d");
+      assertThat(cluster.warnings(3)).contains(NodeWarning.UNSAFE_STATE);
+      assertThat(cluster.node(3).details().statistics().indexes())
+          .singleElement()
+          .asString()
+          .startsWith("rows.number: 2 rows");
+      cluster.node(3).snapshot().join();
+      cluster.start(3, Map.of());
+      cluster.rest(5);
+      assertThat(cluster.state(3)).isEqualTo(cluster.state(1));
+    }
+  }
+
+  @Test
+  void uniquenessWithoutAVersionStopsOnlyTheMemberThatHasIt() {
+    try (var cluster = new ScriptedCluster(3, IndexedClusterTest::put)) {
+      cluster.start(3, Map.of(), with(VALUE.unique()));
+      cluster.process(3).onFailure(why -> {});
+
+      List.of("a=1", "b=1").forEach(it -> cluster.propose(it).join());
+      cluster.rest(10);
+
+      assertThat(cluster.node(3).status().failure()).isPresent();
+      assertThat(cluster.state(2).rows()).containsOnlyKeys("a", "b");
+    }
+  }
+
+  @Test
+  void commandsAndTimersAreCheckedByTheirOwnVersion() {
+    Scripted machine =
+        new Scripted(
+            (it, step, at) -> {
+              if (step.startsWith("later ")) {
+                it.state().timers().schedule(step, 5);
+              }
+              put(it, step + (at.timeMillis() < 5 ? "" : "!"), at);
+            });
+    with(VALUE.uniqueWhen(version -> version >= 2)).accept(machine);
+    var served = new ServedMachine<>(machine, MachineTypes.of(machine));
+
+    List.of("a=1!", "b=1!", "later c=1").forEach(it -> served.apply(it, new Moment(1, 1, 1)));
+    served.onTime(new Moment(2, 5, 2));
+
+    assertThat(machine.state().timers().parked()).containsExactly("later c=1");
+    assertThat(served.apply("d=1", new Moment(3, 5, 2)))
+        .hasFieldOrPropertyWithValue("code", ErrorCodes.DUPLICATE);
+    assertThat(machine.state().rows().by(VALUE, "1!")).hasSize(2);
+    assertThatThrownBy(() -> with(VALUE).accept(machine))
+        .hasMessageContaining("in the constructor");
+  }
+
+  @Test
+  void aFunctionThatIsNotDeterministicStopsItsMemberAlthoughApplyCatchesEverything() {
+    AtomicInteger calls = new AtomicInteger();
+    Scripted.Script careless =
+        (it, step, at) -> it.count(String.valueOf(catchThrowable(() -> put(it, step, at))));
+    try (var cluster = new ScriptedCluster(3, careless)) {
+      cluster.start(
+          3, Map.of(), with(Index.of("calls", Integer.class, it -> calls.incrementAndGet())));
+      cluster.process(3).onFailure(why -> {});
+
+      List.of("a=1", "a=2").forEach(it -> cluster.propose(it).join());
+      cluster.rest(3);
+
+      assertThat(cluster.node(3).status().failure().orElseThrow())
+          .contains("'calls' of State.rows", "two results")
+          .doesNotContain("skip-commands");
+      assertThat(cluster.state(2).rows()).containsEntry("a", "2");
+    }
+  }
+
+  @Test
+  void anIndexCountsTowardsTheLimitOfTheTables() {
+    try (var cluster = new ScriptedCluster(1, IndexedClusterTest::put)) {
+      Map<String, String> limit = Map.of("tables.max-bytes", "1500");
+      cluster.start(1, limit);
+      cluster.propose("a=" + "x".repeat(1000)).join();
+      cluster.propose("b=1").join();
+
+      cluster.start(1, limit, with(VALUE));
+      cluster.rest(3);
+
+      assertThatThrownBy(cluster.propose("c=1")::join)
+          .cause()
+          .hasFieldOrPropertyWithValue("code", ErrorCodes.STATE_FULL);
+    }
+  }
+
+  @Test
+  void aTestClusterFindsAnIndexThatARestartWouldChange() {
+    AtomicInteger calls = new AtomicInteger();
+    var cluster =
+        TestCluster.start(
+            () -> {
+              Scripted machine = new Scripted(IndexedClusterTest::put);
+              with(Index.of("calls", Integer.class, it -> calls.incrementAndGet())).accept(machine);
+              return machine;
+            });
+
+    Throwable failure = catchThrowable(cluster.propose("a=1")::join);
+
+    assertThatThrownBy(cluster::close)
+        .hasMessageContaining("'calls' of State.rows would differ after a restart");
+    assertThat(failure).cause().hasFieldOrPropertyWithValue("code", TestCluster.CHECK_FAILED);
+  }
+}
