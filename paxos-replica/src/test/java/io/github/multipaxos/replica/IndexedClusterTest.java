@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.table.index.Index;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ class IndexedClusterTest {
     try (var cluster = new ScriptedCluster(3, IndexedClusterTest::put)) {
       cluster.start(3, Map.of(), with(VALUE.unique()));
       cluster.process(3).onFailure(why -> {});
+      cluster.process(3).stopOnErrors();
 
       List.of("a=1", "b=1").forEach(it -> cluster.propose(it).join());
       cluster.rest(10);
@@ -84,8 +87,9 @@ class IndexedClusterTest {
     served.onTime(new Moment(2, 5, 2));
 
     assertThat(machine.state().timers().parked()).containsExactly("later c=1");
-    assertThat(served.apply("d=1", new Moment(3, 5, 2)))
-        .hasFieldOrPropertyWithValue("code", ErrorCodes.DUPLICATE);
+    assertThat(ApplyFailure.failureOf(served.apply("d=1", new Moment(3, 5, 2))))
+        .extracting(it -> ((Coded) it).code())
+        .isEqualTo(ErrorCodes.DUPLICATE);
     assertThat(machine.state().rows().by(VALUE, "1!")).hasSize(2);
     assertThatThrownBy(() -> with(VALUE).accept(machine))
         .hasMessageContaining("in the constructor");
@@ -100,6 +104,7 @@ class IndexedClusterTest {
       cluster.start(
           3, Map.of(), with(Index.of("calls", Integer.class, it -> calls.incrementAndGet())));
       cluster.process(3).onFailure(why -> {});
+      cluster.process(3).stopOnErrors();
 
       List.of("a=1", "a=2").forEach(it -> cluster.propose(it).join());
       cluster.rest(3);
@@ -124,7 +129,8 @@ class IndexedClusterTest {
 
       assertThatThrownBy(cluster.propose("c=1")::join)
           .cause()
-          .hasFieldOrPropertyWithValue("code", ErrorCodes.STATE_FULL);
+          .extracting(it -> ((Coded) it).code())
+          .isEqualTo(ErrorCodes.STATE_FULL);
     }
   }
 
@@ -143,6 +149,9 @@ class IndexedClusterTest {
 
     assertThatThrownBy(cluster::close)
         .hasMessageContaining("'calls' of State.rows would differ after a restart");
-    assertThat(failure).cause().hasFieldOrPropertyWithValue("code", TestCluster.CHECK_FAILED);
+    assertThat(failure)
+        .cause()
+        .extracting(it -> ((Coded) it).code())
+        .isEqualTo(TestCluster.CHECK_FAILED);
   }
 }

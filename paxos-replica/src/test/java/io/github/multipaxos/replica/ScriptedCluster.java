@@ -32,6 +32,7 @@ final class ScriptedCluster implements AutoCloseable {
   private final Map<Integer, MemoryDisk> disks = new HashMap<>();
   private final Map<Integer, DrivenNode> processes = new HashMap<>();
   private final Map<Integer, Scripted> machines = new HashMap<>();
+  private final Map<Integer, TableWarnings> warnings = new HashMap<>();
   private final Map<Integer, Replica<Scripted.State, String, String>> replicas = new HashMap<>();
 
   ScriptedCluster(int size, Scripted.Script script) {
@@ -55,6 +56,7 @@ final class ScriptedCluster implements AutoCloseable {
     MemoryDisk disk = disks.computeIfAbsent(id, any -> new MemoryDisk());
     machines.put(id, new Scripted(script));
     constructor.accept(machines.get(id));
+    warnings.put(id, Transactions.of(machines.get(id)).warnings());
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {
           node.self(id).members(DrivenCluster.members(size)).settings(Settings.of(settings));
@@ -73,7 +75,7 @@ final class ScriptedCluster implements AutoCloseable {
     if (process != null) {
       process.kill();
       disks.get(id).kill();
-      Transactions.of(machines.get(id)).warnings().setRunning(false);
+      warnings.get(id).setRunning(false);
     }
   }
 

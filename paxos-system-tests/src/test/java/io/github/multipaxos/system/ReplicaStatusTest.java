@@ -13,6 +13,7 @@ import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -74,6 +75,10 @@ class ReplicaStatusTest {
   record Names(Table<String, Long> customers) {}
 
   static final class Customers extends TableMachine<Names, String, Long> {
+    Customers() {
+      declareIndex(Names::customers, Index.of("level", Long.class, (Long it) -> it));
+    }
+
     @Override
     public Long apply(String name, Moment at) {
       if (state().customers().put(name, 1L) != null) {
@@ -104,15 +109,18 @@ class ReplicaStatusTest {
       assertThat(text)
           .contains("newest snapshot: ")
           .containsPattern("customers +2 +" + bytes)
+          .containsPattern("customers.level +2 ")
           .containsPattern("java.lang.String +java.lang.IllegalStateException +1");
       assertThat(json.replaceAll("\\s", ""))
           .contains(
               "\"snapshotBytes\":" + state.snapshotBytes(),
               "{\"name\":\"customers\",\"rows\":2,\"bytes\":" + bytes + "}",
+              "\"indexes\":[{\"name\":\"customers.level\",\"rows\":2,",
               "\"exception\":\"java.lang.IllegalStateException\",\"count\":1");
       assertThat(metrics)
           .containsPattern("paxos_table_rows\\{.*group=.shop.*table=.customers.* 2.0")
           .containsPattern("paxos_table_size_bytes\\{.*table=.customers.* " + bytes + ".0")
+          .containsPattern("paxos_index_size_bytes\\{.*index=.customers.level.* [1-9]")
           .containsPattern("paxos_snapshot_size_bytes\\{.*shop.* " + state.snapshotBytes() + ".0")
           .containsPattern("paxos_apply_failures_total\\{.*group=.shop.* 1.0")
           .containsPattern("paxos_commands_failed_total\\{.*String.*IllegalStateException.* 1.0");

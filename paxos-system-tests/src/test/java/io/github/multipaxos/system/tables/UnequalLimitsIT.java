@@ -117,7 +117,7 @@ class UnequalLimitsIT {
     try (var cluster = new DepotCluster(directory)) {
       cluster.members.forEach(it -> it.program = Before.Machine.class);
       cluster.member(1).settings.add("tables.max-bytes=30MiB");
-      cluster.member(2).options.add("-Xmx256m"); // It has no limit.
+      cluster.member(2).options.add("-Xmx256m"); // It has only the limit of its heap.
       cluster.member(3).settings.add("tables.max-bytes=1MiB");
       cluster.restart();
       cluster.exec(Op.ADD.of(1));
