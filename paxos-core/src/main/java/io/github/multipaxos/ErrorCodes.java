@@ -80,7 +80,7 @@ public final class ErrorCodes {
   public static final String STATE_FULL = "STATE_FULL";
 
   /**
-   * The code of a {@link RefusedException}: the command would give two rows the same value in a
+   * The code of a {@code RefusedException}: the command would give two rows the same value in a
    * unique index, which the message names.
    *
    * @since 0.1.0
