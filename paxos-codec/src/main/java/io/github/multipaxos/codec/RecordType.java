@@ -224,22 +224,21 @@ final class RecordType implements StoredType {
   }
 
   /**
-   * Returns what decoding would make of a record of texts and numbers, if that has the same
-   * components (rule TB2). Returns null if only the bytes can tell.
+   * Returns whether decoding would bring back a record of texts and numbers (rule TB2). Returns
+   * false if only the bytes can tell.
    */
-  @Nullable Object flatCopy(Object value, ValuePath path) {
+  boolean isFlatAndKept(Object value, ValuePath path) {
     if (!isFlat) {
-      return null;
+      return false;
     }
     @Nullable Object[] values = new Object[fields.length];
     for (RecordField field : fields) {
       values[field.index()] = field.valueIn(value, path);
       if (values[field.index()] == null) {
-        return null;
+        return false;
       }
     }
-    Object copy = create(values, path);
-    return hasExactly(copy, values) ? copy : null;
+    return hasExactly(create(values, path), values);
   }
 
   /** Returns whether the constructor has neither copied nor altered a component. */

@@ -61,7 +61,7 @@ record RowCodec(
     }
     byte[] bytes = encode(key, live, path().checkingRow(changes));
     if (!isPlain(key)
-        && flatCopy(key, live, path()) == null
+        && !isFlatAndKept(key, live, path())
         && keys.compare(live, decode(key, bytes)) != 0) {
       throw changedByRestore("key");
     }
@@ -69,23 +69,18 @@ record RowCodec(
   }
 
   @Override
-  public Encoded encodeValue(Object live) {
+  public byte[] encodeValue(Object live) {
     byte[] direct = encodeDirectly(value, live);
     if (direct != null) {
-      return new Encoded(direct, live);
+      return direct;
     }
     ValuePath given = path().checkingRow(changes);
     byte[] bytes = encode(value, live, given);
-    if (isPlain(value)) {
-      return new Encoded(bytes, isImmutable() ? live : null);
+    if (isPlain(value) || isFlatAndKept(value, live, given)) {
+      return bytes;
     }
-    Object flat = flatCopy(value, live, given);
-    if (flat != null) {
-      return new Encoded(bytes, flat);
-    }
-    Object decoded = decode(value, bytes);
     ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
-    if (!Arrays.equals(bytes, encode(value, decoded, copy))) {
+    if (!Arrays.equals(bytes, encode(value, decode(value, bytes), copy))) {
       throw changedByRestore("value");
     }
     for (String field : given.reordered()) {
@@ -93,7 +88,7 @@ record RowCodec(
         changes.onReordered(field);
       }
     }
-    return new Encoded(bytes, isImmutable() ? decoded : null);
+    return bytes;
   }
 
   @Override
@@ -112,8 +107,8 @@ record RowCodec(
     return type instanceof ScalarType<?> scalar ? ScalarRows.encode(scalar.type(), live) : null;
   }
 
-  private static @Nullable Object flatCopy(StoredType type, Object live, ValuePath path) {
-    return type instanceof RecordType record ? record.flatCopy(live, path) : null;
+  private static boolean isFlatAndKept(StoredType type, Object live, ValuePath path) {
+    return type instanceof RecordType record && record.isFlatAndKept(live, path);
   }
 
   /** Returns whether every value is known to come back. Not every URI does, for example. */

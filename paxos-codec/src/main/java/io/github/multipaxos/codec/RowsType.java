@@ -79,12 +79,12 @@ final class RowsType implements StoredType {
   public Object read(CborReader in) {
     StoredRows.Loader rows = empty.loader();
     if (codec.kind() == Kind.CELL) {
-      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)).bytes());
+      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
     } else {
       for (int left = in.startMap(); left > 0; left--) {
         Object key = present(codec.key(), in);
         try {
-          rows.add(key, codec.encodeValue(present(codec.value(), in)).bytes());
+          rows.add(key, codec.encodeValue(present(codec.value(), in)));
         } catch (IllegalArgumentException e) {
           throw new IllegalArgumentException(e.getMessage() + inRow(key), e);
         }

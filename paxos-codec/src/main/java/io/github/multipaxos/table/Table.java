@@ -79,7 +79,7 @@ public interface Table<K, V> extends NavigableMap<K, V> {
 
   private static UnsupportedOperationException withoutIndexes() {
     return new UnsupportedOperationException(
-        "only a whole table of the state has indexes; use the index first, and then take a range or the descendingMap() of its rows");
+        "only a whole table of the state has indexes; use one index first, and then take a range of its rows or filter them. To search by two values, index a record of both");
   }
 
   @Override

@@ -27,12 +27,14 @@ public final class LargeStack extends Thread {
   }
 
   private final Maker maker;
+  private final int factor;
   private @Nullable Object value;
   private @Nullable Throwable thrown;
 
-  private LargeStack(Maker maker) {
-    super(null, null, "paxos-reading", Math.min(FACTOR * CALL_BYTES.get(), 1 << 30));
+  private LargeStack(Maker maker, int factor) {
+    super(null, null, "paxos-reading", Math.min(factor * CALL_BYTES.get(), 1 << 30));
     this.maker = maker;
+    this.factor = factor;
   }
 
   /** Reports the setting {@code tables.stack} of a node. The largest in the process counts. */
@@ -51,12 +53,21 @@ public final class LargeStack extends Thread {
   }
 
   /** Makes the value on a new thread, and throws what that throws. */
-  @SuppressWarnings("NullAway") // the caller checks what the application returns
   public static Object repeat(Maker maker, StackOverflowError first) throws Throwable {
-    if (currentThread() instanceof LargeStack || IS_ADMITTING.get()) {
+    if ((currentThread() instanceof LargeStack own && own.factor == FACTOR) || IS_ADMITTING.get()) {
       throw first;
     }
-    LargeStack thread = new LargeStack(maker);
+    return make(maker, FACTOR);
+  }
+
+  /** Makes a value likewise, with only the stack of a call's second run. */
+  public static Object likeACall(Maker maker) throws Throwable {
+    return make(maker, 1);
+  }
+
+  @SuppressWarnings("NullAway") // the caller checks what the application returns
+  private static Object make(Maker maker, int factor) throws Throwable {
+    LargeStack thread = new LargeStack(maker, factor);
     runToEnd(thread);
     if (thread.thrown != null) {
       throw thread.thrown;

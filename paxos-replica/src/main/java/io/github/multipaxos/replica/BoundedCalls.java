@@ -70,7 +70,7 @@ final class BoundedCalls {
     } else if (!node.begin(handler)) {
       outcome = new Thrown(new IllegalStateException("the setting fail-calls names this call"));
     } else {
-      outcome = run(call, /* keeps= */ true);
+      outcome = run(call, /* keeps= */ true, /* isFirst= */ true);
       if (overflowOf(outcome) != null) {
         if (interruptsRequests) {
           isRerunDue = true;
@@ -120,7 +120,7 @@ final class BoundedCalls {
         };
     events.setApplying(true);
     try {
-      Object outcome = run(trial, /* keeps= */ false);
+      Object outcome = run(trial, /* keeps= */ false, /* isFirst= */ true);
       if (overflowOf(outcome) != null) {
         outcome = onLargeStack(trial, /* keeps= */ false);
       }
@@ -143,22 +143,28 @@ final class BoundedCalls {
     node.onLargeStack(
         () -> {
           events.setApplying(true);
-          outcome.set(run(call, keeps));
+          outcome.set(run(call, keeps, /* isFirst= */ false));
         });
     events.setApplying(true);
     return outcome.get();
   }
 
-  private Object run(Supplier<Object> call, boolean keeps) {
+  private Object run(Supplier<Object> call, boolean keeps, boolean isFirst) {
     boolean isKept = false;
     store.begin(/* mayWrite= */ true);
+    if (isFirst) {
+      store.setFirstRun();
+    }
     events.beforeCall();
     try {
       Object result = call.get();
+      if (store.needsSecondRun()) {
+        return new Thrown(new StackOverflowError());
+      }
       isKept = keeps;
       return result;
     } catch (Throwable e) { // Kotlin throws checked ones too.
-      return new Thrown(e);
+      return new Thrown(store.needsSecondRun() ? new StackOverflowError() : e);
     } finally {
       if (isKept) {
         store.commit();

@@ -154,4 +154,23 @@ class IndexedClusterTest {
         .extracting(it -> ((Coded) it).code())
         .isEqualTo(TestCluster.CHECK_FAILED);
   }
+
+  @Test
+  void anOverflowInAFunctionGivesTheCallItsSecondRunAlsoIfItIsCaught() {
+    Index<String, Boolean> deep = Index.of("deep", Boolean.class, it -> it.matches("(a|b)*"));
+    Scripted.Script careless =
+        (it, step, at) ->
+            it.count(
+                catchThrowable(() -> put(it, step, at))
+                    + " "
+                    + Thread.currentThread().getName().endsWith("stack"));
+    try (var cluster = new ScriptedCluster(1, careless)) {
+      cluster.start(1, Map.of(), with(deep));
+
+      cluster.propose("a=" + "ab".repeat(8000)).join();
+
+      assertThat(cluster.state(1).rows()).containsOnlyKeys("a", "null true");
+      assertThat(cluster.state(1).rows().by(deep, true)).hasSize(1);
+    }
+  }
 }

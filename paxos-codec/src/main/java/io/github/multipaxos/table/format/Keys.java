@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.format;
 
+import io.github.multipaxos.table.index.Indexed;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,8 @@ public final class Keys implements Comparator<Object> {
     } else if (!type.isInstance(key)) {
       throw new ClassCastException(
           "the keys are of %s, but this one is of %s; convert it"
-              .formatted(type.getName(), key.getClass().getName()));
+                  .formatted(type.getName(), key.getClass().getName())
+              + (type == Indexed.class ? ", or look a value up with by(index, value)" : ""));
     }
     for (int i = 0; isRecord && i < parts.length; i++) {
       parts[i].order.checked(parts[i].getter.apply(key));

@@ -1,7 +1,5 @@
 package io.github.multipaxos.table.format;
 
-import org.jspecify.annotations.Nullable;
-
 /** How the rows of one component of the state become bytes. Thread-safe. */
 public interface RowFormat {
 
@@ -13,14 +11,6 @@ public interface RowFormat {
     /** The value of each row is its deadline. */
     DEADLINES
   }
-
-  /**
-   * A value that may be stored.
-   *
-   * @param copy what decoding the bytes gives, if the encoding has produced that anyway
-   */
-  @SuppressWarnings("ArrayRecordComponent") // it is never compared
-  record Encoded(byte[] bytes, @Nullable Object copy) {}
 
   Kind kind();
 
@@ -44,7 +34,7 @@ public interface RowFormat {
    *
    * @throws IllegalArgumentException if a restore would fail, or would make other bytes of it
    */
-  Encoded encodeValue(Object value);
+  byte[] encodeValue(Object value);
 
   Object decodeValue(byte[] bytes);
 

@@ -47,8 +47,9 @@ public final class Index<V, I> {
    *     digits, {@code _}, {@code .} and {@code -}
    * @param type any class that can be the key of a {@link io.github.multipaxos.table.Table}
    * @param function returns the indexed value of a row, or null to leave the row out. It must
-   *     depend only on its argument, or the replica stops. If it throws an exception, the row is
-   *     {@linkplain io.github.multipaxos.table.Table#unindexed unindexed}
+   *     depend only on its argument, or the index is wrong, and the replica stops once it notices
+   *     that. If it throws an exception, the row is {@linkplain
+   *     io.github.multipaxos.table.Table#unindexed unindexed}
    */
   @SuppressWarnings("unchecked") // the function gets only the values of its table
   public static <V, I> Index<V, I> of(

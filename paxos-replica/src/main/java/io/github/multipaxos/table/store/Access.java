@@ -16,6 +16,8 @@ final class Access {
   private @Nullable Thread caller;
 
   private boolean isWriting;
+  private boolean isFirstRun;
+  private boolean needsSecondRun;
   private volatile @Nullable Finding strayRead;
   private volatile @Nullable StoreFailure failure;
 
@@ -50,8 +52,28 @@ final class Access {
     caller = Thread.currentThread();
   }
 
+  void setFirstRun() {
+    isFirstRun = true;
+  }
+
+  /**
+   * A first run may be on the protocol thread, which must not wait for a large stack (rule BD2).
+   */
+  void requireSecondRun() {
+    if (isFirstRun) {
+      needsSecondRun = true;
+      throw new StackOverflowError();
+    }
+  }
+
+  boolean needsSecondRun() {
+    return needsSecondRun;
+  }
+
   void end() {
     caller = null;
+    isFirstRun = false;
+    needsSecondRun = false;
     checkIntact();
   }
 

@@ -6,6 +6,7 @@ import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the code of one declared index, and decides what a throw means (rules IX2 and IX4). */
@@ -46,6 +47,14 @@ final class IndexFunction {
     return lastFailure;
   }
 
+  /** Returns whether the index has a condition that no version up to the present one meets. */
+  boolean isNeverUnique() {
+    IntPredicate versions = rule.uniqueness();
+    return versions != null
+        && !isUniqueNow()
+        && IntStream.range(1, commandVersion.getAsInt()).noneMatch(versions);
+  }
+
   boolean isUniqueNow() {
     IntPredicate versions = rule.uniqueness();
     return versions != null && versions.test(commandVersion.getAsInt());
@@ -55,13 +64,18 @@ final class IndexFunction {
    * Returns the indexed value of a row, null if it has none, or {@link Failed}.
    *
    * @param decoded the value if it is at hand and immutable
+   * @param hasPassed whether the function has returned for these bytes, perhaps as compiled code
    */
-  @Nullable Object valueOf(byte[] bytes, @Nullable Object decoded, Place table) {
+  @Nullable Object valueOf(byte[] bytes, @Nullable Object decoded, Place table, boolean hasPassed) {
     try {
       return run(bytes, decoded, table);
     } catch (Throwable e) { // Kotlin throws checked ones too.
       Overflows.passOn(e);
-      return overflowIn(e) == null ? failed(e) : onLargeStack(bytes, table);
+      if (overflowIn(e) == null) {
+        return failed(e);
+      }
+      access.requireSecondRun();
+      return onLargeStack(bytes, table, hasPassed);
     }
   }
 
@@ -76,9 +90,12 @@ final class IndexFunction {
   }
 
   @SuppressWarnings("NullAway") // a null is passed through
-  private @Nullable Object onLargeStack(byte[] bytes, Place table) {
+  private @Nullable Object onLargeStack(byte[] bytes, Place table, boolean hasPassed) {
     try {
-      return LargeStack.repeat(() -> run(bytes, null, table), new StackOverflowError());
+      LargeStack.Maker again = () -> run(bytes, null, table);
+      return hasPassed
+          ? LargeStack.repeat(again, new StackOverflowError())
+          : LargeStack.likeACall(again);
     } catch (Throwable e) {
       return failed(
           overflowIn(e) == null
@@ -102,22 +119,23 @@ final class IndexFunction {
    * Returns the overflow among the causes, and stops the member for any other error of the process.
    */
   private @Nullable Throwable overflowIn(Throwable thrown) {
+    Throwable innermost = null;
     Throwable cause = thrown;
     for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-      if (cause instanceof StackOverflowError) {
-        return cause;
-      } else if (cause instanceof VirtualMachineError || cause instanceof LinkageError) {
-        throw access.fail(
-            "the function of "
-                + this
-                + " has failed with "
-                + cause
-                + "; repair that, or run the previous release",
-            thrown);
-      }
+      innermost =
+          cause instanceof VirtualMachineError || cause instanceof LinkageError ? cause : innermost;
       cause = cause.getCause();
     }
-    return null;
+    if (innermost == null || innermost instanceof StackOverflowError) {
+      return innermost;
+    }
+    throw access.fail(
+        "the function of "
+            + this
+            + " has failed with "
+            + innermost
+            + "; repair that, or run the previous release",
+        thrown);
   }
 
   /** Returns the error for a row whose entry is not where the function now says. */

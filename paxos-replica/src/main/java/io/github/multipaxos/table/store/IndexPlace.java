@@ -1,10 +1,12 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Index;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,20 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
   /** Returns the order of the indexed values. */
   Keys values() {
     return table.rows().indexes().get(number).function().values();
+  }
+
+  KeyRange matching(Object... prefix) {
+    try {
+      return values().matching(prefix);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          table.rows().indexes().get(number).function()
+              + " cannot be searched by "
+              + Stream.of(prefix).map(it -> it.getClass().getSimpleName()).toList()
+              + ": "
+              + e.getMessage(),
+          e);
+    }
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
-import io.github.multipaxos.table.format.RowFormat.Encoded;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.store.IndexFunction.Failed;
 import io.github.multipaxos.table.tree.Tree;
@@ -45,7 +44,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     CountedTree.Filler found = entries.new Filler();
     CountedTree.Filler failed = unindexed.new Filler();
     for (Tree.Cursor row = table.tree().scan(KeyRange.ALL, false); row.advance(); ) {
-      Object value = function.valueOf(row.value(), null, table);
+      Object value = function.valueOf(row.value(), null, table, /* hasPassed= */ false);
       if (value instanceof Failed) {
         failed.add(row.key(), row.value(), ENTRY_BYTES, 0);
       } else if (value != null) {
@@ -78,16 +77,25 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     return entries.heapBytes() + unindexed.heapBytes();
   }
 
-  /** Runs the function for a write, and throws if the index forbids that write. Changes nothing. */
-  Move plan(Tree.Position row, @Nullable Encoded value, Place table) {
+  /**
+   * Runs the function for a write, and throws if the index forbids that write. Changes nothing.
+   * {@code before} and {@code after} are the decoded values, if all indexes can share them.
+   */
+  Move plan(
+      Tree.Position row,
+      @Nullable Object before,
+      byte @Nullable [] value,
+      @Nullable Object after,
+      Place table) {
     byte[] old = row.found();
     Object from = null;
     if (unindexed.size() > 0 && unindexed.tree().find(row.key()).found() != null) {
       from = EARLIER; // Once it is compiled, a function may pass where it has overflowed the stack.
     } else if (old != null) {
-      from = function.valueOf(old, null, table);
+      from = function.valueOf(old, before, table, /* hasPassed= */ true);
     }
-    Object to = value == null ? null : function.valueOf(value.bytes(), value.copy(), table);
+    Object to =
+        value == null ? null : function.valueOf(value, after, table, /* hasPassed= */ false);
     if (to != null && !isSame(from, to) && function.isUniqueNow()) {
       if (to instanceof Failed failed) {
         throw failed.exception();
@@ -161,7 +169,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     return entries.isLike(other.entries) && unindexed.isLike(other.unindexed);
   }
 
-  /** Reads only totals, so any thread may call it. */
+  /** Reads only totals, so any thread may call it. Outside a call, the newest version counts. */
   void addFindings(List<Finding> all) {
     if (unindexed.size() > 0) {
       all.add(
@@ -169,12 +177,19 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
               "unindexed in " + function,
               "rows that "
                   + function
-                  + " lacks, because its function throws for them: "
+                  + " lacks, because its function throws or gives a record with a null for them: "
                   + unindexed.size()
                   + ". unindexed(…) lists them. Correct the rows, or the function (docs/use/replica.md#indexes)",
               function.lastFailure()));
     }
-    if (entries.sum() > 0) {
+    if (function.isNeverUnique()) {
+      all.add(
+          new Finding(
+              "version of " + function,
+              function
+                  + " is unique in no command version that the state machine has; raise newestCommandVersion()",
+              null));
+    } else if (entries.sum() > 0 && function.isUniqueNow()) {
       all.add(
           new Finding(
               "duplicates in " + function,

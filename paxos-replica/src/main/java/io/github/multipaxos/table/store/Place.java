@@ -2,7 +2,6 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.format.RowFormat.Encoded;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +36,13 @@ interface Place {
     replace(key, encode(value));
   }
 
-  default Encoded encode(Object value) {
+  default byte[] encode(Object value) {
     Objects.requireNonNull(value, "the state has no nulls; remove the row, or clear the cell");
     return format().encodeValue(value);
   }
 
   /** Stores a value, or removes the row for null. Returns the bytes that the row had. */
-  default byte @Nullable [] replace(Object key, @Nullable Encoded value) {
+  default byte @Nullable [] replace(Object key, byte @Nullable [] value) {
     throw readOnly();
   }
 

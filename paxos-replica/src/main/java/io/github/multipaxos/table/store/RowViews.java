@@ -36,7 +36,7 @@ final class RowViews {
       @Override
       public T next() {
         if (!hasNext()) {
-          throw new NoSuchElementException("the table has no further row");
+          throw new NoSuchElementException(); // A logged command may have stored its message.
         }
         isAtNext = false;
         Object key = rows.key();

@@ -2,7 +2,6 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.format.RowFormat.Encoded;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.ArrayList;
@@ -116,25 +115,21 @@ final class Slot implements Place {
   @Override
   public @Nullable Object get(Object key) {
     byte[] bytes = bytesOf(key);
-    if (access.isCaller()) {
-      decodedBytes = null; // Each get returns an object of its own.
+    Object value = Place.super.decode(bytes);
+    if (access.isCaller() && format.isImmutable()) {
+      decodedBytes = bytes;
+      decoded = value;
     }
-    return decode(bytes);
+    return value;
   }
 
   @Override
   public @Nullable Object decode(byte @Nullable [] bytes) {
-    if (bytes == null || !format.isImmutable() || !access.isCaller()) {
-      return Place.super.decode(bytes);
-    } else if (bytes != decodedBytes) {
-      decoded = format.decodeValue(bytes);
-      decodedBytes = bytes;
-    }
-    return decoded;
+    return access.isCaller() && bytes == decodedBytes ? decoded : Place.super.decode(bytes);
   }
 
   @Override
-  public byte @Nullable [] replace(Object key, @Nullable Encoded value) {
+  public byte @Nullable [] replace(Object key, byte @Nullable [] value) {
     if (access.checkWrite(part.place())) {
       return write(find(key), value);
     }
@@ -147,7 +142,7 @@ final class Slot implements Place {
     }
   }
 
-  private byte @Nullable [] write(Tree.Position at, @Nullable Encoded value) {
+  private byte @Nullable [] write(Tree.Position at, byte @Nullable [] value) {
     if (value != null) {
       checkPut(at.key());
     } else if (at.found() == null) {
@@ -155,16 +150,18 @@ final class Slot implements Place {
     }
     List<IndexRows> indexes = rows.indexes();
     IndexRows.Move[] moves = indexes.isEmpty() ? NO_MOVES : new IndexRows.Move[indexes.size()];
+    boolean sharesValues = moves.length > 1 && format.isImmutable();
+    Object before = sharesValues ? decode(at.found()) : null;
+    Object after = sharesValues ? decode(value) : null;
     for (int i = 0; i < moves.length; i++) {
-      moves[i] = indexes.get(i).plan(at, value, this);
+      moves[i] = indexes.get(i).plan(at, before, value, after, this);
     }
-    byte[] bytes = value == null ? null : value.bytes();
     synchronized (journal) {
       beforeChange();
       journal.beginWrite(rows);
-      rows.set(at, bytes, journal);
+      rows.set(at, value, journal);
       for (int i = 0; i < moves.length; i++) {
-        indexes.get(i).apply(moves[i], at.key(), bytes, journal);
+        indexes.get(i).apply(moves[i], at.key(), value, journal);
         indexes.get(i).checkSize(rows.size());
       }
       journal.endWrite();

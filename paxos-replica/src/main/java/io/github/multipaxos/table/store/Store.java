@@ -223,6 +223,16 @@ public final class Store<S> {
     access.end();
   }
 
+  /** Says that the present call will be undone and run again if it {@link #needsSecondRun}. */
+  public void setFirstRun() {
+    access.setFirstRun();
+  }
+
+  /** Returns whether an index has overflowed the stack, also if the call has caught that. */
+  public boolean needsSecondRun() {
+    return access.needsSecondRun();
+  }
+
   /** Returns a read-only state that keeps the present content. Called between two calls. */
   public S version() {
     access.checkIntact();

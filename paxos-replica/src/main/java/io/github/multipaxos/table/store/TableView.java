@@ -3,7 +3,6 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
-import io.github.multipaxos.table.format.RowFormat.Encoded;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.tree.Tree;
@@ -101,12 +100,12 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
     return decode(store(key, place.encode(value)));
   }
 
-  private byte @Nullable [] store(K key, Encoded value) {
+  private byte @Nullable [] store(K key, byte[] bytes) {
     if (!covers(key)) {
       throw new IllegalArgumentException(
           "the key is outside the range of this view; put the row into the whole table");
     }
-    return place.replace(key, value);
+    return place.replace(key, bytes);
   }
 
   @Override
@@ -137,9 +136,9 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
       remove(key);
       return null;
     }
-    Encoded encoded = place.encode(value);
-    store(key, encoded);
-    return encoded.copy() == null ? decode(encoded.bytes()) : (V) encoded.copy();
+    byte[] bytes = place.encode(value);
+    store(key, bytes);
+    return decode(bytes);
   }
 
   @Override
@@ -278,7 +277,7 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
           "an index has no nulls; to find such rows, let its function return a value for them");
     }
     IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
-    return new TableView<>(rows, rows.values().matching(prefix), false);
+    return new TableView<>(rows, rows.matching(prefix), false);
   }
 
   @Override
@@ -287,6 +286,10 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
       return Table.super.between(index, from, to);
     }
     IndexPlace rows = IndexPlace.of(place, index, /* showsUnindexed= */ false);
+    if (from == null || to == null) {
+      throw new NullPointerException(
+          "between(…) needs both ends; for an open end, pass the lowest or highest value of the type");
+    }
     Keys values = rows.values();
     KeyRange between = values.only(from).above(true).and(values.only(to).below(false));
     if (values.compare(from, to) > 0) {

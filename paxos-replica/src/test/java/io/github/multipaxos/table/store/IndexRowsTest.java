@@ -58,7 +58,7 @@ class IndexRowsTest {
   }
 
   private static List<Integer> ids(Table<? extends Indexed<?, Integer>, User> rows) {
-    return rows.keySet().stream().map(it -> (Integer) it.key()).toList();
+    return rows.keySet().stream().<Integer>map(Indexed::key).toList();
   }
 
   @ParameterizedTest
@@ -149,6 +149,11 @@ class IndexRowsTest {
     assertThat(store.digest()).isEqualTo(digest);
     assertThat(users.by(GROUP, 9)).isEmpty();
     assertThat(store.findings()).hasSize(2).allMatch(it -> it.message().contains(": 1. "));
+    version = 1;
+    assertThat(store.findings().toString())
+        .contains("newestCommandVersion()")
+        .doesNotContain("repeat");
+    version = 2;
     users.tailMap(2).clear();
     assertThat(store.findings()).isEmpty();
   }
@@ -158,7 +163,8 @@ class IndexRowsTest {
     assertThatThrownBy(() -> users.by(Index.of("mail", String.class, User::mail)))
         .hasMessageContaining("declareIndex");
     assertThatThrownBy(() -> users.headMap(5).by(MAIL)).hasMessageContaining("whole table");
-    assertThatThrownBy(() -> users.by(MAIL, 5)).hasMessageContaining("are of String");
+    assertThatThrownBy(() -> users.by(MAIL, 5))
+        .hasMessageContaining("'mail' of State.users cannot be searched by [Integer]");
     assertThatThrownBy(() -> users.by(MAIL, (Object) null)).hasMessageContaining("no nulls");
     assertThatThrownBy(() -> users.between(MAIL, "b", "a")).hasMessageContaining("swap");
     assertThatThrownBy(() -> users.by(MAIL).clear()).hasMessageContaining("in its table");
@@ -176,11 +182,11 @@ class IndexRowsTest {
             "endless",
             Boolean.class,
             it -> {
-              throw new StackOverflowError();
+              throw new InternalError(new StackOverflowError());
             });
     List.of(reading, deep, endless).forEach(it -> store.declareIndex(users, it, () -> 1));
 
-    users.put(1, new User("ab".repeat(20_000), 1));
+    users.put(1, new User("ab".repeat(8000), 1));
 
     assertThat(users.unindexed(reading)).containsOnlyKeys(1);
     assertThat(users.unindexed(endless)).containsOnlyKeys(1);
@@ -212,5 +218,16 @@ class IndexRowsTest {
     assertThatThrownBy(store::digest).isSameAs(failure);
     assertThatThrownBy(store::version).isSameAs(failure);
     assertThatThrownBy(() -> store.begin(/* mayWrite= */ false)).isSameAs(failure);
+  }
+
+  @Test
+  @SuppressWarnings("ReferenceEquality") // an application may compare in this way
+  void neitherAFunctionNorTheCallerOfMergeGetsTheGivenObjects() {
+    User given = new User("ma", 1);
+    Index<User, Boolean> same = Index.of("same", Boolean.class, it -> it.mail == given.mail);
+    store.declareIndex(users, same, () -> 1);
+
+    assertThat(users.merge(1, given, (old, it) -> it).mail).isNotSameAs(given.mail);
+    assertThat(users.by(same, false)).hasSize(1);
   }
 }
