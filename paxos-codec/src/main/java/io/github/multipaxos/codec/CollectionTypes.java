@@ -62,7 +62,7 @@ final class CollectionTypes {
     } else if (raw == LinkedHashSet.class) {
       return set(KeyOrder.INSERTED, LinkedHashSet::new);
     } else if (raw == SortedSet.class || raw == NavigableSet.class || raw == TreeSet.class) {
-      return set(KeyOrder.NATURAL, TreeSet::new);
+      return set(resolver.sortedOrder(), TreeSet::new);
     } else if (raw == EnumSet.class) {
       return set(KeyOrder.ENCODED, this::enumSet);
     } else if (raw == Map.class || raw == HashMap.class) {
@@ -70,7 +70,7 @@ final class CollectionTypes {
     } else if (raw == LinkedHashMap.class) {
       return map(KeyOrder.INSERTED, LinkedHashMap::new);
     } else if (raw == SortedMap.class || raw == NavigableMap.class || raw == TreeMap.class) {
-      return map(KeyOrder.NATURAL, TreeMap::new);
+      return map(resolver.sortedOrder(), TreeMap::new);
     } else if (raw == EnumMap.class) {
       return map(KeyOrder.ENCODED, this::enumMap);
     } else if (raw == Timers.class) {
@@ -117,7 +117,7 @@ final class CollectionTypes {
           place,
           "arrays with the same content are not equal, so use Bytes or List for elements and keys");
     }
-    if (order == KeyOrder.NATURAL && !Comparable.class.isAssignableFrom(keys)) {
+    if (order == resolver.sortedOrder() && !Comparable.class.isAssignableFrom(keys)) {
       throw TypeResolver.rejected(
           place,
           "a comparator cannot be stored, so "

@@ -20,6 +20,12 @@ enum KeyOrder {
   ENCODED,
   /** The declared type is sorted, and is read with the natural order of its keys. */
   NATURAL,
+  /**
+   * The declared type is sorted, and is part of a row. It has the bytes of {@link #ENCODED},
+   * because the names of a release cannot tell the two apart (rule SV12).
+   */
+  NATURAL_IN_ROW,
+
   /** The declared type keeps the order in which the keys were inserted. */
   INSERTED;
 
@@ -31,7 +37,7 @@ enum KeyOrder {
 
   /** Rejects a map or set that would be read in another order than it has. */
   void requireRestorable(Object collection, ValuePath path) {
-    if (this != NATURAL) {
+    if (this != NATURAL && this != NATURAL_IN_ROW) {
       if (path.order() == ValuePath.Order.DEFINED) {
         requirePlain(collection, path);
       }
@@ -83,9 +89,12 @@ enum KeyOrder {
    *
    * @param entries its captured content, as for {@link #sort}
    */
-  static void checkKept(
+  void checkKept(
       Object collection, Element key, @Nullable Object[] entries, int width, ValuePath path) {
-    if (!path.isCheckingRow() || entries.length <= width || !isDefined(collection)) {
+    if (this == NATURAL_IN_ROW
+        || !path.isCheckingRow()
+        || entries.length <= width
+        || !isDefined(collection)) {
       return;
     }
     CborWriter out = new CborWriter(path);
@@ -104,6 +113,7 @@ enum KeyOrder {
   boolean isSortedAtWrite(int size, ValuePath path) {
     return size > 1
         && (path.order() == ValuePath.Order.ALWAYS_CANONICAL
+            || this == NATURAL_IN_ROW
             || (this == ENCODED && path.order() == ValuePath.Order.CANONICAL));
   }
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ record MapType(
       pairs[i] = key.capture(pairs[i], path);
       pairs[i + 1] = value.capture(pairs[i + 1], path);
     }
-    KeyOrder.checkKept(map, key, pairs, 2, path);
+    order.checkKept(map, key, pairs, 2, path);
     if (order.isSortedAtCapture(map, path)) {
       KeyOrder.sort(key, pairs, 2, path);
     }
@@ -88,6 +89,9 @@ record MapType(
       put(map, key.read(in), value.read(in), in.path());
     }
     in.end();
+    if (order == KeyOrder.NATURAL_IN_ROW) {
+      return Collections.unmodifiableNavigableMap((NavigableMap<?, ?>) map);
+    }
     return isReadOnly ? Collections.unmodifiableMap(map) : map;
   }
 
@@ -131,6 +135,9 @@ record MapType(
 
   @Override
   public Object empty() {
+    if (order == KeyOrder.NATURAL_IN_ROW) {
+      return Collections.emptyNavigableMap();
+    }
     return isReadOnly ? Map.of() : create.get();
   }
 

@@ -314,7 +314,7 @@ final class RecordType implements StoredType {
     }
   }
 
-  private Object create(@Nullable Object[] values, ValuePath path) {
+  Object create(@Nullable Object[] values, ValuePath path) {
     try {
       return construct(values);
     } catch (Throwable e) {

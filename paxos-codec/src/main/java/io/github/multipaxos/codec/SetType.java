@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import java.util.Collections;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ record SetType(
       return UnreadRows.capture((Set<?>) value);
     }
     @Nullable Object[] elements = ListType.captureAll(element, (Set<?>) value, path);
-    KeyOrder.checkKept(value, element, elements, 1, path);
+    order.checkKept(value, element, elements, 1, path);
     if (order.isSortedAtCapture(value, path)) {
       KeyOrder.sort(element, elements, 1, path);
     }
@@ -57,6 +58,9 @@ record SetType(
       order.add(() -> set.add(each), in.path());
     }
     in.end();
+    if (order == KeyOrder.NATURAL_IN_ROW) {
+      return Collections.unmodifiableNavigableSet((NavigableSet<?>) set);
+    }
     return isReadOnly ? Collections.unmodifiableSet(set) : set;
   }
 
@@ -84,6 +88,9 @@ record SetType(
 
   @Override
   public Object empty() {
+    if (order == KeyOrder.NATURAL_IN_ROW) {
+      return Collections.emptyNavigableSet();
+    }
     return isReadOnly ? Set.of() : create.get();
   }
 

@@ -18,14 +18,21 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -45,7 +52,20 @@ final class TableTypes {
           Boolean.class,
           UUID.class,
           Instant.class,
-          LocalDate.class);
+          LocalDate.class,
+          LocalDateTime.class,
+          YearMonth.class,
+          BigDecimal.class);
+
+  private static final Set<Class<?>> READ_ONLY =
+      Set.of(
+          List.class,
+          Set.class,
+          SortedSet.class,
+          NavigableSet.class,
+          Map.class,
+          SortedMap.class,
+          NavigableMap.class);
 
   static {
     // Their first use may come on a full stack, where a class could fail for good (rule BD2).
@@ -151,12 +171,13 @@ final class TableTypes {
   void refuseInValue(Class<?> type, String place) {
     boolean isCollection =
         Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
-    if (isCollection && type != List.class && type != Set.class && type != Map.class) {
+    if (isCollection && !READ_ONLY.contains(type)) {
       throw rejected(
           place,
           "a row is read as a copy, so a change of its "
               + type.getSimpleName()
-              + " would be lost; declare a List, a Set or a Map, which are read-only, or make it a"
+              + " would be lost; declare a List, a Set, a Map, a SortedSet or a SortedMap,"
+              + " which are read-only, or make it a"
               + " Table of its own");
     } else if (type == Timers.class || type == Tokens.class) {
       throw rejected(
@@ -234,7 +255,8 @@ final class TableTypes {
           place,
           type.getSimpleName()
               + " cannot be a key, or a part of one; use a String, an int, a long, a boolean, a"
-              + " UUID, an Instant, a LocalDate, an enum, or a record of these without a converter");
+              + " UUID, an Instant, a LocalDate, a LocalDateTime, a YearMonth, a BigDecimal, an enum,"
+              + " or a record of these without a converter");
     }
     if (type.isAnnotationPresent(RemovedComponents.class)) {
       throw rejected(
@@ -256,7 +278,8 @@ final class TableTypes {
       parts.add(
           new Keys.Part(it -> partOf(field, it), keys(part, field.place(), resolver, within)));
     }
-    return new Keys(type, parts);
+    return new Keys(
+        type, parts, values -> record.create(values, new ValuePath("use a key of", type)));
   }
 
   private static @Nullable RecordType recordOf(Declared key, String place, TypeResolver resolver) {

@@ -120,6 +120,11 @@ final class TypeResolver {
     return isReadOnly;
   }
 
+  /** Returns how a sorted set or map is stored. */
+  KeyOrder sortedOrder() {
+    return tables == null ? KeyOrder.NATURAL : KeyOrder.NATURAL_IN_ROW;
+  }
+
   /** Returns the stored form of a whole value. */
   StoredType root(Type type) {
     Declared root = Declared.of(type);

@@ -8,8 +8,9 @@ import java.util.NavigableMap;
  * A sorted map without nulls, as a component of the state of a {@code TableMachine}.
  *
  * <p><b>Keys</b> are strings, {@code int}s, {@code long}s, booleans, {@code UUID}s, {@code
- * Instant}s, {@code LocalDate}s or enums, in their natural order, or records of keys, which are
- * compared by their components as they are declared.
+ * Instant}s, {@code LocalDate}s, {@code LocalDateTime}s, {@code YearMonth}s, {@code BigDecimal}s or
+ * enums, in their natural order, or records of keys, which are compared by their components as they
+ * are declared. A decimal in a key loses its trailing zeros.
  *
  * <p><b>Values</b> are kept as bytes. Every method that returns a value returns a decoded copy,
  * whose lists, sets and maps are read-only. To change a row, put it again. {@code put} throws an

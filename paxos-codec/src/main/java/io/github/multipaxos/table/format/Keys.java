@@ -1,9 +1,11 @@
 package io.github.multipaxos.table.format;
 
 import io.github.multipaxos.table.index.Indexed;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +19,35 @@ public final class Keys implements Comparator<Object> {
    */
   public record Part(UnaryOperator<Object> getter, Keys order) {}
 
+  /** Removing the zeros of a decimal takes quadratic time. These are about 1,000 digits. */
+  private static final int MAX_DECIMAL_BITS = 3322;
+
   private final Class<?> type;
   private final boolean isRecord;
   private final Part[] parts;
+
+  /** Creates a record from its components, if any of them has a decimal. */
+  private final @Nullable Function<Object[], Object> rebuild;
 
   /** Creates the natural order of a class. */
   public Keys(Class<?> type) {
     this.type = type;
     this.isRecord = false;
+    this.rebuild = null;
     this.parts = new Part[] {new Part(key -> key, this)};
   }
 
   /** Creates the order of a record, by its components. */
   public Keys(Class<?> type, List<Part> parts) {
+    this(type, parts, null);
+  }
+
+  /** Creates the order of a record whose decimals {@link #checked} can replace. */
+  public Keys(Class<?> type, List<Part> parts, @Nullable Function<Object[], Object> create) {
+    this.rebuild =
+        parts.stream().anyMatch(it -> it.order.type == BigDecimal.class || it.order.rebuild != null)
+            ? create
+            : null;
     this.type = type;
     this.isRecord = true;
     this.parts = parts.toArray(Part[]::new);
@@ -39,7 +57,10 @@ public final class Keys implements Comparator<Object> {
     return !isRecord;
   }
 
-  /** Returns the key. An empty tree compares nothing, so it would not notice a wrong one. */
+  /**
+   * Returns the key, with its decimals free of trailing zeros, so that equal keys have equal bytes
+   * (rule SV12). An empty tree compares nothing, so it would not notice a wrong one.
+   */
   public Object checked(@Nullable Object key) {
     if (key == null) {
       throw new NullPointerException(
@@ -49,6 +70,19 @@ public final class Keys implements Comparator<Object> {
           "the keys are of %s, but this one is of %s; convert it"
                   .formatted(type.getName(), key.getClass().getName())
               + (type == Indexed.class ? ", or look a value up with by(index, value)" : ""));
+    }
+    if (key instanceof BigDecimal decimal) {
+      if (decimal.unscaledValue().bitLength() > MAX_DECIMAL_BITS) {
+        throw new IllegalArgumentException(
+            "a BigDecimal in a key has more than 1,000 digits; round it");
+      }
+      return decimal.stripTrailingZeros();
+    } else if (rebuild != null) {
+      Object[] components = new Object[parts.length];
+      for (int i = 0; i < parts.length; i++) {
+        components[i] = parts[i].order.checked(parts[i].getter.apply(key));
+      }
+      return rebuild.apply(components);
     }
     for (int i = 0; isRecord && i < parts.length; i++) {
       parts[i].order.checked(parts[i].getter.apply(key));

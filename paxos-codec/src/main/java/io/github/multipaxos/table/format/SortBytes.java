@@ -1,7 +1,10 @@
 package io.github.multipaxos.table.format;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.UUID;
 
@@ -49,6 +52,13 @@ final class SortBytes {
       addNumber(time.getNano());
     } else if (key instanceof LocalDate day) {
       addNumber(day.toEpochDay());
+    } else if (key instanceof LocalDateTime time) {
+      addNumber(time.toLocalDate().toEpochDay());
+      addNumber(time.toLocalTime().toNanoOfDay());
+    } else if (key instanceof YearMonth month) {
+      addNumber(12L * month.getYear() + month.getMonthValue());
+    } else if (key instanceof BigDecimal decimal) {
+      addDecimal(decimal.stripTrailingZeros());
     } else if (key instanceof Enum<?> constant) {
       addNumber(constant.ordinal());
     } else {
@@ -81,6 +91,19 @@ final class SortBytes {
         bytes[size++] = (byte) unit;
       }
     }
+  }
+
+  /** Adds the sign, the exponent and the digits. Below zero, the last two sort in reverse. */
+  private void addDecimal(BigDecimal decimal) {
+    int flip = decimal.signum() < 0 ? -1 : 0;
+    String digits = decimal.unscaledValue().abs().toString();
+    addNumber(decimal.signum());
+    addNumber(((long) digits.length() - decimal.scale()) ^ flip);
+    reserve(digits.length() + 1);
+    for (int i = 0; i < digits.length(); i++) {
+      bytes[size++] = (byte) (digits.charAt(i) ^ flip);
+    }
+    bytes[size++] = (byte) flip;
   }
 
   private static int digitsOf(long number) {

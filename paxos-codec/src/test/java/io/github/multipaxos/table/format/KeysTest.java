@@ -2,9 +2,13 @@ package io.github.multipaxos.table.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -41,6 +45,10 @@ class KeysTest {
         it -> new UUID(number(it), number(it)),
         it -> Instant.ofEpochSecond(number(it) >> 10, it.nextInt(1_000_000_000)),
         it -> LocalDate.ofEpochDay(number(it) >> 30),
+        it -> LocalDateTime.ofEpochSecond(number(it) >> 20, it.nextInt(3), ZoneOffset.UTC),
+        it -> YearMonth.of((int) (number(it) >> 40), 1 + it.nextInt(12)),
+        it -> BigDecimal.valueOf(number(it) % 200, it.nextInt(5) - 2),
+        it -> BigDecimal.valueOf(number(it), (int) (number(it) >> 34)),
         it -> DayOfWeek.of(1 + it.nextInt(7)));
   }
 

@@ -62,8 +62,9 @@ final class Rows implements StoredRows, Place {
     CountedTree.Filler rows = byKey.new Filler();
     return new Loader() {
       @Override
-      public void add(Object key, byte[] value) {
-        byte[] keyBytes = format.encodeNewKey(keys().checked(key));
+      public void add(Object given, byte[] value) {
+        Object key = keys().checked(given);
+        byte[] keyBytes = format.encodeNewKey(key);
         long hash = RowHash.add(RowHash.add(seed, keyBytes), value);
         rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       }

@@ -17,6 +17,7 @@ import io.github.multipaxos.table.format.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -25,8 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -237,5 +244,66 @@ class SchemaTest {
 
     assertThatIllegalArgumentException().isThrownBy(() -> all.put("k", relative));
     assertThat(all).isEmpty();
+  }
+
+  record Bid(BigDecimal price, int number) {}
+
+  record Bids(Table<Bid, Long> all, Deadlines<BigDecimal> timers) {}
+
+  @Test
+  void equalDecimalsAreOneKeyWithOneHash() {
+    Random random = new Random(1);
+    Store<Bids> bids = new Store<>(Store.schemaOf(Bids.class));
+    Map<BigDecimal, Long> model = new TreeMap<>();
+    for (long i = 0; i < 500; i++) {
+      BigDecimal price =
+          BigDecimal.valueOf(random.nextInt(60) - 30, 1).setScale(1 + random.nextInt(3));
+      assertThat(bids.state().all.put(new Bid(price, 1), i)).isEqualTo(model.put(price, i));
+      bids.state().timers.schedule(price, i);
+    }
+
+    assertThat(bids.state().all.keySet())
+        .extracting(Bid::price)
+        .isEqualTo(model.keySet().stream().map(BigDecimal::stripTrailingZeros).toList());
+    for (BigDecimal price : model.keySet()) {
+      bids.state().all.remove(new Bid(price.setScale(7), 1));
+      bids.state().timers.cancel(price.setScale(7));
+    }
+    assertThat(bids.digest()).isZero();
+    assertThatThrownBy(() -> bids.state().timers.cancel(BigDecimal.TEN.pow(1001)))
+        .hasMessageContaining("1,000 digits");
+  }
+
+  @Test
+  void aSortedCollectionIsReadOnlyAndHasTheBytesOfAPlainOne() {
+    record Loose(Set<String> tags, Map<Integer, Long> bids, Set<Long> none) {}
+    record Ordered(
+        SortedSet<String> tags, NavigableMap<Integer, Long> bids, NavigableSet<Long> none) {}
+    record One(Cell<Loose> row) {}
+    record Other(Cell<Ordered> row) {}
+    Store<One> plain = new Store<>(Store.schemaOf(One.class));
+    Store<Other> sorted = new Store<>(Store.schemaOf(Other.class));
+    Loose row = new Loose(Set.of("aa", "b"), Map.of(-1, 0L, 1, 0L), Set.of());
+
+    plain.state().row.set(row);
+    sorted
+        .state()
+        .row
+        .set(new Ordered(new TreeSet<>(row.tags), new TreeMap<>(row.bids), new TreeSet<>()));
+
+    Ordered read = sorted.state().row.get().orElseThrow();
+    assertThat(sorted.digest()).isEqualTo(plain.digest());
+    assertThat(sorted.silentChanges()).isEmpty();
+    assertThat(read.tags).containsExactly("aa", "b").isUnmodifiable();
+    assertThat(read.bids.keySet()).containsExactly(-1, 1).isUnmodifiable();
+    assertThat(read.none).isUnmodifiable();
+    assertThat(schema.type().detach(read)).isEqualTo(read);
+    assertThatThrownBy(
+            () ->
+                sorted
+                    .state()
+                    .row
+                    .set(new Ordered(read.tags, read.bids.descendingMap(), read.none)))
+        .hasMessageContaining("comparator");
   }
 }
