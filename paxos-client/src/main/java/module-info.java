@@ -11,9 +11,12 @@ module io.github.multipaxos.client {
   requires static org.jspecify;
 
   exports io.github.multipaxos.client;
+  exports io.github.multipaxos.client.envelope to
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.client.logic to
       io.github.multipaxos.coordination,
       io.github.multipaxos.replica;
   exports io.github.multipaxos.client.member;
   exports io.github.multipaxos.client.remote;
+  exports io.github.multipaxos.request;
 }

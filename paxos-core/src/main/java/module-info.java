@@ -78,7 +78,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.register;
   exports io.github.multipaxos.retry to
       io.github.multipaxos.client,
-      io.github.multipaxos.coordination;
+      io.github.multipaxos.coordination,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;

@@ -9,7 +9,9 @@ module io.github.multipaxos.replica {
 
   exports io.github.multipaxos.replica;
 
-  // The codec reads the records of Rehearsal.
+  // The codec reads the records of IdempotencyKeys and Rehearsal.
+  opens io.github.multipaxos.replica to
+      io.github.multipaxos.codec;
   opens io.github.multipaxos.table.store to
       io.github.multipaxos.codec;
 }

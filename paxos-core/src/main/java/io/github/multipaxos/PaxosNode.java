@@ -30,13 +30,16 @@ import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -454,8 +457,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
             }
 
             @Override
-            protected void limitTables(Object builder, Object settings) {
-              ((Builder<?, ?>) builder).limitTables((Settings) settings);
+            protected void limitTables(
+                Object builder, Object settings, Map<Integer, Object> pools) {
+              ((Builder<?, ?>) builder).limitTables((Settings) settings, pools);
             }
 
             @Override
@@ -594,9 +598,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
      * join-as}, {@code existing}, {@code bootstrap}, {@code suspect-silence}, {@code erase-after},
-     * {@code tables.stack}, {@code tables.max-bytes}, {@code fail-calls} and {@code skip-commands},
-     * and {@linkplain PaxosConfig#with those of the configuration}. What they leave out stays as it
-     * is.
+     * {@code query-threads}, {@code tables.stack}, {@code tables.max-bytes}, {@code fail-calls} and
+     * {@code skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What
+     * they leave out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -610,7 +614,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
       settings.get("suspect-silence", Values::bool).ifPresent(this::suspectSilence);
       var unused = settings.get("erase-after", it -> eraseAfter(Values.duration(it)));
-      limitTables(settings);
+      limitTables(settings, new HashMap<>(Map.of(QueryPool.DEFAULT_THREADS, tables.queries())));
       config = config.with(settings);
       Optional<Members> listed = settings.get("members", Members::parse);
       listed.ifPresent(this::members);
@@ -762,14 +766,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       return started;
     }
 
-    private void limitTables(Settings settings) {
+    private void limitTables(Settings settings, Map<Integer, Object> pools) {
+      int threads =
+          settings
+              .get("query-threads", it -> (int) Values.number(it, 1, 1024))
+              .orElse(QueryPool.DEFAULT_THREADS);
       tables =
           new TableLimits(
               settings
                   .get("tables.stack", it -> TableLimits.checkedStack(Values.size(it)))
                   .orElse(tables.stackBytes()),
               settings.get("tables.max-bytes", Values::size).orElse(tables.maxBytes()),
-              settings.get("fail-calls", CallName::parseAll).orElse(tables.failedCalls()));
+              settings.get("fail-calls", CallName::parseAll).orElse(tables.failedCalls()),
+              (QueryPool) pools.computeIfAbsent(threads, QueryPool::new));
     }
 
     private NodeSettings<C, R> options() {

@@ -38,5 +38,13 @@ public final class ClientCodes {
    */
   public static final String QUERY_NOT_REPEATED = "QUERY_NOT_REPEATED";
 
+  /**
+   * The code of a {@link RefusedException}: the idempotency key was first used with another
+   * command.
+   *
+   * @since 0.1.0
+   */
+  public static final String KEY_REUSED = "KEY_REUSED";
+
   private ClientCodes() {}
 }

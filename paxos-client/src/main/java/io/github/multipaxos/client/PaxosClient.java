@@ -3,12 +3,15 @@ package io.github.multipaxos.client;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes, reads and watches, in a member of the cluster ({@code Endpoint.client}) or in another
@@ -51,6 +54,67 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    * before. The future fails with a {@link RejectedException} or a {@link RefusedException}.
    */
   CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout);
+
+  /**
+   * Applies a command like {@link #exec(Object)}, and returns its own type of result. A command of
+   * another service fails only at run time.
+   *
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // the members have checked that the command returns a T
+  default <T extends @Nullable Object> CompletableFuture<T> call(Command<?, T> command) {
+    return (CompletableFuture<T>) exec((C) command);
+  }
+
+  /**
+   * Applies a command once for an idempotency key, whichever process sends it. A repeat gets the
+   * first result, refusal or {@code APPLY_FAILED}, so it is safe after an unknown outcome. Another
+   * command with the same key is refused as {@link ClientCodes#KEY_REUSED}. A class that decorates
+   * a client must forward this method, because its default throws.
+   *
+   * @param key 1 to 255 characters. All clients of a group share the keys, so let it begin with the
+   *     tenant, and make the rest random
+   * @param retention for how long after its first use the cluster knows the key; at most 30 days
+   * @since 0.1.0
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> call(
+      String key, Duration retention, Command<?, T> command) {
+    throw new UnsupportedOperationException(
+        getClass().getName()
+            + " cannot send an idempotency key; let it forward call(key, retention, command) to the client that it wraps");
+  }
+
+  /**
+   * Runs a linearizable query with the {@linkplain ClientOptions#timeout default timeout}, and
+   * returns its own type of result.
+   *
+   * @since 0.1.0
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> call(Query<?, T> query) {
+    CompletableFuture<Answer<T>> answer =
+        call(Consistency.LINEARIZABLE, query, options().timeout());
+    CompletableFuture<T> value = answer.newIncompleteFuture(); // thenApply would wrap a failure.
+    var unused =
+        answer.handle(
+            (it, failure) ->
+                failure == null
+                    ? value.complete(it.value())
+                    : value.completeExceptionally(failure));
+    unused = value.handle((it, failure) -> value.isCancelled() && answer.cancel(false));
+    return value;
+  }
+
+  /**
+   * Runs a query like {@link #query(Consistency, Object, Duration)}, and returns its own type of
+   * result.
+   *
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // the members have checked that the query returns a T
+  default <T extends @Nullable Object> CompletableFuture<Answer<T>> call(
+      Consistency level, Query<?, T> query, Duration timeout) {
+    return (CompletableFuture<Answer<T>>) (CompletableFuture<?>) query(level, (C) query, timeout);
+  }
 
   /**
    * Returns the events after a slot whose keys begin with a prefix. A subscription moves to another

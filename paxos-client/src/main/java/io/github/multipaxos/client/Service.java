@@ -1,6 +1,8 @@
 package io.github.multipaxos.client;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -111,7 +113,7 @@ public final class Service<C, R, E> {
    */
   public boolean isUrgent(C request) {
     try {
-      return urgent.test(request);
+      return request instanceof Removal || urgent.test(Keyed.inner(request));
     } catch (RuntimeException e) {
       return false; // a client asks before the validator has seen the request
     }
@@ -144,10 +146,18 @@ public final class Service<C, R, E> {
    * @throws RefusedException if the request is invalid, or of a later version
    */
   public void check(C request, int activeVersion) {
+    if (request instanceof Removal) {
+      throw RefusedException.denied(
+          "only the leader removes the rows of an outbox; call deliver(…) on the members");
+    }
+    String problem = request instanceof Keyed keyed ? keyed.problem() : null;
+    if (problem != null) {
+      throw RefusedException.invalid(problem);
+    }
     int version;
     try {
-      validator.accept(Objects.requireNonNull(request, "the request is null"));
-      version = versions.applyAsInt(request);
+      validator.accept(Objects.requireNonNull(Keyed.inner(request), "the request is null"));
+      version = versions.applyAsInt(Keyed.inner(request));
     } catch (RuntimeException e) {
       throw RefusedException.causedBy(e);
     }

@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
@@ -50,6 +51,25 @@ record RecordField(
 
   StoredType type() {
     return element.type();
+  }
+
+  /** Returns this component as an element of an {@code Object[]}. */
+  RecordField inArrayAt(int position) {
+    MethodHandle get =
+        MethodHandles.insertArguments(MethodHandles.arrayElementGetter(Object[].class), 1, position)
+            .asType(getter.type());
+    return new RecordField(
+        place,
+        position,
+        name,
+        encodedName,
+        accessor,
+        get,
+        null,
+        scalar,
+        element,
+        optional,
+        whenMissing);
   }
 
   /** Returns whether the stored record may lack this component. */

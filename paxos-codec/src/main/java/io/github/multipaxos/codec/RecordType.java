@@ -5,6 +5,8 @@ import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.format.SilentChanges;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +79,27 @@ final class RecordType implements StoredType {
     removed.forEach(name -> positionByName.put(name, REMOVED));
     if (Kotlin.hasCompiled(type)) { // earlier releases of the library did not see its StoredNames
       for (int i = 0; i < fields.length; i++) {
-        positionByName.putIfAbsent(fields[i].accessor().getName(), i);
+        if (fields[i].accessor().getDeclaringClass() == type) {
+          positionByName.putIfAbsent(fields[i].accessor().getName(), i);
+        }
       }
     }
+  }
+
+  /** Returns the form of this record with further components. Its values are arrays of them all. */
+  RecordType asArrayWith(List<RecordField> further) {
+    List<RecordField> all = new ArrayList<>();
+    Stream.concat(components().stream(), further.stream())
+        .forEach(it -> all.add(it.inArrayAt(all.size())));
+    List<String> removed =
+        positionByName.keySet().stream()
+            .filter(it -> Objects.equals(positionByName.get(it), REMOVED))
+            .toList();
+    return new RecordType(
+        type,
+        MethodHandles.identity(Object[].class).asCollector(Object[].class, all.size()),
+        all,
+        removed);
   }
 
   /** Returns the components in the order of their declaration. */

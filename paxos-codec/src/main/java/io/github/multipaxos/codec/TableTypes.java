@@ -91,7 +91,10 @@ final class TableTypes {
   }
 
   static Schema<Object> schema(
-      Type type, Function<RowFormat, StoredRows> empty, Converter<?>[] converters) {
+      Type type,
+      @Nullable Class<?> hidden,
+      Function<RowFormat, StoredRows> empty,
+      Converter<?>[] converters) {
     Class<?> raw = Declared.erased(type);
     if (!raw.isRecord() || Arrays.stream(converters).anyMatch(it -> it.type() == raw)) {
       throw rejected(
@@ -105,20 +108,19 @@ final class TableTypes {
     rules.isBegun = false; // the finished state is only looked up
     RecordType record = (RecordType) resolver.resolve(Declared.of(type), raw.getSimpleName());
     List<RecordField> fields = record.components();
-    List<Schema.Part> parts = new ArrayList<>();
-    for (RecordField field : fields) {
-      parts.add(
-          new Schema.Part(
-              field.name(),
-              field.place(),
-              field.type() instanceof RowsType rows ? rows.emptyRows() : null,
-              it -> field.valueIn(it, null)));
-    }
+    List<RecordField> further =
+        hidden == null
+            ? List.of()
+            : ((RecordType)
+                    TypeResolver.ofTables(new TableTypes(hidden, empty), new Converter<?>[0])
+                        .resolve(hidden, hidden.getSimpleName()))
+                .components();
+    StoredType whole = new VariantType((VariantType) stored, record.asArrayWith(further));
     Map<Class<?>, Keys> indexed = new ConcurrentHashMap<>();
     Constructor<?> constructor = TypeResolver.constructor(raw);
     return new Schema<>(
         CborState.ofTables(raw, stored, converters),
-        List.copyOf(parts),
+        fields.stream().map(TableTypes::partFor).toList(),
         components -> create(constructor, fields, components),
         rules.changes,
         (key, place) ->
@@ -129,7 +131,14 @@ final class TableTypes {
                         Declared.of(key),
                         place,
                         TypeResolver.ofTables(new TableTypes(raw, empty), converters),
-                        List.of())));
+                        List.of())),
+        further.stream().map(TableTypes::partFor).toList(),
+        CborState.ofTables(raw, whole, converters));
+  }
+
+  private static Schema.Part partFor(RecordField field) {
+    StoredRows rows = field.type() instanceof RowsType type ? type.emptyRows() : null;
+    return new Schema.Part(field.name(), field.place(), rows, it -> field.valueIn(it, null));
   }
 
   private static Object create(

@@ -66,6 +66,16 @@ final class VariantType implements StoredType {
                 .toArray(Variant[]::new);
   }
 
+  /** Creates the form of a single record, whose values are given as arrays of components. */
+  VariantType(VariantType single, StoredType ofArrays) {
+    Variant only = single.few[0];
+    removed = single.removed;
+    type = single.type;
+    isImmutable = false;
+    few = new Variant[] {new Variant(Object[].class, only.encodedName(), only.use(), ofArrays)};
+    single.typeByName.keySet().forEach(name -> typeByName.put(name, ofArrays));
+  }
+
   /** Returns the variant, followed by its captured value. */
   @Override
   public Object capture(Object value, ValuePath path) {

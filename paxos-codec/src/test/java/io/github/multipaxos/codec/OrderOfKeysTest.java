@@ -62,7 +62,8 @@ class OrderOfKeysTest {
             new Class<?>[] {StoredRows.class},
             (proxy, method, arguments) -> Map.of());
     return TypeNames.of(
-        Schema.of(state, format -> (StoredRows) none).type().stored(), TypeNames.Subject.TABLES);
+        Schema.of(state, null, format -> (StoredRows) none).type().stored(),
+        TypeNames.Subject.TABLES);
   }
 
   private static List<TypeGaps.Gap> gaps(Set<String> writer, Set<String> reader) {

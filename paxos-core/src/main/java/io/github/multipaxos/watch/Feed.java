@@ -209,6 +209,15 @@ public final class Feed<E> {
       feed.hasGap = feed.hadGapBeforeCall;
     }
 
+    /**
+     * Returns what drops the events that the present call publishes from now on.
+     *
+     * @since 0.1.0
+     */
+    public Runnable savepoint() {
+      return new Savepoint(feed, feed.published.size(), feed.publishedBytes, feed.hasGap);
+    }
+
     /** Reports that a slot has been applied, which releases its events. */
     public void afterSlot(Moment at) {
       feed.endSlot(at);
@@ -217,6 +226,16 @@ public final class Feed<E> {
     /** Fails all subscriptions, because the node has stopped. Called by any thread. */
     public void onStop(String why) {
       feed.ring.stop(why);
+    }
+  }
+
+  private record Savepoint(Feed<?> feed, int count, long bytes, boolean hadGap)
+      implements Runnable {
+    @Override
+    public void run() {
+      feed.published.subList(count, feed.published.size()).clear();
+      feed.publishedBytes = bytes;
+      feed.hasGap = hadGap;
     }
   }
 

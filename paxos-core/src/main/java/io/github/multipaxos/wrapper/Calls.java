@@ -18,6 +18,9 @@ public interface Calls {
 
     /** Returns the limit that the heap sets for the tables if they have reached it, or else 0. */
     long reachedDefaultLimit();
+
+    /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
+    void onErasure();
   }
 
   /**
@@ -42,4 +45,7 @@ public interface Calls {
 
   /** Returns whether rule BD7 applies to the present slot. */
   boolean mustTimersAdvance();
+
+  /** Returns the threads for typed queries. */
+  QueryPool queries();
 }

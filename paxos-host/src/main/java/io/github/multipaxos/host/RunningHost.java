@@ -25,9 +25,11 @@ import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ final class RunningHost implements HostedGroup.Host {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.host");
 
+  private final Map<Integer, Object> queryPools = new ConcurrentHashMap<>();
   private final HostOptions options;
   private final Replicas replicas;
   private final HostDirectory directory;
@@ -116,7 +119,7 @@ final class RunningHost implements HostedGroup.Host {
     }
     node.cluster(options.clusterOf(group).name()).config(options.configOf(group));
     options.of(group).get("skip-commands", names -> names).ifPresent(node::skipCommands);
-    BuilderAccess.setTableLimits(node, options.of(group));
+    BuilderAccess.setTableLimits(node, options.of(group), queryPools);
     options.of(group).get("suspect-silence", Values::bool).ifPresent(node::suspectSilence);
     var unused = options.of(group).get("erase-after", it -> node.eraseAfter(Values.duration(it)));
     platform.place(

@@ -3,8 +3,11 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.store.StoreFailure;
 import io.github.multipaxos.wrapper.BoundedCodec;
@@ -56,6 +59,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private final Supplier<? extends RecordMachine<S, C, R>> machines;
   private final MachineTypes<S, C, R> types;
   private final AtomicReference<@Nullable String> problem;
+  private final int maxVersion;
   private final List<Event> events = new ArrayList<>();
   private final Escapes escapes = new Escapes();
   private final Map<Object, Integer> stepsByKind = new HashMap<>();
@@ -72,17 +76,20 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
    * Creates a checked machine.
    *
    * @param problem receives the first problem of the cluster, after which all commands are refused
+   * @param maxVersion the newest command version that it admits to
    */
   CheckedMachine(
       RecordMachine<S, C, R> machine,
       MachineTypes<S, C, R> types,
       Supplier<? extends RecordMachine<S, C, R>> machines,
-      AtomicReference<@Nullable String> problem) {
+      AtomicReference<@Nullable String> problem,
+      int maxVersion) {
     super(machine, types);
     runner().keepRequestsWhole(); // The twins repeat whole steps.
     this.machines = machines;
     this.types = types;
     this.problem = problem;
+    this.maxVersion = maxVersion;
     machine.observe(types, this::onEvent);
     S initial = runner().state();
     awaitNextMillisecond();
@@ -106,7 +113,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     byte[] bytes = codec.encode(command);
     return check(
         command,
-        command.getClass(),
+        Keyed.inner(command).getClass(),
         () -> super.run(command, session, at),
         it -> it.run(codec.decode(ByteBuffer.wrap(bytes)), session, at));
   }
@@ -176,11 +183,15 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
         awaitNextMillisecond();
       }
       Object first = reply;
+      // The twins take no part in an erasure, so their stored results may differ.
+      boolean isOfLibrary =
+          step instanceof Removal
+              || (step instanceof Keyed && StoredResults.current().isRepeated());
       for (ServedMachine<S, C, R> each : List.of(other, used)) {
         events.clear();
         Object second = onTwin.apply(each);
         difference(each)
-            .or(() -> differenceOfReplies(first, second))
+            .or(() -> isOfLibrary ? Optional.empty() : differenceOfReplies(first, second))
             .or(
                 () ->
                     events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
@@ -216,7 +227,6 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     }
   }
 
-  @SuppressWarnings("unchecked") // a reply that is no refusal is what apply has returned
   private Optional<String> differenceOfReplies(@Nullable Object one, @Nullable Object other) {
     if (one == Done.DONE) {
       return Optional.empty();
@@ -233,7 +243,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
           ? Optional.empty()
           : Optional.of("the result is " + one + " and " + other);
     }
-    return types.results().difference((R) one, (R) other).map(it -> "in the result, " + it);
+    return types.results().difference(one, other).map(it -> "in the result, " + it);
   }
 
   private Optional<String> difference(ServedMachine<S, C, R> other) {
@@ -310,5 +320,10 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   public void restore(InputStream in) throws IOException {
     twin = null;
     super.restore(in);
+  }
+
+  @Override
+  public int newestCommandVersion() {
+    return Math.min(maxVersion, super.newestCommandVersion());
   }
 }

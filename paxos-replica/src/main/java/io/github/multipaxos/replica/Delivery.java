@@ -17,9 +17,11 @@ public interface Delivery<V> {
    * also from two members at once, so the receiver must drop each key that is not above the highest
    * that it has stored.
    *
-   * @param batch the first rows of the outbox, at least one and at most 100; read-only
+   * @param batch the first rows of the outbox, read-only. They are at least one, and otherwise have
+   *     at most 256 KiB. They are at most 1,000, or 100 if the application has its own command to
+   *     remove them
    * @param grant the term of the leader. When it ends, this thread is interrupted
-   * @throws Exception to get the same rows again after a second
+   * @throws Exception to get the first half of these rows again after a second
    */
   void deliver(NavigableMap<Long, V> batch, Grant grant) throws Exception;
 }

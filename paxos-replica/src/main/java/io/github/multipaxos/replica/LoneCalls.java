@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.QueryPool;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
@@ -26,5 +27,10 @@ record LoneCalls(boolean mustTimersAdvance) implements Calls {
   @Override
   public void onLargeStack(Runnable task) {
     LargeStack.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
+  }
+
+  @Override
+  public QueryPool queries() {
+    return QueryPool.COMMON;
   }
 }

@@ -9,32 +9,23 @@ import io.github.multipaxos.failure.UnstorableTypeException;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
-import java.lang.reflect.Array;
-import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What follows from the type arguments of a {@link RecordMachine}.
  *
  * @param state stores, copies and hashes the state
- * @param results compares results
+ * @param results encodes and compares results
  * @param service has the codecs
  * @param tables the components of the state of a {@link TableMachine}; null for another machine
  */
 record MachineTypes<S, C, R>(
     CborState<S> state,
-    CborState<R> results,
+    Results results,
     Service<C, R, Object> service,
     @Nullable Schema<S> tables) {
 
@@ -43,24 +34,37 @@ record MachineTypes<S, C, R>(
     Converter<?>[] converters = machine.converters().toArray(Converter<?>[]::new);
     String name = machine.getClass().getName();
     Class<?> event = machine.eventType();
+    RequestTypes typed =
+        machine instanceof TableMachine ? new RequestTypes(machine.getClass(), types) : null;
+    Class<?> hidden = typed != null && typed.hasCommand() ? IdempotencyKeys.KeyTables.class : null;
     Schema<S> tables =
-        machine instanceof TableMachine
-            ? naming("state", name, () -> Store.schemaOf(types.get(0), converters))
-            : null;
+        typed == null
+            ? null
+            : naming("state", name, () -> Store.schemaOf(types.get(0), hidden, converters));
     CborState<S> state =
         tables != null
             ? tables.type()
             : naming("state", name, () -> CborState.of(types.get(0), converters));
     Codec<C> commands = naming("commands", name, () -> CborCodec.ofType(types.get(1), converters));
-    Codec<R> replies = naming("results", name, () -> CborCodec.ofType(types.get(2), converters));
+    if (tables != null && machine instanceof TableMachine<S, C, R> own) {
+      commands = CommandCodec.around(commands, hidden != null, () -> own.outboxNames(tables));
+    }
+    Results results =
+        naming(
+            "results",
+            name,
+            () ->
+                typed != null && types.get(2) == Object.class
+                    ? new TypedResults(typed.results(), converters)
+                    : Results.of(types.get(2), converters));
     Codec<Object> events = naming("events", name, () -> CborCodec.ofType(event, converters));
     return new MachineTypes<>(
         state,
-        CborState.of(types.get(2), converters),
+        results,
         Service.of(
             machine.name(),
             commands,
-            ReplyCodec.around(replies),
+            ReplyCodec.around(results.codec()),
             new EventCodec(event, events.withNulls())),
         tables);
   }
@@ -120,20 +124,10 @@ record MachineTypes<S, C, R>(
     }
   }
 
-  /** Returns S, C and R. A proxy or an intermediate class is just one more step on the way up. */
+  /** Returns S, C and R. */
   private static List<Type> argumentsOf(Class<?> machine) {
-    Map<Type, Type> known = new HashMap<>();
-    for (Class<?> at = machine; at != RecordMachine.class; at = at.getSuperclass()) {
-      if (at.getGenericSuperclass() instanceof ParameterizedType parent) {
-        Type[] variables = at.getSuperclass().getTypeParameters();
-        for (int i = 0; i < variables.length; i++) {
-          known.put(variables[i], resolve(parent.getActualTypeArguments()[i], known));
-        }
-      }
-    }
-    Type[] wanted = RecordMachine.class.getTypeParameters();
-    List<Type> types = Arrays.stream(wanted).map(it -> resolve(it, known)).toList();
-    if (types.stream().anyMatch(MachineTypes::isOpen)) {
+    List<Type> types = Generics.argumentsOf(machine, RecordMachine.class);
+    if (types.stream().anyMatch(Generics::isOpen)) {
       throw new IllegalArgumentException(
           machine.getName()
               + " leaves a type open: its state, commands and results are "
@@ -142,48 +136,5 @@ record MachineTypes<S, C, R>(
               + " in new Store<String>() {}");
     }
     return types;
-  }
-
-  private static Type resolve(Type type, Map<Type, Type> known) {
-    if (type instanceof ParameterizedType generic) {
-      return new Generic(
-          generic.getRawType(),
-          Arrays.stream(generic.getActualTypeArguments()).map(it -> resolve(it, known)).toList());
-    } else if (type instanceof WildcardType wildcard && wildcard.getLowerBounds().length == 0) {
-      return resolve(wildcard.getUpperBounds()[0], known); // Kotlin writes them for List<out T>
-    } else if (type instanceof GenericArrayType array
-        && resolve(array.getGenericComponentType(), known) instanceof Class<?> element) {
-      return Array.newInstance(element, 0).getClass();
-    }
-    return known.getOrDefault(type, type);
-  }
-
-  private static boolean isOpen(Type type) {
-    return type instanceof TypeVariable
-        || (type instanceof Generic it && it.arguments.stream().anyMatch(MachineTypes::isOpen));
-  }
-
-  private record Generic(Type raw, List<Type> arguments) implements ParameterizedType {
-    @Override
-    public Type[] getActualTypeArguments() {
-      return arguments.toArray(Type[]::new);
-    }
-
-    @Override
-    public Type getRawType() {
-      return raw;
-    }
-
-    @Override
-    public @Nullable Type getOwnerType() {
-      return ((Class<?>) raw).getDeclaringClass();
-    }
-
-    @Override
-    public String toString() {
-      return arguments.stream()
-          .map(Type::getTypeName)
-          .collect(Collectors.joining(", ", raw.getTypeName() + "<", ">"));
-    }
   }
 }

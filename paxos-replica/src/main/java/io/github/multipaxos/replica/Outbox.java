@@ -5,14 +5,12 @@ import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.StoredBytes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
@@ -29,16 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox<V> implements LeaderTask {
 
-  private static final int BATCH_ROWS = 100;
+  /** A receiver that takes 1 MiB then has room for a format that is larger than ours. */
+  private static final int BATCH_BYTES = 256 << 10;
 
-  /** As many as a leader keeps hashes for followers that lag. */
-  private static final int MAX_VERSIONS = 512;
+  /** So many batches may be delivered during one removal. A successor would deliver them again. */
+  private static final int MAX_AHEAD = 16;
 
   private static final long POLL_MILLIS = 100;
   private static final long RETRY_MILLIS = 1000;
   private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
-  private static final String HANGING =
-      "its consumer has not returned for a minute; give its calls a timeout";
+  private static final String REMOVAL = "the command that removes its delivered rows";
+  private static final String HANGING = " has not returned for a minute; give its calls a timeout";
   private static final String UNCONFIRMED =
       "no majority of the replicas has confirmed them for a minute; look for members that lag."
           + " If the leader warns NOT_COMPARED, finish the deployment or transfer the leadership";
@@ -52,6 +51,7 @@ final class Outbox<V> implements LeaderTask {
    */
   record Source(
       String name,
+      String storedName,
       boolean isDeclared,
       LongSupplier confirmedSlot,
       Set<LongConsumer> hashListeners) {}
@@ -64,6 +64,8 @@ final class Outbox<V> implements LeaderTask {
     Future<Version<V>> read();
   }
 
+  private record Removing(long lastKey, Future<?> done) {}
+
   /** A step that has not ended, and what to say if it takes too long. */
   private record Wait(long sinceNanos, String problem) {}
 
@@ -74,11 +76,20 @@ final class Outbox<V> implements LeaderTask {
   private final Delivery<V> consumer;
   private final RareWarning log = new RareWarning(Replica.class);
 
-  /**
-   * The rows by slot. It has every slot that is compared, because equal states at one slot prove
-   * nothing about the rows of an earlier or a later one. Guarded by this.
-   */
-  private final NavigableMap<Long, Table<Long, V>> versions = new TreeMap<>();
+  private final ComparedRows<V> versions = new ComparedRows<>();
+  private final BatchSize size;
+
+  /** The last key that this term has delivered; null once its row is known to be removed. */
+  private @Nullable Long deliveredKey;
+
+  /** The batches that were delivered since the last removal began. */
+  private int ahead;
+
+  private @Nullable Removing removing;
+  private boolean hasRemovalFailed;
+
+  /** What the task is doing, for the message of a failure. */
+  private String step = "";
 
   /** The oldest slot with rows that is not confirmed, and when it was read. */
   private long awaitedSlot;
@@ -93,7 +104,9 @@ final class Outbox<V> implements LeaderTask {
       Supplier<Table<Long, V>> liveRows,
       Reader<V> reader,
       LongFunction<Future<?>> remove,
-      Delivery<V> consumer) {
+      Delivery<V> consumer,
+      int maxRows) {
+    this.size = new BatchSize(maxRows, System.nanoTime());
     this.source = source;
     this.liveRows = liveRows;
     this.reader = reader;
@@ -109,7 +122,7 @@ final class Outbox<V> implements LeaderTask {
   public void run(Grant grant) throws InterruptedException {
     // A grant can be invalid for a moment within its term, and the task would not be run again.
     Future<Void> lost = grant.lost();
-    LongConsumer onHashed = slot -> keep(new Version<>(liveRows.get(), slot));
+    LongConsumer onHashed = slot -> versions.keep(slot, liveRows.get());
     source.hashListeners.add(onHashed);
     try {
       while (!lost.isDone()) {
@@ -119,21 +132,26 @@ final class Outbox<V> implements LeaderTask {
       problem = null; // the next leader has the rows now
       wait = null;
       awaitedSlot = 0;
+      deliveredKey = null;
+      removing = null;
+      ahead = 0;
+      hasRemovalFailed = false;
       source.hashListeners.remove(onHashed);
-      forgetThrough(Long.MAX_VALUE);
+      versions.forgetThrough(Long.MAX_VALUE);
     }
   }
 
   /** Returns for how many milliseconds to wait before the next batch. */
   private long deliverOnce(Grant grant, Future<Void> lost) throws InterruptedException {
-    String step = "reading it";
     try {
+      removeDelivered(hasRemovalFailed || ahead >= MAX_AHEAD, grant);
+      step = "reading it";
       Table<Long, V> batch = nextBatch();
       if (batch == null) {
+        removeDelivered(/* waits= */ true, grant);
         problem = null;
-        return POLL_MILLIS;
+        return deliveredKey == null || !grant.isValid() ? POLL_MILLIS : 0;
       }
-      step = "its consumer";
       call(batch, grant);
       // A consumer may return early when the end of the term interrupts it.
       if (!grant.isValid()) {
@@ -142,23 +160,18 @@ final class Outbox<V> implements LeaderTask {
         throw new InterruptedException("the consumer has returned with its thread interrupted");
       }
       long lastKey = batch.lastKey();
-      if (!source.isDeclared) {
+      if (source.isDeclared) {
+        deliveredKey = lastKey;
+        ahead++;
+      } else {
         Version<V> now = read();
         if (now.rows.headMap(lastKey, true).size() > batch.size()) {
-          forgetThrough(now.slot); // the command would remove a row that the consumer has not got
+          versions.forgetThrough(
+              now.slot); // the command would remove a row that the consumer has not got
           return POLL_MILLIS;
         }
+        await(beginRemoval(lastKey));
       }
-      step = "the command that removes its delivered rows";
-      remove.apply(lastKey).get();
-      step = "the check that the command has removed them";
-      if (!read().rows.headMap(lastKey, true).isEmpty()) {
-        throw new IllegalStateException(
-            "the outbox still has a key up to "
-                + lastKey
-                + "; let the command call headMap(key, true).clear()");
-      }
-      onRemoved(lastKey);
       problem = null;
       return 0;
     } catch (Exception | Error e) {
@@ -180,45 +193,75 @@ final class Outbox<V> implements LeaderTask {
     }
   }
 
+  /** Keeps one removal under way while any delivered row is left. A failure repeats only that. */
+  private void removeDelivered(boolean waits, Grant grant)
+      throws InterruptedException, ExecutionException {
+    Removing begun = removing;
+    hasRemovalFailed = true; // This stays if anything below throws.
+    if (begun == null && deliveredKey != null && grant.isValid()) {
+      begun = beginRemoval(deliveredKey);
+    }
+    removing = null;
+    if (begun != null && (waits || begun.done.isDone())) {
+      await(begun);
+      deliveredKey = Objects.equals(deliveredKey, begun.lastKey) ? null : deliveredKey;
+      begun = deliveredKey != null && grant.isValid() ? beginRemoval(deliveredKey) : null;
+    }
+    removing = begun;
+    hasRemovalFailed = false;
+  }
+
+  private Removing beginRemoval(long lastKey) {
+    step = REMOVAL;
+    ahead = 0;
+    return new Removing(lastKey, remove.apply(lastKey));
+  }
+
+  private void await(Removing removal) throws InterruptedException, ExecutionException {
+    step = REMOVAL;
+    removal.done.get();
+    step = "the check that the command has removed them";
+    if (!read().rows.headMap(removal.lastKey, true).isEmpty()) {
+      throw new IllegalStateException(
+          "the outbox still has a key up to "
+              + removal.lastKey
+              + "; let the command call headMap(key, true).clear()");
+    }
+    versions.onRemoved(removal.lastKey);
+  }
+
   /** Returns the first confirmed rows, or null if there are none. */
   private @Nullable Table<Long, V> nextBatch() throws InterruptedException, ExecutionException {
+    // A read waits for the commands before it, so a backlog goes on without one.
+    Table<Long, V> backlog =
+        ahead > 0 || removing != null ? firstAt(source.confirmedSlot.getAsLong()) : null;
+    if (backlog != null) {
+      return backlog;
+    }
     Version<V> now = read();
     long confirmedSlot = source.confirmedSlot.getAsLong();
     if (now.rows.isEmpty()) {
-      forgetThrough(now.slot);
+      versions.forgetThrough(now.slot);
       awaitedSlot = 0;
     } else if (awaitedSlot <= confirmedSlot) {
-      keep(now); // a leader that nobody can contradict counts as confirmed at any slot
+      versions.keep(
+          now.slot,
+          now.rows); // a leader that nobody can contradict counts as confirmed at any slot
       awaitedSlot = now.slot;
       awaitedNanos = System.nanoTime();
     }
     wait = awaitedSlot <= confirmedSlot ? null : new Wait(awaitedNanos, UNCONFIRMED);
-    Table<Long, V> confirmed = rowsAt(confirmedSlot);
-    return confirmed == null || confirmed.isEmpty() ? null : first(confirmed);
+    return firstAt(confirmedSlot);
   }
 
-  private synchronized void keep(Version<V> version) {
-    versions.put(version.slot, version.rows);
-    if (versions.size() > MAX_VERSIONS) {
-      versions.pollFirstEntry();
+  private @Nullable Table<Long, V> firstAt(long confirmedSlot) {
+    Table<Long, V> confirmed = versions.rowsAt(confirmedSlot);
+    if (confirmed != null && deliveredKey != null) {
+      confirmed = confirmed.tailMap(deliveredKey, false);
     }
-  }
-
-  private synchronized @Nullable Table<Long, V> rowsAt(long slot) {
-    Map.Entry<Long, Table<Long, V>> found = versions.floorEntry(slot);
-    if (found == null) {
-      return null;
-    }
-    forgetThrough(found.getKey() - 1);
-    return found.getValue();
-  }
-
-  private synchronized void forgetThrough(long slot) {
-    versions.headMap(slot, true).clear();
-  }
-
-  private synchronized void onRemoved(long lastKey) {
-    versions.replaceAll((slot, rows) -> rows.tailMap(lastKey, false));
+    return confirmed == null || confirmed.isEmpty()
+        ? null
+        : StoredBytes.head(confirmed, size.rows(), BATCH_BYTES);
   }
 
   private Version<V> read() throws InterruptedException, ExecutionException {
@@ -227,18 +270,19 @@ final class Outbox<V> implements LeaderTask {
     return now;
   }
 
-  private static <V> Table<Long, V> first(Table<Long, V> rows) {
-    Iterator<Long> keys = rows.keySet().iterator();
-    for (int skipped = 0; skipped < BATCH_ROWS && keys.hasNext(); skipped++) {
-      keys.next();
-    }
-    return keys.hasNext() ? rows.headMap(keys.next()) : rows;
-  }
-
   private void call(Table<Long, V> batch, Grant grant) throws Exception {
-    wait = new Wait(System.nanoTime(), HANGING);
+    step =
+        "its consumer, at the "
+            + (batch.size() == 1 ? "key " : batch.size() + " rows from the key ")
+            + batch.firstKey()
+            + ",";
+    wait = new Wait(System.nanoTime(), step + HANGING);
     try {
       consumer.deliver(batch, grant);
+      size.onSuccess(System.nanoTime());
+    } catch (Exception | Error e) {
+      size.onFailure(batch.size(), System.nanoTime());
+      throw e;
     } finally {
       wait = null;
     }

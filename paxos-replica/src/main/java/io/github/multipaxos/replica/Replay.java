@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -78,12 +79,63 @@ public final class Replay<S> {
     }
   }
 
+  /**
+   * What one call has done to the row that a replay {@linkplain ReplayOptions#follow follows}.
+   *
+   * @since 0.1.0
+   */
+  public static final class Change {
+    private final Moment at;
+    private final String cause;
+    private final @Nullable Object before;
+    private final @Nullable Object after;
+
+    Change(Moment at, String cause, @Nullable Object before, @Nullable Object after) {
+      this.at = at;
+      this.cause = Failure.quote(cause);
+      this.before = before;
+      this.after = after;
+    }
+
+    /** Returns the slot, as {@code paxos log dump} shows it. */
+    public long slot() {
+      return at.slot();
+    }
+
+    /** Describes the command, the timer or the end of a session that has made the change. */
+    public String cause() {
+      return cause;
+    }
+
+    /** Returns the earlier value; empty if the call has added the row. */
+    public Optional<Object> before() {
+      return Optional.ofNullable(before);
+    }
+
+    /** Returns the new value; empty if the call has removed the row. */
+    public Optional<Object> after() {
+      return Optional.ofNullable(after);
+    }
+
+    @Override
+    public String toString() {
+      return "at slot %d, %s, by %s: %s -> %s"
+          .formatted(
+              slot(),
+              Instant.ofEpochMilli(at.timeMillis()),
+              cause,
+              Failure.quote(before().orElse("no row")),
+              Failure.quote(after().orElse("no row")));
+    }
+  }
+
   private final Moment end;
   private final long commands;
   private final @Nullable Failure firstFailure;
   private final Hash hash;
   private final @Nullable S state;
   private final String report;
+  private final List<Change> changes;
 
   Replay(
       Moment end,
@@ -91,7 +143,9 @@ public final class Replay<S> {
       @Nullable Failure firstFailure,
       Hash hash,
       @Nullable S state,
-      String report) {
+      String report,
+      List<Change> changes) {
+    this.changes = List.copyOf(changes);
     this.end = end;
     this.commands = commands;
     this.firstFailure = firstFailure;
@@ -126,6 +180,16 @@ public final class Replay<S> {
    */
   public Optional<Failure> firstFailure() {
     return Optional.ofNullable(firstFailure);
+  }
+
+  /**
+   * Returns the changes of the {@linkplain ReplayOptions#follow followed} row, in their order. They
+   * begin where the log does, and leave out the calls that were undone.
+   *
+   * @since 0.1.0
+   */
+  public List<Change> changes() {
+    return changes;
   }
 
   /** Returns how the replay compares with the last agreed hash. */

@@ -1,7 +1,10 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.table.Table;
 import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says which part of a log {@link TestCluster#from(java.nio.file.Path, java.util.function.Supplier,
@@ -12,13 +15,19 @@ import java.util.Objects;
 public final class ReplayOptions {
 
   private static final ReplayOptions DEFAULTS =
-      new ReplayOptions(0, false, SessionLimits.defaults());
+      new ReplayOptions(0, false, SessionLimits.defaults(), null);
 
   private final long stopSlot;
   private final boolean beginsAtNewest;
   private final SessionLimits limits;
+  private final @Nullable Row followed;
 
-  private ReplayOptions(long stopSlot, boolean beginsAtNewest, SessionLimits limits) {
+  /** The row whose changes are reported. */
+  record Row(Function<Object, Table<?, ?>> table, Object key) {}
+
+  private ReplayOptions(
+      long stopSlot, boolean beginsAtNewest, SessionLimits limits, @Nullable Row followed) {
+    this.followed = followed;
     this.stopSlot = stopSlot;
     this.beginsAtNewest = beginsAtNewest;
     this.limits = limits;
@@ -40,7 +49,7 @@ public final class ReplayOptions {
       throw new IllegalArgumentException(
           "stopBefore(…) needs a slot, which is at least 1, but got " + slot);
     }
-    return new ReplayOptions(slot, beginsAtNewest, limits);
+    return new ReplayOptions(slot, beginsAtNewest, limits, followed);
   }
 
   /**
@@ -48,13 +57,32 @@ public final class ReplayOptions {
    * commands, which an earlier release may have applied in another way.
    */
   public ReplayOptions fromNewestSnapshot() {
-    return new ReplayOptions(stopSlot, true, limits);
+    return new ReplayOptions(stopSlot, true, limits, followed);
   }
 
   /** Returns options for the data of a cluster that was started with other than default limits. */
   public ReplayOptions sessionLimits(SessionLimits limits) {
     Objects.requireNonNull(limits, "sessionLimits(…) needs limits, which are null");
-    return new ReplayOptions(stopSlot, beginsAtNewest, limits);
+    return new ReplayOptions(stopSlot, beginsAtNewest, limits, followed);
+  }
+
+  /**
+   * Returns options that report each {@linkplain Replay#changes change} of one row, as in {@code
+   * follow(State::orders, 4711L)}.
+   *
+   * @param table returns a whole table of the state of a {@link TableMachine}
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // the state of another machine fails at the start of the replay
+  public <S, K> ReplayOptions follow(Function<S, Table<K, ?>> table, K key) {
+    Objects.requireNonNull(table, "follow(…) needs a table, which is null");
+    Objects.requireNonNull(key, "follow(…) needs a key, which is null");
+    return new ReplayOptions(
+        stopSlot, beginsAtNewest, limits, new Row(it -> table.apply((S) it), key));
+  }
+
+  @Nullable Row followed() {
+    return followed;
   }
 
   /** Returns the first slot that is not replayed; 0 to replay all. */

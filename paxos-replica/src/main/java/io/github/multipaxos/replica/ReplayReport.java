@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplayReport {
 
   private static final String UNREADABLE = "This release cannot read the data";
+  private static final int SHOWN_CHANGES = 100;
 
   private final StoredData data;
   private final long start;
@@ -157,6 +158,18 @@ final class ReplayReport {
 
   private <S> Replay<S> replay(
       Replay.@Nullable Failure first, Replay.Hash hash, @Nullable S state) {
+    FollowedRow row = machine.followed();
+    List<Replay.Change> changes = row == null ? List.of() : row.changes();
+    if (row != null) {
+      int left = Math.max(0, changes.size() - SHOWN_CHANGES);
+      add(
+          "row",
+          count(changes.size(), "change")
+              + " after slot "
+              + start
+              + (left == 0 ? "" : "; the first " + left + " are only in changes()"));
+      changes.stream().skip(left).forEach(it -> add("change", it.toString()));
+    }
     if (log.moment().slot() > data.chosenThrough()) {
       add(
           "note",
@@ -172,7 +185,7 @@ final class ReplayReport {
       add("note", "a node is running on this directory, so its log may go further by now");
     }
     return new Replay<>(
-        log.moment(), machine.commands(), first, hash, state, String.join("\n", lines));
+        log.moment(), machine.commands(), first, hash, state, String.join("\n", lines), changes);
   }
 
   private static String count(long count, String noun) {

@@ -2,9 +2,12 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Rerun;
+import java.io.IOException;
+import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +23,37 @@ final class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private long undone;
   private Replay.@Nullable Failure firstUndone;
   private Replay.@Nullable Failure fatal;
+  private final @Nullable FollowedRow followed;
+  private Moment now = new Moment(0, 0);
 
-  ReplayedMachine(RecordMachine<S, C, R> machine) {
+  ReplayedMachine(RecordMachine<S, C, R> machine, ReplayOptions.@Nullable Row row) {
     super(machine, MachineTypes.of(machine));
     if (machine instanceof TableMachine<S, C, R> tables) {
       Transactions.of(tables).onFailedAttempt((call, cause, at) -> onUndone(call, null, cause, at));
+      Transactions.of(tables).afterTimer((timer, key) -> after(timer + " with the key ", key, now));
+      followed = row == null ? null : new FollowedRow(Transactions.of(tables).store(), row);
+    } else if (row != null) {
+      throw new IllegalArgumentException("follow(…) needs a TableMachine; leave it out");
+    } else {
+      followed = null;
+    }
+  }
+
+  private void after(String call, Object argument, Moment at) {
+    if (followed != null) {
+      followed.after(call, argument, at);
+    }
+  }
+
+  @Nullable FollowedRow followed() {
+    return followed;
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    super.restore(in);
+    if (followed != null) {
+      followed.hasChanged();
     }
   }
 
@@ -34,26 +63,29 @@ final class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     try {
       Object reply = super.run(command, session, at);
       if (reply instanceof ApplyFailure failure) {
-        onUndone("a command", command, failure.cause(), at);
+        onUndone("a command", Keyed.inner(command), failure.cause(), at);
       }
+      after("the command ", command, at);
       return reply;
     } catch (Rerun e) {
       commands--;
       throw e;
     } catch (RuntimeException | Error e) {
-      fatal = new Replay.Failure(at, "a command", command, RecordRunner.thrownBy(e));
+      fatal = new Replay.Failure(at, "a command", Keyed.inner(command), RecordRunner.thrownBy(e));
       throw e;
     }
   }
 
   @Override
   public void onTime(Moment at) {
+    now = at;
     watch("onTime()", () -> super.onTime(at), at);
   }
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
     watch("onSessionEnd()", () -> super.onSessionEnd(session, hasExpired, at), at);
+    after("the end of the session ", session, at);
   }
 
   private void watch(String name, Runnable call, Moment at) {

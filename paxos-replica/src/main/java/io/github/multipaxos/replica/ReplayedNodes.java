@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
 
   /** The command version of the data stays until the test raises it. */
-  private static final PaxosConfig WITHOUT_UPGRADES =
+  static final PaxosConfig WITHOUT_UPGRADES =
       CONFIG.with(Settings.of(Map.of("upgrade-delay", "0s")));
 
   private final Supplier<? extends RecordMachine<S, C, R>> machines;

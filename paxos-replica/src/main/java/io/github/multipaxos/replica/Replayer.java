@@ -42,7 +42,7 @@ final class Replayer<S, C, R> {
       throws IOException {
     this.data = data;
     this.start = start;
-    ReplayedMachine<S, C, R> served = new ReplayedMachine<>(fresh);
+    ReplayedMachine<S, C, R> served = new ReplayedMachine<>(fresh, options.followed());
     machine = served;
     log =
         LogReplay.of(

@@ -7,6 +7,7 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.member.ClientServer;
@@ -22,6 +23,7 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.unused.UnusedSettings;
+import io.github.multipaxos.wrapper.Carried;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +90,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
           return Stream.concat(runner.warnings().stream(), outboxes.warnings(due).stream())
               .toList();
         };
+    runner.limitResults(limits.maxResultBytes());
     runner.setRunning(true);
     try {
       endpoint =
@@ -320,7 +323,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
               RuntimeException refusal = ApplyFailure.failureOf(reply);
               return refusal != null
                   ? result.completeExceptionally(refusal)
-                  : result.complete((R) reply);
+                  : result.complete((R) (reply instanceof Carried typed ? typed.value() : reply));
             });
     return result;
   }
@@ -349,18 +352,38 @@ public final class Replica<S, C, R> implements AutoCloseable {
 
   /**
    * Delivers the rows of an outbox to another system whenever this replica leads, in the order of
-   * their keys and at least once. A row waits until a majority of the replicas has confirmed the
-   * state, which takes up to about two seconds. Call it on every member.
+   * their keys and at least once, and then removes them. A row waits until a majority of the
+   * replicas has confirmed the state, which takes up to about two seconds. Call it on every member.
    *
    * <pre>{@code
-   * replica.deliver(State::mails, Sent::new, (batch, grant) -> mailer.send(batch));
+   * replica.deliver(State::mails, (batch, grant) -> mailer.send(batch));
    * }</pre>
    *
    * @param outbox returns a table that a {@link TableMachine} has {@linkplain
    *     TableMachine#declareOutbox declared} as an outbox. Each consumer needs a table of its own
-   * @param sent creates the command that removes all rows up to and including a key. It is proposed
-   *     without a session after each batch
    * @return ends the delivery, which otherwise lasts until the replica is closed
+   * @throws IllegalArgumentException if {@code outbox} does not return a declared outbox
+   * @throws IllegalStateException if the table has a consumer on this replica already
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
+  public <V> Registration deliver(
+      Function<? super S, ? extends Table<Long, V>> outbox, Delivery<V> consumer) {
+    Outbox.Source source = served.runner().outbox(outbox);
+    if (!source.isDeclared()) {
+      throw new IllegalArgumentException(
+          source.name()
+              + " is no outbox; call declareOutbox(…) in the constructor of the state machine");
+    }
+    return deliver(
+        outbox, lastKey -> (C) new Removal(source.storedName(), lastKey), consumer, 1000);
+  }
+
+  /**
+   * Delivers like {@link #deliver(Function, Delivery)}, but has the application remove the rows.
+   *
+   * @param sent creates the command that removes all rows up to and including a key. It is proposed
+   *     without a session, after one batch or several
    * @throws IllegalArgumentException if {@code outbox} does not return a component of the state
    * @throws IllegalStateException if the table has a consumer on this replica already
    * @since 0.1.0
@@ -371,13 +394,22 @@ public final class Replica<S, C, R> implements AutoCloseable {
       Delivery<V> consumer) {
     Objects.requireNonNull(
         sent, "deliver(…) needs a function that creates a command, which is null");
+    return deliver(outbox, sent, consumer, 100);
+  }
+
+  private <V> Registration deliver(
+      Function<? super S, ? extends Table<Long, V>> outbox,
+      LongFunction<? extends C> sent,
+      Delivery<V> consumer,
+      int maxRows) {
     Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
     Outbox.Source source = served.runner().outbox(outbox);
     Supplier<Table<Long, V>> rows = () -> served.read(outbox);
     Outbox.Reader<V> reader =
         () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot()));
     return outboxes.start(
-        new Outbox<>(source, rows, reader, lastKey -> propose(sent.apply(lastKey)), consumer),
+        new Outbox<>(
+            source, rows, reader, lastKey -> propose(sent.apply(lastKey)), consumer, maxRows),
         node);
   }
 

@@ -27,8 +27,8 @@ final class ReplyCodec implements BoundedCodec<Object> {
   }
 
   @SuppressWarnings("unchecked") // clients throw a refusal, so no caller gets one as an R
-  static <R> Codec<R> around(Codec<R> results) {
-    return (Codec<R>) new ReplyCodec((Codec<Object>) results.withNulls());
+  static <R> Codec<R> around(Codec<Object> results) {
+    return (Codec<R>) new ReplyCodec(results);
   }
 
   @Override

@@ -54,4 +54,7 @@ interface Runner<S, C> {
 
   /** Has a call that overflows the stack run again at once, without interrupting its request. */
   default void keepRequestsWhole() {}
+
+  /** Says how large a result may be that is kept for an idempotency key. */
+  default void limitResults(int maxBytes) {}
 }

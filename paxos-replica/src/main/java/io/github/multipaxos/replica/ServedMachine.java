@@ -30,24 +30,22 @@ class ServedMachine<S, C, R>
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
+  private final Results results;
   private final Runner<S, C> runner;
 
   ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
-    this(machine, types.state());
-  }
-
-  private ServedMachine(RecordMachine<S, C, R> machine, CborState<S> type) {
     this.machine = machine;
-    this.type = type;
+    this.type = types.state();
+    this.results = types.results();
     this.runner =
         machine instanceof TableMachine<S, C, R> tables
-            ? new TableRunner<>(tables, this::ownDigest)
+            ? new TableRunner<>(tables, types, this::ownDigest)
             : new RecordRunner<>(machine, type, this::ownDigest);
   }
 
   /** Returns a machine for the simulator, which has no place for a failure among the results. */
   static <S, C, R> ServedMachine<S, C, R> simulated(TableMachine<S, C, R> machine) {
-    return new ServedMachine<>(machine, machine.types().state()) {
+    return new ServedMachine<>(machine, machine.types()) {
       @Override
       @SuppressWarnings("NullAway") // any result may be null
       Object run(C command, @Nullable SessionId session, Moment at) {
@@ -99,7 +97,7 @@ class ServedMachine<S, C, R>
 
   @Override
   public final Object query(C query, Moment at) {
-    return read(state -> machine.query(query, at));
+    return results.reply(query, read(state -> machine.query(query, at)));
   }
 
   @Override
@@ -169,7 +167,7 @@ class ServedMachine<S, C, R>
   }
 
   @Override
-  public final int newestCommandVersion() {
+  public int newestCommandVersion() {
     return machine.newestCommandVersion();
   }
 

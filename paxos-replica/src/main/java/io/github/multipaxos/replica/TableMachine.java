@@ -4,10 +4,14 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Adapters;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A state machine whose commands are transactions: an exception undoes its command, and fails only
- * its caller. A subclass implements only {@link #apply(Object, Moment) apply}. Run it with {@link
- * Replica}.
+ * its caller. A subclass implements only {@link #apply(Object, Moment) apply}, or lets each of its
+ * requests be a {@link Command} or a {@link Query}. Run it with {@link Replica}.
  *
  * <pre>{@code
  * class Stock extends TableMachine<Stock.State, Stock.Add, Integer> {
@@ -47,14 +51,14 @@ import org.jspecify.annotations.Nullable;
  * sees changes that may still be undone. So other code must use {@link Replica#read}.
  *
  * <p>In a unit test you can call {@code apply} and {@code onTime} yourself, but then an exception
- * in {@code apply} undoes nothing.
+ * in an override of {@code apply} undoes nothing.
  *
  * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
  * or {@code nextDeadlineMillis}.
  *
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
- * @param <R> the result type
+ * @param <R> the result type; {@code Object} if each request declares its own
  * @since 0.1.0
  */
 // No method is final, because a proxy of a subclass could not pass it on to its target.
@@ -76,6 +80,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
 
   private final transient List<Transactions.OnDue<S>> handlers = new ArrayList<>();
   private final transient List<Consumer<Transactions<S>>> declarations = new ArrayList<>();
+  private final transient List<Function<? super S, ?>> outboxes = new ArrayList<>();
   private transient @Nullable Transactions<S> transactions;
 
   /**
@@ -109,9 +114,37 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    *
    * <p>A call may run more than once on a replica, with all runs but one undone: after a stack
    * overflow, and as a trial while the tables have reached {@code tables.max-bytes}.
+   *
+   * <p>The default runs a {@link Command}, and is a savepoint: a command may pass another one to
+   * it, and catch its exception. Only the rows, timers, tokens and events of that part are then
+   * undone.
    */
   @Override
-  public abstract R apply(C command, Moment at);
+  @SuppressWarnings("unchecked") // the types of all requests are checked with those of the machine
+  public R apply(C command, Moment at) {
+    if (command instanceof Command<?, ?> typed) {
+      return (R) transactions().applyPart((Command<Object, Object>) typed, this, at);
+    }
+    throw new RefusedException(
+        command.getClass().getName()
+            + " is no Command; send a Query with call(…), and handle any other request in an override of apply()");
+  }
+
+  /**
+   * Answers the query of a client, and changes nothing. The default runs a {@link Query}, and
+   * refuses all else. A replica runs a {@code Query} itself, beside {@code apply}, and not through
+   * this method.
+   */
+  @Override
+  @SuppressWarnings("unchecked") // the types of all requests are checked with those of the machine
+  public R query(C query, Moment at) {
+    if (query instanceof Query<?, ?> typed) {
+      return ((Query<S, R>) typed).readFrom(state(), at);
+    } else if (query instanceof Command) {
+      throw new RefusedException(query.getClass().getName() + " is no Query; send it with call(…)");
+    }
+    return super.query(query, at);
+  }
 
   /**
    * Says what happens when a timer is due. The constructor must call this once for each {@link
@@ -145,6 +178,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
       Function<? super S, ? extends Table<Long, ?>> table, Function<? super S, Tokens> keys) {
     Objects.requireNonNull(table, "declareOutbox(…) needs a table, which is null");
     Objects.requireNonNull(keys, "declareOutbox(…) needs tokens, which are null");
+    outboxes.add(table);
     declarations.add(it -> it.declareOutbox(table, keys));
   }
 
@@ -208,6 +242,15 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   @Override
   public long digest() {
     return transactions().store().digest();
+  }
+
+  /** Returns the stored names of the outboxes. It leaves the state alone, so any thread may ask. */
+  final List<String> outboxNames(Schema<S> schema) {
+    if (outboxes.isEmpty()) {
+      return List.of();
+    }
+    Store<S> empty = new Store<>(schema);
+    return outboxes.stream().flatMap(it -> empty.nameOf(it.apply(empty.state())).stream()).toList();
   }
 
   private Transactions<S> transactions() {

@@ -4,18 +4,27 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
+import io.github.multipaxos.wrapper.QueryPool;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -29,20 +38,32 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  */
-final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Trials.Subject<C> {
+final class TableRunner<S, C>
+    implements Runner<S, C>, Sampler, Calls.Maker, Trials.Subject<C>, PooledQuery.Source {
 
   private final TableMachine<S, C, ?> machine;
   private final Transactions<S> transactions;
   private final LongSupplier digest;
+  private final Results results;
+  private final @Nullable IdempotencyKeys keys;
+  private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
+  private volatile boolean isClosed;
+  private volatile QueryPool pool = QueryPool.COMMON;
   private final AtomicLong confirmedSlot = new AtomicLong();
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
 
-  TableRunner(TableMachine<S, C, ?> machine, LongSupplier digest) {
+  TableRunner(TableMachine<S, C, ?> machine, MachineTypes<S, C, ?> types, LongSupplier digest) {
     this.machine = machine;
     this.transactions = Transactions.of(machine);
     this.digest = digest;
+    this.results = types.results();
+    boolean takesKeys = !Objects.requireNonNull(types.tables()).hidden().isEmpty();
+    this.keys =
+        takesKeys
+            ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
+            : null;
     transactions.requireReadyToStart(machine.getClass());
     transactions.calls().attach(new LoneCalls(/* mustTimersAdvance= */ true), false);
   }
@@ -55,6 +76,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   @Override
   public void attach(Calls calls, Capacity capacity) {
     this.capacity = capacity;
+    this.pool = calls.queries();
     transactions.calls().attach(calls, interruptsRequests);
   }
 
@@ -75,13 +97,39 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public Trials.Effect tryOut(Supplier<C> command, @Nullable SessionId session, Moment at) {
-    return transactions.calls().tryOut(() -> apply(command.get(), session, at));
+    Keyed keyed = keys != null && command.get() instanceof Keyed it ? it : null;
+    if (keys != null && keyed != null && keys.lookUp(keyed).isKnown(at)) {
+      return Trials.Effect.REPETITION;
+    }
+    Trials.Effect effect =
+        transactions.calls().tryOut(() -> apply(Keyed.inner(command.get()), session, at));
+    return keyed == null || effect == Trials.Effect.SHRINKAGE ? effect : Trials.Effect.GROWTH;
   }
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
+    if (command instanceof Removal removal) {
+      transactions.remove(removal);
+      return removal.lastKey();
+    } else if (keys != null && command instanceof Keyed keyed) {
+      IdempotencyKeys.Lookup found = keys.lookUp(keyed);
+      if (found.isKnown(at)) {
+        return keys.repeat(found);
+      }
+      Object reply = transact(Keyed.inner(command), session, at);
+      keys.keep(found, reply, maxResultBytes, at);
+      return reply;
+    }
+    return transact(command, session, at);
+  }
+
+  private Object transact(C command, @Nullable SessionId session, Moment at) {
     Object reply =
-        transactions.calls().make(null, () -> transactions.detach(apply(command, session, at)));
+        transactions
+            .calls()
+            .make(
+                null,
+                () -> results.reply(command, transactions.detach(apply(command, session, at))));
     if (reply instanceof ApplyFailure failure && !(failure.cause() instanceof RefusedException)) {
       transactions.warnings().onFailure(command.getClass(), failure.cause(), at);
     }
@@ -96,6 +144,39 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   @Override
   public void onTime(Moment at) {
     machine.onTime(at);
+    if (keys != null) { // It follows the timers, since a second run repeats what precedes them.
+      keys.expire(at);
+    }
+  }
+
+  @Override
+  public void onErasure() {
+    if (keys != null) {
+      keys.onErasure();
+    }
+  }
+
+  @Override
+  public void limitResults(int maxBytes) {
+    maxResultBytes = maxBytes;
+  }
+
+  @Override
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  @Override
+  public QueryPool pool() {
+    return pool;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the query of another state fails in its handler
+  public Supplier<Object> prepare(Query<?, ?> query, Moment at, BooleanSupplier hasEnded) {
+    S version = transactions.store().version(hasEnded);
+    return () ->
+        results.reply(query, transactions.detach(((Query<S, Object>) query).readFrom(version, at)));
   }
 
   @Override
@@ -105,7 +186,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public <T> T read(Supplier<T> call) {
-    return transactions.read(call);
+    return transactions.store().read(call);
   }
 
   @Override
@@ -115,7 +196,8 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public long nextDeadlineMillis() {
-    return transactions.nextDeadlineMillis();
+    return Math.min(
+        transactions.nextDeadlineMillis(), keys == null ? Timers.NONE : keys.nextDeadlineMillis());
   }
 
   @Override
@@ -138,6 +220,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
   public Outbox.Source outbox(Function<? super S, ?> table) {
     return new Outbox.Source(
         transactions.placeOf(table),
+        transactions.store().nameOf(table.apply(transactions.store().state())).orElseThrow(),
         transactions.isDeclaredOutbox(table),
         confirmedSlot::get,
         hashListeners);
@@ -150,6 +233,7 @@ final class TableRunner<S, C> implements Runner<S, C>, Sampler, Calls.Maker, Tri
 
   @Override
   public void setRunning(boolean isRunning) {
+    isClosed = !isRunning;
     transactions.store().setGuarded(isRunning);
     transactions.warnings().setRunning(isRunning);
   }

@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,6 +55,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
   private static final int SIZE = 3;
   private static final int MAX_TICKS = 200;
 
+  /** Stands for replicas that support every version, and raise it only on request. */
+  private static final int HELD = Integer.MAX_VALUE;
+
   private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
   private final ClusterFixture<Replica<S, C, R>> nodes;
   private final @Nullable Replay<S> replay;
@@ -60,28 +66,39 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
   private static final class Nodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
     private final Supplier<? extends RecordMachine<S, C, R>> machines;
     private final AtomicReference<@Nullable String> problem;
+    private final AtomicInteger maxVersion;
 
     Nodes(
         Supplier<? extends RecordMachine<S, C, R>> machines,
-        AtomicReference<@Nullable String> problem) {
+        AtomicReference<@Nullable String> problem,
+        AtomicInteger maxVersion) {
       super("memory", null);
       this.machines = machines;
       this.problem = problem;
+      this.maxVersion = maxVersion;
     }
 
     /** Keeps the verifier from loading the test kit before its absence can be explained. */
     static <S, C, R> ClusterFixture<Replica<S, C, R>> create(
         Supplier<? extends RecordMachine<S, C, R>> machines,
-        AtomicReference<@Nullable String> problem) {
-      return new Nodes<>(machines, problem);
+        AtomicReference<@Nullable String> problem,
+        AtomicInteger maxVersion) {
+      return new Nodes<>(machines, problem, maxVersion);
     }
 
     @Override
     protected Replica<S, C, R> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
         throws IOException {
       RecordMachine<S, C, R> machine = machines.get();
-      var checked = new CheckedMachine<>(machine, MachineTypes.of(machine), machines, problem);
-      return new Replica<>(checked, SessionLimits.defaults(), place, null);
+      var checked =
+          new CheckedMachine<>(
+              machine, MachineTypes.of(machine), machines, problem, maxVersion.get());
+      boolean isHeld = maxVersion.get() == HELD;
+      return new Replica<>(
+          checked,
+          SessionLimits.defaults(),
+          isHeld ? place.andThen(it -> it.config(ReplayedNodes.WITHOUT_UPGRADES)) : place,
+          null);
     }
 
     @Override
@@ -90,13 +107,32 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     }
   }
 
-  private TestCluster(Supplier<? extends RecordMachine<S, C, R>> machines) {
-    nodes = Nodes.create(machines, problem);
+  private TestCluster(Supplier<? extends RecordMachine<S, C, R>> machines, OptionalInt wanted) {
+    int newest = machines.get().newestCommandVersion();
+    int version = wanted.orElse(newest);
+    if (wanted.isPresent() && (version < 1 || version > newest)) {
+      throw new IllegalArgumentException(
+          "the state machine has no command version "
+              + version
+              + "; choose one from 1 to "
+              + newest
+              + ", or raise newestCommandVersion()");
+    }
+    AtomicInteger maxVersion = new AtomicInteger(version);
+    nodes = Nodes.create(machines, problem, maxVersion);
     replay = null;
     try {
       nodes.found(SIZE);
-      if (machines.get().newestCommandVersion() > first().node().commandVersion()) {
+      if (version > first().node().commandVersion()) {
         upgrade();
+      }
+      if (version < newest) { // The replicas have posed as an older release.
+        maxVersion.set(HELD);
+        for (int id : List.copyOf(nodes.ids())) {
+          nodes.stop(id);
+          nodes.start(id);
+          replica(id).millisToDeadline().join();
+        }
       }
     } catch (RuntimeException | Error e) {
       nodes.close();
@@ -117,7 +153,19 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
   public static <S, C, R> TestCluster<S, C, R> start(
       Supplier<? extends RecordMachine<S, C, R>> machines) {
     requireTestKit();
-    return new TestCluster<>(machines);
+    return new TestCluster<>(machines, OptionalInt.empty());
+  }
+
+  /**
+   * Starts like {@link #start(Supplier)}, at a command version that stays until {@link #upgrade}.
+   *
+   * @throws IllegalArgumentException if the state machine has no such version
+   * @since 0.1.0
+   */
+  public static <S, C, R> TestCluster<S, C, R> start(
+      Supplier<? extends RecordMachine<S, C, R>> machines, int commandVersion) {
+    requireTestKit();
+    return new TestCluster<>(machines, OptionalInt.of(commandVersion));
   }
 
   /**
@@ -185,7 +233,8 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
 
   /**
    * Raises the command version to the newest one of the state machine, as a deployment on all
-   * members does. Only a cluster {@linkplain #from from data} needs that. All replicas must run.
+   * members does. Only a cluster {@linkplain #from from data} or {@linkplain #start(Supplier, int)
+   * at an older version} needs that. All replicas must run.
    *
    * @since 0.1.0
    */

@@ -5,8 +5,11 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Store;
@@ -61,6 +64,7 @@ final class Transactions<S> {
 
   private final Schema<S> schema;
   private final Store<S> store;
+  private final Feed.Driver events;
   private final BoundedCalls calls;
   private final List<OnDue<S>> given;
   private final IdentityHashMap<Object, Handler> handlers = new IdentityHashMap<>();
@@ -68,6 +72,7 @@ final class Transactions<S> {
   private final IntSupplier newestVersion;
   private int commandVersion;
   private boolean isStarted;
+  private BiConsumer<String, Object> afterTimer = (timer, key) -> {};
   private FailedAttempts failedAttempts = (call, cause, at) -> {};
 
   /** The timers that the present request has fired, also before an interruption. */
@@ -83,7 +88,8 @@ final class Transactions<S> {
     this.newestVersion = newestVersion;
     this.schema = schema;
     this.store = new Store<>(schema);
-    this.calls = new BoundedCalls(store, feed.driver());
+    this.events = feed.driver();
+    this.calls = new BoundedCalls(store, events);
     this.given = given;
     this.warnings = new TableWarnings(store::sizes);
   }
@@ -106,12 +112,17 @@ final class Transactions<S> {
     return warnings;
   }
 
+  /** Sets who learns of each timer that has fired, and of its key. */
+  void afterTimer(BiConsumer<String, Object> listener) {
+    afterTimer = listener;
+  }
+
   void onFailedAttempt(FailedAttempts listener) {
     failedAttempts = listener;
   }
 
   Snapshot snapshot() {
-    return new Captured<>(this, schema.type().capture(store.version()));
+    return new Captured<>(this, store.snapshot());
   }
 
   <T> T detach(T value) {
@@ -215,12 +226,38 @@ final class Transactions<S> {
     failedAttempts.add(description, failure, at);
   }
 
-  <T> T read(Supplier<T> call) {
-    store.begin(/* mayWrite= */ false);
+  /** Runs a part of a call, which alone is undone if it throws (rule SV9). */
+  <M> Object applyPart(Command<M, Object> part, M machine, Moment at) {
+    if (store.isFree()) { // A unit test has called apply().
+      commandVersion = newestVersion.getAsInt();
+      store.begin(/* mayWrite= */ true);
+      try {
+        return applyPart(part, machine, at);
+      } finally {
+        store.commit();
+      }
+    } else if (!store.isCaller()) {
+      throw new IllegalStateException(
+          "apply() was called outside the calls of its replica; send the command with call(…) or propose(…)");
+    }
+    Store<S>.Savepoint rows = store.new Savepoint();
+    Runnable dropEvents = events.savepoint();
     try {
-      return call.get();
-    } finally {
-      store.undo();
+      return part.applyTo(machine, at);
+    } catch (Throwable e) {
+      rows.rollBack();
+      dropEvents.run();
+      throw e;
+    }
+  }
+
+  /** Removes delivered rows. A later release may have given up the table (rule SV10). */
+  void remove(Removal removal) {
+    Table<Long, ?> outbox = store.table(removal.table());
+    if (outbox != null) {
+      store.begin(/* mayWrite= */ true);
+      outbox.headMap(removal.lastKey(), true).clear();
+      store.commit();
     }
   }
 
@@ -260,6 +297,7 @@ final class Transactions<S> {
         };
     setMoment(at);
     Throwable failure = attempt(handler.description, call);
+    afterTimer.accept(handler.description, timer.key());
     if (failure instanceof RefusedException refusal
         && refusal.retryAfter().isPresent()) { // rule BD6
       long pause = Math.max(1, TimeUnit.MILLISECONDS.convert(refusal.retryAfter().get()));

@@ -9,8 +9,10 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,7 +155,7 @@ class OutboxTest {
     isDown.set(false);
     awaitEmpty(1);
     cluster.restUntil(() -> warningsOfMails().isEmpty());
-    assertThat(receiver.batches).containsOnly(receiver.batches.get(0));
+    assertThat(receiver.batches.get(1).values()).containsExactly(0);
     receiver.assertHasStored(numbers(0, 3));
   }
 
@@ -171,7 +175,7 @@ class OutboxTest {
         });
 
     awaitEmpty(1);
-    assertThat(receiver.batches).hasSize(3);
+    assertThat(receiver.batches.stream().map(Map::size)).containsExactly(3, 1, 1, 2);
   }
 
   @Test
@@ -245,14 +249,15 @@ class OutboxTest {
     Grant grant = new Term(new CompletableFuture<>());
 
     new Outbox<Integer>(
-            new Outbox.Source("mails", true, confirmedSlot::get, hashListeners),
+            new Outbox.Source("State.mails", "mails", true, confirmedSlot::get, hashListeners),
             () -> later.headMap(later.lastKey()),
             reader,
             key -> CompletableFuture.completedFuture(true),
             (batch, same) -> {
               receiver.deliver(batch, same);
               same.close();
-            })
+            },
+            100)
         .run(grant);
 
     receiver.assertHasStored(List.of(1));
@@ -379,6 +384,8 @@ class OutboxTest {
     deliver(2, receiver);
     deliver(3, receiver);
     cluster.restUntil(() -> receiver.batches.size() == 2);
+    cluster.restUntil(
+        () -> replica(1).read(Consistency.LOCAL, it -> it.mails().size() == 150).join());
 
     cluster.kill(1);
     int next = cluster.leader();
@@ -440,6 +447,106 @@ class OutboxTest {
     assertThat(receiver.batches.get(1).values()).containsExactly(0, 1, 2, 3, 4, 10, 11, 12, 13, 14);
     receiver.assertHasStored(numbers(0, 15));
     cluster.stop(4);
+  }
+
+  @Test
+  void theLibraryRemovesDeliveredRowsAlsoAfterTheLeaderIsKilled() {
+    cluster.propose(new Add(0, 2500));
+    cluster.own(
+        replica(1)
+            .deliver(
+                State::mails,
+                (batch, grant) -> {
+                  receiver.deliver(batch, grant);
+                  new CountDownLatch(receiver.batches.size() - 1).await();
+                }));
+    List.of(2, 3).forEach(id -> cluster.own(replica(id).deliver(State::mails, receiver)));
+    cluster.restUntil(() -> receiver.batches.size() == 2);
+
+    cluster.kill(1);
+    awaitEmpty(cluster.leader());
+
+    assertThat(receiver.batches.get(0)).hasSize(1000);
+    receiver.assertHasStored(numbers(0, 2500));
+  }
+
+  @Test
+  @Tag("full")
+  void aRejectedRowIsNamedAndTheRowsBeforeItAreNotSentAgain() {
+    cluster.propose(new Add(0, 4));
+    long stuck = replica(1).read(it -> List.copyOf(it.mails().keySet()).get(2)).join();
+    cluster.own(
+        replica(1)
+            .deliver(
+                State::mails,
+                (batch, grant) -> {
+                  if (batch.containsKey(stuck)) {
+                    throw new IOException();
+                  }
+                  receiver.deliver(batch, grant);
+                }));
+
+    cluster.restUntil(
+        () ->
+            warningsOfMails()
+                .toString()
+                .contains("keeps 2 rows, because its consumer, at the key " + stuck));
+
+    assertThat(receiver.batches)
+        .singleElement()
+        .satisfies(it -> assertThat(it.values()).containsExactly(0, 1));
+  }
+
+  @Test
+  @Tag("full")
+  void onlyTheRemovalIsRetriedWhileAMemberCannotReadIt() {
+    restart(3, new Office(false, NEVER));
+    add(3, 0, 3);
+    assertThatThrownBy(() -> replica(3).deliver(State::mails, receiver))
+        .hasMessageContaining("declareOutbox");
+    cluster.caughtUp(1);
+    cluster.own(replica(1).deliver(State::mails, receiver));
+
+    cluster.restUntil(
+        () ->
+            warningsOfMails()
+                .toString()
+                .contains(
+                    "removes its delivered rows fails with a "
+                        + RejectedException.class.getName()));
+    restart(3, new Office(true, NEVER));
+    awaitEmpty(1);
+
+    assertThat(receiver.batches).hasSize(1);
+  }
+
+  @Test
+  void deliversBoundedBatchesAheadOfARemovalThatIsUnderWay() {
+    record Files(Table<Long, byte[]> all) {}
+    Table<Long, byte[]> all = new Store<Files>(Store.schemaOf(Files.class)).state().all();
+    LongStream.range(0, 60).forEach(it -> all.put(it, new byte[it == 0 ? 300_000 : 100_000]));
+    List<Integer> sizes = new ArrayList<>();
+    Grant grant = new Term(new CompletableFuture<>());
+    CompletableFuture<Object> endless =
+        new CompletableFuture<>() {
+          @Override
+          public Object get() throws InterruptedException {
+            grant.close();
+            throw new InterruptedException();
+          }
+        };
+    var outbox =
+        new Outbox<byte[]>(
+            new Outbox.Source("all", "all", true, () -> 1, new HashSet<>()),
+            () -> all,
+            () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),
+            key -> endless,
+            (batch, same) -> sizes.add(batch.size()),
+            100);
+
+    assertThatThrownBy(() -> outbox.run(grant)).isInstanceOf(InterruptedException.class);
+
+    assertThat(sizes).hasSize(17).startsWith(1, 2, 2);
   }
 
   private void restart(int id, Office release) {

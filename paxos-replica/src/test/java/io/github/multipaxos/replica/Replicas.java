@@ -4,11 +4,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.member.Authorizer;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.engine.HeldClock;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -49,6 +57,20 @@ final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
   @SuppressWarnings("unchecked") // each test knows the types of its release
   <S> Replica<S, Object, Object> replica(int id) {
     return (Replica<S, Object, Object>) member(id);
+  }
+
+  /** Opens the port of a member, and returns a client that knows only that one. */
+  PaxosClient<Object, Object, Object> remote(int id, Authorizer<Object> rules) throws IOException {
+    var endpoint = replica(id).endpoint();
+    String address = "127.0.0.1:" + Loopback.freePort();
+    own(
+        ClientServer.builder(endpoint)
+            .settings(Settings.of(Map.of("serve.listen", address)))
+            .authorizer(rules)
+            .start());
+    var patient =
+        ClientOptions.defaults().withTimeout(Duration.ofMinutes(1)).withTtl(Duration.ofMinutes(1));
+    return own(RemoteClient.builder(endpoint.service()).options(patient).seeds(address).start());
   }
 
   Object propose(Object command) {

@@ -3,6 +3,7 @@ package io.github.multipaxos.client.logic;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.wrapper.Undone;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,12 @@ public final class ApplyFailure implements Undone {
   /** Clients recognize the refusal by its code and this text, so neither ever changes. */
   private static final String TEXT =
       "the state machine has thrown an exception; see the log of a member";
+
+  /** The code of a repeated command whose result is no longer stored (rule SV8). */
+  public static final String LOST = "RESULT_LOST";
+
+  private static final String LOST_TEXT =
+      "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
 
   private final Throwable cause;
 
@@ -35,6 +42,20 @@ public final class ApplyFailure implements Undone {
         : new RefusedException(TEXT).withCode(ErrorCodes.APPLY_FAILED);
   }
 
+  /** Returns the reply to a repeated command of whose outcome only the code is left. */
+  public static RefusedException withOnly(String code) {
+    String text =
+        switch (code) {
+          case LOST -> LOST_TEXT;
+          case ErrorCodes.APPLY_FAILED -> TEXT;
+          default ->
+              "the command with this idempotency key was refused, and the message is no longer stored";
+        };
+    return code.equals(ClientCodes.DENIED)
+        ? RefusedException.denied(text)
+        : new RefusedException(text).withCode(code);
+  }
+
   /** Returns what the caller of a command gets for a reply; null if the reply is a result. */
   public static @Nullable RuntimeException failureOf(@Nullable Object reply) {
     if (reply instanceof ApplyFailure failure) {
@@ -43,6 +64,9 @@ public final class ApplyFailure implements Undone {
           : unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
               .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
+      if (refusal.code().equals(LOST) && LOST_TEXT.equals(refusal.getMessage())) {
+        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, LOST_TEXT);
+      }
       boolean isFailure =
           refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());
       return isFailure ? unknown(TEXT) : refusal;

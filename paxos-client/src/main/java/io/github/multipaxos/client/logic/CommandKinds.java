@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.client.envelope.Keyed;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -28,7 +29,7 @@ final class CommandKinds {
   }
 
   private Kind kindOf(Object command) {
-    return kinds.computeIfAbsent(command.getClass(), type -> new Kind());
+    return kinds.computeIfAbsent(Keyed.inner(command).getClass(), type -> new Kind());
   }
 
   boolean admits(Object command) {

@@ -6,7 +6,10 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.request.Command;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Update;
 import java.security.SecureRandom;
@@ -74,10 +77,27 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   }
 
   @Override
+  @SuppressWarnings("unchecked") // the codec of a TableMachine takes the envelope too
+  public <T extends @Nullable Object> CompletableFuture<T> call(
+      String key, Duration retention, Command<?, T> command) {
+    Objects.requireNonNull(key, "call(…) needs an idempotency key, which is null");
+    Objects.requireNonNull(retention, "call(…) needs a retention, which is null");
+    Objects.requireNonNull(command, "call(…) needs a command, which is null");
+    Keyed keyed = new Keyed(key, TimeUnit.MILLISECONDS.convert(retention), command, null);
+    String problem = keyed.problem();
+    return problem == null
+        ? (CompletableFuture<T>) exec((C) keyed)
+        : CompletableFuture.failedFuture(RefusedException.invalid(problem));
+  }
+
+  @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     Objects.requireNonNull(level, "query(…) needs a level of consistency, which is null");
     Objects.requireNonNull(query, "query(…) needs a query, which is null");
-    return Futures.map(state.query(level, query, timeout), callbacks, Function.identity());
+    return Futures.map(
+        state.query(level, query, timeout),
+        callbacks,
+        it -> TypedReply.open(it, query, /* isQuery= */ true));
   }
 
   @Override

@@ -143,7 +143,15 @@ final class SessionCommands<C, R> {
     }
 
     void complete(Answer<R> answer) {
-      Serial.handOver(callbacks, () -> result.complete(view.apply(answer)));
+      Serial.handOver(
+          callbacks,
+          () -> {
+            try {
+              result.complete(view.apply(TypedReply.open(answer, command, /* isQuery= */ false)));
+            } catch (PaxosException e) {
+              result.completeExceptionally(e);
+            }
+          });
     }
 
     void fail(Throwable failure) {

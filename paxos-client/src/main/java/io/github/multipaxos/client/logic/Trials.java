@@ -44,7 +44,10 @@ public final class Trials<C, T> {
     NOTHING,
     CHANGE,
     GROWTH,
-    SHRINKAGE
+    SHRINKAGE,
+
+    /** The idempotency key of the command is known, so the command would not run (rule SV7). */
+    REPETITION
   }
 
   /** The {@link Sampler} of a state machine that can try a command implements this too. */
@@ -193,7 +196,8 @@ public final class Trials<C, T> {
     }
     capacity.onTrial();
     Effect effect = tables.tryOut(() -> service.requests().decode(bytes.buffer()), session, next);
-    if (effect == Effect.GROWTH || (effect != Effect.SHRINKAGE && capacity.isOverrun())) {
+    if (effect == Effect.GROWTH
+        || (effect != Effect.SHRINKAGE && effect != Effect.REPETITION && capacity.isOverrun())) {
       throw new RejectedException(RejectionReason.TOO_LARGE, why).withCode(ErrorCodes.STATE_FULL);
     }
     return effect;

@@ -9,18 +9,23 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -219,24 +224,50 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
    * Checks a query of a client, and runs it.
    *
    * @param runner is given the query when its time has come, on the thread that may run it
+   * @param isAbandoned tells a typed query that its client has gone
    */
+  @SuppressWarnings("unchecked") // a state machine answers with its own type
   <T> CompletableFuture<Answer<T>> query(
-      Consistency level, C query, Duration timeout, Function<Supplier<R>, T> runner) {
+      Consistency level,
+      C query,
+      Duration timeout,
+      Function<Supplier<R>, T> runner,
+      BooleanSupplier isAbandoned) {
     try {
       service.check(query, node.commandVersion());
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
     }
-    Function<Moment, Answer<T>> read =
-        at -> new Answer<>(runner.apply(() -> run(query, at)), at.slot());
-    return service.isUrgent(query)
+    boolean isUrgent = service.isUrgent(query);
+    if (query instanceof Query<?, ?> typed
+        && machine instanceof Sampler.Owner owner
+        && owner.sampler() instanceof PooledQuery.Source source) {
+      PooledQuery<T> pooled =
+          new PooledQuery<>(timeout, () -> source.isClosed() || isAbandoned.getAsBoolean());
+      Function<Moment, Supplier<T>> prepare =
+          at -> {
+            Supplier<R> work = (Supplier<R>) source.prepare(typed, at, pooled::hasEnded);
+            return () ->
+                Daemons.callWith(
+                    query.getClass().getClassLoader(), () -> runner.apply(() -> run(work)));
+          };
+      return pooled.after(read(level, prepare, timeout, isUrgent), source, isUrgent);
+    }
+    return read(
+        level, at -> runner.apply(() -> run(() -> machine.query(query, at))), timeout, isUrgent);
+  }
+
+  private <T> CompletableFuture<Answer<T>> read(
+      Consistency level, Function<Moment, T> query, Duration timeout, boolean isUrgent) {
+    Function<Moment, Answer<T>> read = at -> new Answer<>(query.apply(at), at.slot());
+    return isUrgent
         ? passing(urgentQueries, it -> it.read(level, read, timeout))
         : node.read(level, read, timeout);
   }
 
-  private R run(C query, Moment at) {
+  private R run(Supplier<R> query) {
     try {
-      return machine.query(query, at);
+      return query.get();
     } catch (RuntimeException | Error e) {
       if (e instanceof LinkageError
           || (e instanceof VirtualMachineError && !(e instanceof StackOverflowError))) {

@@ -8,6 +8,8 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
@@ -86,7 +88,10 @@ final class Gate<C, R, E> {
     onSize.accept(logged.size());
     boolean isCanonical = logged.equals(exec.getCommand());
     C applied = isCanonical ? sent : decode(logged);
-    require(() -> authorizer.mayExec(principal, applied), principal, "send this command");
+    require(
+        () -> !(applied instanceof Removal) && authorizer.mayExec(principal, Keyed.inner(applied)),
+        principal,
+        "send this command");
     endpoint.service().check(applied, endpoint.node().commandVersion());
     if (!isCanonical) {
       endpoint.service().check(sent, endpoint.node().commandVersion());
@@ -103,12 +108,20 @@ final class Gate<C, R, E> {
 
   /** Runs a query. Throws if it is not run. */
   <T> CompletableFuture<Answer<T>> query(
-      String principal, Wire.Request request, Function<Supplier<R>, T> runner) {
+      String principal,
+      Wire.Request request,
+      Function<Supplier<R>, T> runner,
+      BooleanSupplier isAbandoned) {
     Wire.Query query = request.getQuery();
     Consistency level = level(query);
     C decoded = decode(query.getQuery());
-    require(() -> authorizer.mayQuery(principal, decoded), principal, "run this query");
-    return endpoint.query(level, decoded, timeout(request), runner);
+    require(
+        () ->
+            !(decoded instanceof Removal || decoded instanceof Keyed)
+                && authorizer.mayQuery(principal, decoded),
+        principal,
+        "run this query");
+    return endpoint.query(level, decoded, timeout(request), runner, isAbandoned);
   }
 
   /** Takes the way of a query, but runs no code of the application, not even its authorizer. */

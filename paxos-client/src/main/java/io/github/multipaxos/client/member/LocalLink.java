@@ -76,7 +76,7 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
-    return endpoint.query(level, query, timeout, Supplier::get);
+    return endpoint.query(level, query, timeout, Supplier::get, () -> false);
   }
 
   @Override

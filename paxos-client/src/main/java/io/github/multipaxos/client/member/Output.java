@@ -195,6 +195,11 @@ final class Output {
     }
   }
 
+  /** Returns whether the client has gone. Called by any thread. */
+  boolean isClosed() {
+    return !channel.isActive();
+  }
+
   private static long bytesOf(Wire.ToClient frame) {
     return (long) FRAME_BYTES + frame.getSerializedSize();
   }

@@ -204,7 +204,11 @@ final class Requests<C, R> {
       long id = request.getId();
       isQuery = true;
       running.onAccepted();
-      return gate.query(principal, request, query -> running.run(id, () -> answer(query)));
+      return gate.query(
+          principal,
+          request,
+          query -> running.run(id, () -> answer(query)),
+          () -> running.isAbandoned(id));
     }
 
     CompletableFuture<SessionResponse<R>> write(SessionRequest<C> request, Duration timeout) {
@@ -234,8 +238,9 @@ final class Requests<C, R> {
     }
 
     /**
-     * Runs a query on the thread of the state machine, and encodes the answer there, since only
-     * then is its size known. A query can be repeated, so none runs for a client that is behind.
+     * Runs a query on the thread of the state machine or of the pool, and encodes the answer there,
+     * since only then is its size known. A query can be repeated, so none runs for a client that is
+     * behind.
      */
     ByteString answer(Supplier<R> query) {
       if (output.isBehind()) {

@@ -2,13 +2,17 @@ package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.client.proto.Wire;
 import io.netty.channel.EventLoop;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a client which of its queries runs, so that it does not take that one to the next member
- * (rule BD4). Used only by the event loop of the connection, but for {@link #run}.
+ * (rule BD4). Used only by the event loop of the connection, but for {@link #run} and {@link
+ * #isAbandoned}.
  */
 final class RunningQuery {
   private static final long PERIOD_MILLIS = 100;
@@ -16,7 +20,9 @@ final class RunningQuery {
   private final Output output;
   private final EventLoop loop;
   private final boolean isReported;
-  private volatile @Nullable Run running;
+
+  /** The oldest is last. A client that leaves awaits the query that was reported last. */
+  private final Deque<Run> running = new ConcurrentLinkedDeque<>();
 
   /** The only query that may still run; null until the client leaves. */
   private volatile @Nullable Long awaitedId;
@@ -48,18 +54,25 @@ final class RunningQuery {
     awaitedId = leave.getAwaitedId();
   }
 
-  /** Runs a query, unless the client has taken it elsewhere. Called by the apply thread. */
+  /**
+   * Runs a query, unless the client has taken it elsewhere. Called by the apply thread or the pool.
+   */
   <T> T run(long id, Supplier<T> query) {
-    Long awaited = awaitedId;
-    if (awaited != null && awaited != id) {
+    if (isAbandoned(id)) {
       throw Load.overload("the client has left this member; send the query to another");
     }
-    running = new Run(id, System.nanoTime());
+    Run run = new Run(id, System.nanoTime());
+    running.push(run);
     try {
       return query.get();
     } finally {
-      running = null;
+      running.remove(run);
     }
+  }
+
+  boolean isAbandoned(long id) {
+    Long awaited = awaitedId;
+    return (awaited != null && awaited != id) || output.isClosed();
   }
 
   private void tickLater() {
@@ -69,8 +82,7 @@ final class RunningQuery {
 
   private void tick() {
     isTicking = false;
-    Run run = running;
-    if (run != null && output.isWritable()) {
+    for (Run run : output.isWritable() ? running : List.<Run>of()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - run.beganNanos());
       output.send(
           Wire.ToClient.newBuilder()

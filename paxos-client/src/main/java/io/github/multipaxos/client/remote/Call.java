@@ -222,6 +222,10 @@ final class Call<T> {
     ranMillis = Math.max(ranMillis, millis); // a query that outlasts its lease runs again
   }
 
+  boolean hasRun() {
+    return ranMillis > 0;
+  }
+
   boolean isSlow() {
     return ranMillis >= SLOW_MILLIS;
   }

@@ -508,7 +508,8 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     List<Call<?>> lost = calls.values().stream().filter(it -> !it.equals(kept)).toList();
     calls.values().removeIf(it -> !it.equals(kept));
     for (Call<?> call : lost) {
-      if (kept != null || mayRepeatLost(call)) { // a query behind the running one has not begun
+      // A query that waits behind the running one has not begun.
+      if ((kept != null && !call.hasRun()) || mayRepeatLost(call)) {
         call.abandon(message);
       } else {
         call.giveUp(message);

@@ -13,18 +13,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record that is the state of a {@code TableMachine}. Thread-safe.
  *
- * @param type stores a state whose components are read-only versions
+ * @param type compares and copies a state whose components are read-only versions
  * @param parts the components, in the order of the record's constructor
  * @param create calls that constructor
  * @param changes where rows were not stored as they were given
  * @param keys returns the order of a class, or throws with the given place if it cannot be a key
+ * @param hidden the components that the library keeps beside those of the application
+ * @param snapshots stores the versions of the parts, followed by those of the hidden ones
  */
 public record Schema<S>(
     CborState<S> type,
     List<Part> parts,
     Function<Object[], S> create,
     SilentChanges changes,
-    BiFunction<Class<?>, String, Keys> keys) {
+    BiFunction<Class<?>, String, Keys> keys,
+    List<Part> hidden,
+    CborState<Object[]> snapshots) {
 
   /**
    * A component of the state.
@@ -42,7 +46,11 @@ public record Schema<S>(
 
   /** Does the work of {@link #of}. */
   public interface Examiner {
-    Schema<?> examine(Type type, Function<RowFormat, StoredRows> empty, Converter<?>[] converters);
+    Schema<?> examine(
+        Type type,
+        @Nullable Class<?> hidden,
+        Function<RowFormat, StoredRows> empty,
+        Converter<?>[] converters);
   }
 
   /** The codec registers this, because a public method in its exported package would be API. */
@@ -55,17 +63,21 @@ public record Schema<S>(
   /**
    * Examines the type of a state.
    *
+   * @param hidden a record with the components that the library adds; null for none
    * @param empty creates the empty rows of a component, and thereby chooses the store
    * @throws IllegalArgumentException if it breaks one of the rules TB1 to TB3
    */
   @SuppressWarnings("unchecked") // the caller knows that S is this type
   public static <S> Schema<S> of(
-      Type type, Function<RowFormat, StoredRows> empty, Converter<?>... converters) {
+      Type type,
+      @Nullable Class<?> hidden,
+      Function<RowFormat, StoredRows> empty,
+      Converter<?>... converters) {
     try {
       MethodHandles.lookup().ensureInitialized(CborState.class);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("the class is public", e);
     }
-    return (Schema<S>) Objects.requireNonNull(examiner).examine(type, empty, converters);
+    return (Schema<S>) Objects.requireNonNull(examiner).examine(type, hidden, empty, converters);
   }
 }

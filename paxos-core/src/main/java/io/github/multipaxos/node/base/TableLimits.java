@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.failure.LargeStack;
+import io.github.multipaxos.wrapper.QueryPool;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,14 +12,16 @@ import java.util.Optional;
  * @param maxBytes the size from which on the member is full (rule BD5); 0 for no limit, or {@link
  *     #BY_HEAP}
  * @param failedCalls the calls that fail without running (rule BD11)
+ * @param queries runs the typed queries (rule SV5)
  */
-public record TableLimits(long stackBytes, long maxBytes, List<CallName> failedCalls) {
+public record TableLimits(
+    long stackBytes, long maxBytes, List<CallName> failedCalls, QueryPool queries) {
 
   /** Lets the limit follow from the size of the heap. */
   public static final long BY_HEAP = -1;
 
   public static final TableLimits DEFAULT =
-      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, BY_HEAP, List.of());
+      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, BY_HEAP, List.of(), QueryPool.COMMON);
 
   /** Returns the size if a thread can have such a stack, and throws otherwise. */
   public static long checkedStack(long bytes) {

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.host;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +43,13 @@ public abstract class BuilderAccess {
         });
   }
 
-  /** Makes a builder read the limits of tables, and nothing else, from some {@code Settings}. */
-  public static void setTableLimits(Object builder, Object settings) {
-    get().limitTables(builder, settings);
+  /**
+   * Makes a builder read the limits of tables, and nothing else, from some {@code Settings}.
+   *
+   * @param pools the pools for queries that the groups of a host share, by their number of threads
+   */
+  public static void setTableLimits(Object builder, Object settings, Map<Integer, Object> pools) {
+    get().limitTables(builder, settings, pools);
   }
 
   /** Returns whether a builder has been given a {@code DiskState}. */
@@ -54,7 +59,7 @@ public abstract class BuilderAccess {
 
   protected abstract boolean hasStore(Object builder);
 
-  protected abstract void limitTables(Object builder, Object settings);
+  protected abstract void limitTables(Object builder, Object settings, Map<Integer, Object> pools);
 
   protected abstract void place(Object builder, Tenancy<?> place);
 

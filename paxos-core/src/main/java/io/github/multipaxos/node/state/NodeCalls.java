@@ -9,6 +9,7 @@ import io.github.multipaxos.node.base.NodeThread;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.QueryPool;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,5 +66,10 @@ record NodeCalls(
   @Override
   public boolean mustTimersAdvance() {
     return versions.get().hasBounds();
+  }
+
+  @Override
+  public QueryPool queries() {
+    return settings.attachments().tables().queries();
   }
 }

@@ -389,6 +389,9 @@ public final class ReplicatedState<C, R> {
     // Only a Replica has a sampler. The lock service needs its results, which quote no data.
     if (sampler != null && notedSlot == next && erasures.slot() == next) {
       Wrapper.of(settings.machine()).ifPresent(it -> it.onErasure().run());
+      if (sampler instanceof Calls.Maker tables) {
+        tables.onErasure();
+      }
     }
     fullness.onState(timeMillis, configuration);
     bad.endSlot(next);

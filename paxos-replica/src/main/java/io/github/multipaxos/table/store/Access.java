@@ -77,6 +77,10 @@ final class Access {
     checkIntact();
   }
 
+  boolean isFree() {
+    return !isGuarded && caller == null;
+  }
+
   boolean isCaller() {
     return caller == Thread.currentThread();
   }
@@ -120,7 +124,7 @@ final class Access {
   /** Throws unless this thread may change a component, and returns whether it is the caller. */
   boolean checkWrite(String place) {
     boolean isCaller = checkRead(place);
-    if (isCaller ? !isWriting : (isGuarded || caller != null)) {
+    if (isCaller ? !isWriting : !isFree()) {
       throw new IllegalStateException(
           place
               + " can be changed only in apply(), in onSessionEnd() and in the handler of a"

@@ -79,4 +79,9 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
     return new UnsupportedOperationException(
         "the view of an index is read-only; put or remove the row in its table, with the key() of its Indexed");
   }
+
+  @Override
+  public void checkOpen() {
+    table.checkOpen();
+  }
 }

@@ -30,6 +30,9 @@ final class Journal {
   private @Nullable Step last;
   private int length;
 
+  /** The length at the last savepoint. A version stands in for no step that follows one. */
+  private int base;
+
   /** The length before the write that has begun and not ended. */
   private int unfinished = NONE;
 
@@ -45,7 +48,7 @@ final class Journal {
   }
 
   void beginWrite(Rows rows) {
-    if (length >= MAX_STEPS && !versioned.contains(rows)) {
+    if (length - base >= MAX_STEPS && !versioned.contains(rows)) {
       for (CountedTree tree : rows.trees()) {
         tree.keepVersion(this);
       }
@@ -55,7 +58,7 @@ final class Journal {
   }
 
   void endWrite() {
-    for (; unfinished >= MAX_STEPS && length > unfinished && last != null; length--) {
+    for (; unfinished - base >= MAX_STEPS && length > unfinished && last != null; length--) {
       last = last.earlier;
     }
     unfinished = NONE;
@@ -78,22 +81,29 @@ final class Journal {
     unfinished = NONE;
   }
 
-  /** Keeps all writes that have ended. */
-  void commit() {
+  /** Returns the argument for {@link #undoTo} that takes back what is written from now on. */
+  int mark() {
     repair();
-    if (length >= MAX_STEPS) {
+    if (!versioned.isEmpty()) {
       versioned.clear();
     }
-    last = null;
-    length = 0;
+    base = length;
+    return length;
   }
 
-  /** Takes back all writes since the last commit. */
-  void undo() {
-    if (length > 0) {
-      versioned.clear();
-      unfinished = 0;
+  /** Keeps all writes that have ended. */
+  void commit() {
+    mark();
+    last = null;
+    length = 0;
+    base = 0;
+  }
+
+  /** Takes back all writes since a mark, or for 0 since the last commit. */
+  void undoTo(int mark) {
+    if (length > mark) {
+      unfinished = mark;
     }
-    repair();
+    mark();
   }
 }

@@ -15,6 +15,9 @@ interface Place {
 
   Keys keys();
 
+  /** Throws if a scan that has begun here must end. */
+  default void checkOpen() {}
+
   /** Returns a place that keeps the present rows. */
   default Place version() {
     return rows().fork();

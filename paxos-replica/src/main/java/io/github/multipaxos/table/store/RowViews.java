@@ -38,6 +38,7 @@ final class RowViews {
         if (!hasNext()) {
           throw new NoSuchElementException(); // A logged command may have stored its message.
         }
+        table.place().checkOpen();
         isAtNext = false;
         Object key = rows.key();
         lastKey = key;

@@ -171,6 +171,11 @@ final class Rows implements StoredRows, Place {
     return all;
   }
 
+  /** Returns null if there is no row. */
+  @Nullable Object firstKey() {
+    return byKey.firstKey();
+  }
+
   long hash() {
     return byKey.sum();
   }

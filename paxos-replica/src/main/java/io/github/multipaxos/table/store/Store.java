@@ -1,11 +1,13 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.TableSize;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
@@ -13,10 +15,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,30 +42,44 @@ public final class Store<S> {
   private final Schema<S> schema;
   private final S state;
 
-  /** For each component of the record, its {@link Slot} or its {@link TokenSource}. */
+  /**
+   * For each component of the record, and then for each hidden one, its {@link Slot} or its {@link
+   * TokenSource}.
+   */
   private final Object[] owners;
 
   /** In the order of their stored names, in which timers with the same deadline fire. */
   private final List<Slot> slots = new ArrayList<>();
 
   private final List<TokenSource> tokens = new ArrayList<>();
+  private final List<Slot> hidden = new ArrayList<>();
   private final List<Slot> deadlines;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
 
   /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
+    return schemaOf(type, null, converters);
+  }
+
+  /**
+   * Examines it likewise, with the tables of a second record, of which only the first is hashed.
+   */
+  public static <S> Schema<S> schemaOf(
+      Type type, @Nullable Class<?> hidden, Converter<?>[] converters) {
     Rehearsal.ensure();
-    return Schema.of(type, Rows::empty, converters);
+    return Schema.of(type, hidden, Rows::empty, converters);
   }
 
   /** Creates an empty state. */
   public Store(Schema<S> schema) {
     this.schema = schema;
-    owners = new Object[schema.parts().size()];
+    List<Schema.Part> parts =
+        Stream.concat(schema.parts().stream(), schema.hidden().stream()).toList();
+    owners = new Object[parts.size()];
     Object[] views = new Object[owners.length];
     for (int i = 0; i < owners.length; i++) {
-      Schema.Part part = schema.parts().get(i);
+      Schema.Part part = parts.get(i);
       Rows empty = (Rows) part.empty();
       if (empty == null) {
         TokenSource source = new TokenSource(part.name(), part.place());
@@ -70,13 +89,16 @@ public final class Store<S> {
       } else {
         Slot slot = new Slot(part, empty, access, journal);
         slots.add(slot);
+        if (i >= schema.parts().size()) {
+          hidden.add(slot);
+        }
         owners[i] = slot;
         views[i] = slot.view();
       }
     }
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
-    state = schema.create().apply(views);
+    state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
 
   /** Returns whether this thread is between {@link #begin} and the end of that call. */
@@ -149,6 +171,11 @@ public final class Store<S> {
     return Optional.empty();
   }
 
+  /** Returns the stored name of a component of the live state; empty for anything else. */
+  public Optional<String> nameOf(Object component) {
+    return Optional.ofNullable(slotOf(component)).map(it -> it.part().name());
+  }
+
   /** Returns whether a table of the live state is declared as an outbox. Called by any thread. */
   public boolean isOutbox(Object table) {
     Slot slot = slotOf(table);
@@ -190,6 +217,62 @@ public final class Store<S> {
     access.begin(mayWrite);
   }
 
+  /** Makes a call that may only read. */
+  public <T extends @Nullable Object> T read(Supplier<T> call) {
+    begin(/* mayWrite= */ false);
+    try {
+      return call.get();
+    } finally {
+      undo();
+    }
+  }
+
+  /** A moment within a call, to which its rows and tokens can go back (rule SV9). */
+  public final class Savepoint {
+    private final int mark = journal.mark();
+    private final long[] drawn = new long[tokens.size()];
+
+    /** Marks the present moment. Only the caller may do that. */
+    public Savepoint() {
+      for (int i = 0; i < drawn.length; i++) {
+        drawn[i] = tokens.get(i).live().last();
+      }
+    }
+
+    public void rollBack() {
+      journal.undoTo(mark);
+      for (int i = 0; i < drawn.length; i++) {
+        tokens.get(i).undoTo(drawn[i]);
+      }
+    }
+  }
+
+  /** Returns whether neither a replica nor a call uses the state, as in a unit test. */
+  public boolean isFree() {
+    return access.isFree();
+  }
+
+  /** Returns the live table with a stored name, also a hidden one; null if there is none. */
+  @SuppressWarnings("unchecked") // the caller knows the types
+  public <K, V> @Nullable Table<K, V> table(String name) {
+    return slots.stream()
+        .filter(it -> it.part().name().equals(name) && it.view() instanceof Table)
+        .map(it -> (Table<K, V>) it.view())
+        .findAny()
+        .orElse(null);
+  }
+
+  /** Returns the first key of a live table, or null. It is cached, and needs no call. */
+  public @Nullable Object firstKeyOf(Table<?, ?> table) {
+    Rows rows = ((Slot) ((Component) table).place()).live();
+    if (rows.size() == 0) {
+      return null;
+    }
+    synchronized (journal) {
+      return rows.firstKey();
+    }
+  }
+
   /** Ends a call, and keeps its changes. */
   public void commit() {
     for (TokenSource source : tokens) {
@@ -208,7 +291,7 @@ public final class Store<S> {
       source.undo();
     }
     try {
-      journal.undo();
+      journal.undoTo(0);
     } catch (VirtualMachineError e) {
       throw access.fail(
           "a call could not be undone because of " + e + "; give the JVM more memory", e);
@@ -235,18 +318,36 @@ public final class Store<S> {
 
   /** Returns a read-only state that keeps the present content. Called between two calls. */
   public S version() {
+    return schema.create().apply(versions(schema.parts().size(), null));
+  }
+
+  /** Returns a {@link #version()} whose tables throw once a query has ended. */
+  public S version(BooleanSupplier hasEnded) {
+    return schema.create().apply(versions(schema.parts().size(), hasEnded));
+  }
+
+  /** Keeps the present content of all components. Called between two calls. */
+  public Snapshot snapshot() {
+    return schema.snapshots().capture(versions(owners.length, null));
+  }
+
+  private Object[] versions(int count, @Nullable BooleanSupplier hasEnded) {
     access.checkIntact();
     acceptTokens();
-    Object[] components = new Object[owners.length];
+    Object[] components = new Object[count];
     synchronized (journal) {
-      for (int i = 0; i < owners.length; i++) {
-        components[i] =
-            owners[i] instanceof Slot slot
-                ? slot.live().fork().asComponent()
-                : ((TokenSource) owners[i]).version();
+      for (int i = 0; i < count; i++) {
+        if (owners[i] instanceof Slot slot) {
+          Rows rows = slot.live().fork();
+          components[i] =
+              Component.at(
+                  hasEnded == null ? rows : new EndingPlace(rows, hasEnded), slot.format().kind());
+        } else {
+          components[i] = ((TokenSource) owners[i]).version();
+        }
       }
     }
-    return schema.create().apply(components);
+    return components;
   }
 
   /** Replaces the content of all components with that of a snapshot. */
@@ -254,9 +355,9 @@ public final class Store<S> {
     for (Slot slot : slots) { // so that the heap need not hold two states
       slot.restore(null);
     }
-    S restored = schema.type().restore(in);
+    Object[] restored = schema.snapshots().restore(in);
     for (int i = 0; i < owners.length; i++) {
-      Object component = schema.parts().get(i).getter().apply(restored);
+      Object component = restored[i];
       if (owners[i] instanceof TokenSource source) {
         source.restore(component == null ? 0 : ((Tokens) component).last());
       } else if (component != null) {
@@ -271,7 +372,7 @@ public final class Store<S> {
     acceptTokens();
     long sum = 0;
     for (Slot slot : slots) {
-      sum += slot.live().hash();
+      sum += hidden.indexOf(slot) > 0 ? 0 : slot.live().hash(); // rule SV7
     }
     for (TokenSource source : tokens) {
       sum += source.hash();
@@ -313,6 +414,9 @@ public final class Store<S> {
     List<TableSize> indexes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
+      if (rows.size() == 0 && hidden.contains(slot)) {
+        continue;
+      }
       String name = slot.part().name();
       tables.add(TableSize.of(name, rows.size(), rows.heapBytes()));
       for (IndexRows it : rows.indexes()) {

@@ -41,8 +41,12 @@ final class TokenSource {
   }
 
   void undo() {
-    if (live.last() != last) {
-      set(live, last);
+    undoTo(last);
+  }
+
+  void undoTo(long drawn) {
+    if (live.last() != drawn) {
+      set(live, drawn);
     }
   }
 

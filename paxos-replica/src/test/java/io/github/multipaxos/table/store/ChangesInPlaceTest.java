@@ -15,6 +15,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -195,5 +196,33 @@ class ChangesInPlaceTest {
 
     assertThat(gone).isNotEmpty().allMatch(it -> it.refersTo(null));
     assertThat(state.rows).hasSize(ROWS / 7 + 1);
+  }
+
+  @Test
+  void nestedSavepointsActLikeCopiesOfTheState() throws IOException {
+    for (int round = 0; round < 6; round++) {
+      store.begin(/* mayWrite= */ true);
+      changeInParts(3);
+      store.commit();
+      assertLikeARestoredStore();
+    }
+  }
+
+  private void changeInParts(int depth) {
+    List<?> before =
+        List.of(new TreeMap<>(state.rows), new TreeMap<>(state.timers.deadlinesMillis()));
+    Store<State>.Savepoint savepoint = store.new Savepoint();
+    for (int part = 0; part < 3; part++) {
+      for (int left = random.nextInt(random.nextBoolean() ? 5 : 200); left > 0; left--) {
+        change(random.nextInt(2 * ROWS), random.nextBoolean());
+      }
+      if (depth > 0 && random.nextBoolean()) {
+        changeInParts(depth - 1);
+      }
+    }
+    if (random.nextBoolean()) {
+      savepoint.rollBack();
+      assertThat(List.of(state.rows, state.timers.deadlinesMillis())).isEqualTo(before);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state.hash;
 
+import io.github.multipaxos.wrapper.Carried;
 import io.github.multipaxos.wrapper.Undone;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -118,6 +119,8 @@ public final class ResultHash {
       return (value, levels) -> value.hashCode(); // the JDK specifies these hash codes
     } else if (Undone.class.isAssignableFrom(type)) {
       return (value, levels) -> UNDONE;
+    } else if (Carried.class.isAssignableFrom(type)) {
+      return (value, levels) -> hash(((Carried) value).value(), levels);
     } else if (Enum.class.isAssignableFrom(type)) {
       return (value, levels) -> ((Enum<?>) value).name().hashCode();
     } else if (type == byte[].class) {

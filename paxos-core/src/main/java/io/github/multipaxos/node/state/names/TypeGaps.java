@@ -146,7 +146,7 @@ public final class TypeGaps {
     } else if (to.parts.containsKey(name)) {
       comparePart(from, to, name, label, place);
       compareMeaning(from, to, name, place);
-    } else {
+    } else if (!name.startsWith(TypeGraph.SENT)) { // The library reads that for any table.
       boolean isOptional = isRecord && !from.required.contains(name);
       Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
       String noun = from.kind.equals("enum") ? "the constant " : "the type ";

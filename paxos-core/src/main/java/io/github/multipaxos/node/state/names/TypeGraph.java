@@ -39,6 +39,9 @@ public final class TypeGraph {
   /** The fact that a state is that of a {@code TableMachine}. */
   public static final String TABLES = "tables";
 
+  /** Begins the command that removes the delivered rows of an outbox. The table's name follows. */
+  public static final String SENT = "paxos:sent:";
+
   /** Begins the meaning of a component that has a default value. */
   public static final String DEFAULT = "default:";
 

@@ -1,0 +1,78 @@
+package io.github.multipaxos.wrapper;
+
+import io.github.multipaxos.task.Daemons;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The threads that run queries beside {@code apply} (rule SV5). Idle ones end. Thread-safe. */
+public final class QueryPool {
+
+  public static final int DEFAULT_THREADS =
+      Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
+
+  /** Serves the nodes that have neither a host nor a setting. */
+  public static final QueryPool COMMON = new QueryPool(DEFAULT_THREADS);
+
+  public static final int MAX_WAITING = 1024;
+
+  /** So many more may wait if they are urgent. */
+  private static final int URGENT_PLACES = 64;
+
+  private final int threads;
+  private final Executor executor;
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private int working;
+
+  public QueryPool(int threads) {
+    this.threads = threads;
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Daemons.named("paxos-queries"));
+    pool.allowCoreThreadTimeOut(true);
+    this.executor = pool;
+  }
+
+  /** Queues a query that does not throw, and returns false if too many wait. */
+  public synchronized boolean offer(Runnable query, boolean isUrgent) {
+    if (waiting.size() >= MAX_WAITING + (isUrgent ? URGENT_PLACES : 0)) {
+      return false;
+    }
+    if (working < threads) {
+      executor.execute(this::work);
+      working++;
+    }
+    if (isUrgent) {
+      waiting.addFirst(query);
+    } else {
+      waiting.addLast(query);
+    }
+    return true;
+  }
+
+  /** Frees the place of a query that nobody awaits any more, and the version that it keeps. */
+  public synchronized void withdraw(Runnable query) {
+    waiting.remove(query);
+  }
+
+  private void work() {
+    for (Runnable query = next(); query != null; query = next()) {
+      query.run();
+      Thread.interrupted(); // The next query must not inherit the interrupt of this one.
+    }
+  }
+
+  private synchronized @Nullable Runnable next() {
+    working -= waiting.isEmpty() ? 1 : 0;
+    return waiting.poll();
+  }
+}

@@ -1,0 +1,204 @@
+package io.github.multipaxos.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
+import io.github.multipaxos.model.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Adds the library's own commands to those of a {@link TableMachine}. They are further variants of
+ * its type, so that rule C7 and the tools that read a log need no special case:
+ *
+ * <pre>
+ * ["paxos:once", {"key": TEXT, "retentionMillis": NUMBER, "command": COMMAND}]
+ * ["paxos:sent:TABLE", {"lastKey": NUMBER}]
+ * </pre>
+ *
+ * <p>These texts have a length of two bytes, and these numbers have eight.
+ */
+final class CommandCodec implements Codec<Object> {
+
+  private static final String ONCE = "paxos:once";
+
+  /** {@code TypeGaps} knows that every release with this codec reads all such commands. */
+  private static final String SENT = "paxos:sent:";
+
+  // The first bytes of these items of CBOR. That of a map or a short text also has its size.
+  private static final byte PAIR = (byte) 0x82;
+  private static final int MAP = 0xA0;
+  private static final int SHORT_TEXT = 0x60;
+  private static final byte TEXT = 0x79;
+  private static final byte NUMBER = 0x1B;
+  private static final byte NEGATIVE = 0x3B;
+
+  private static final byte[] KEY = name("key");
+  private static final byte[] RETENTION = name("retentionMillis");
+  private static final byte[] COMMAND = name("command");
+  private static final byte[] LAST_KEY = name("lastKey");
+  private static final ByteBuffer LIBRARY = ByteBuffer.wrap("paxos:".getBytes(UTF_8));
+
+  private final Codec<Object> own;
+  private final boolean takesKeys;
+  private final Supplier<List<String>> outboxes;
+
+  private CommandCodec(Codec<Object> own, boolean takesKeys, Supplier<List<String>> outboxes) {
+    this.own = own;
+    this.takesKeys = takesKeys;
+    this.outboxes = outboxes;
+  }
+
+  /** The outboxes are asked for late, because the machine's constructor may still be running. */
+  @SuppressWarnings("unchecked") // the application never sees an envelope
+  static <C> Codec<C> around(Codec<C> own, boolean takesKeys, Supplier<List<String>> outboxes) {
+    return (Codec<C>) new CommandCodec((Codec<Object>) own, takesKeys, outboxes);
+  }
+
+  private static byte[] name(String ascii) {
+    return ((char) (SHORT_TEXT + ascii.length()) + ascii).getBytes(UTF_8);
+  }
+
+  @Override
+  public byte[] encode(Object command) {
+    ByteBuffer out;
+    if (command instanceof Keyed keyed) {
+      byte[] inner = own.encode(keyed.command());
+      out = begin(ONCE, 3, 3 * keyed.key().length() + inner.length);
+      putText(out.put(KEY), keyed.key());
+      putNumber(out.put(RETENTION), keyed.retentionMillis());
+      out.put(COMMAND).put(inner);
+    } else if (command instanceof Removal removal) {
+      out = begin(SENT + removal.table(), 1, 0);
+      putNumber(out.put(LAST_KEY), removal.lastKey());
+    } else {
+      return own.encode(command);
+    }
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static ByteBuffer begin(String variant, int components, int contentBytes) {
+    ByteBuffer out = ByteBuffer.allocate(64 + 3 * variant.length() + contentBytes).put(PAIR);
+    putText(out, variant);
+    return out.put((byte) (MAP + components));
+  }
+
+  private static void putText(ByteBuffer out, String text) {
+    byte[] utf8 = text.getBytes(UTF_8);
+    if (utf8.length > Character.MAX_VALUE || !new String(utf8, UTF_8).equals(text)) {
+      throw new IllegalArgumentException(
+          "the idempotency key is too long, or has half of a surrogate pair; use a random UUID");
+    }
+    out.put(TEXT).putChar((char) utf8.length).put(utf8);
+  }
+
+  private static void putNumber(ByteBuffer out, long number) {
+    out.put(number < 0 ? NEGATIVE : NUMBER).putLong(number < 0 ? ~number : number);
+  }
+
+  @Override
+  public Object decode(ByteBuffer bytes) {
+    int start = bytes.position();
+    if (bytes.remaining() < 4 + LIBRARY.limit()
+        || bytes.get(start + 1) != TEXT
+        || !LIBRARY.equals(bytes.slice(start + 4, LIBRARY.limit()))) {
+      return own.decode(bytes);
+    }
+    ByteBuffer in = bytes.slice();
+    String variant = readText(skip(in, PAIR));
+    Object command;
+    if (variant.startsWith(SENT)) {
+      command =
+          new Removal(
+              variant.substring(SENT.length()),
+              readNumber(skip(skip(in, (byte) (MAP + 1)), LAST_KEY)));
+    } else if (variant.equals(ONCE) && takesKeys) {
+      String key = readText(skip(skip(in, (byte) (MAP + 3)), KEY));
+      long retentionMillis = readNumber(skip(in, RETENTION));
+      byte[] logged = new byte[skip(in, COMMAND).remaining()];
+      in.get(in.position(), logged);
+      command = new Keyed(key, retentionMillis, own.decode(in), Bytes.wrap(logged));
+    } else {
+      return own.decode(bytes); // It names the unknown variant.
+    }
+    require(!in.hasRemaining());
+    bytes.position(bytes.limit());
+    return command;
+  }
+
+  private static ByteBuffer skip(ByteBuffer in, byte... expected) {
+    for (byte each : expected) {
+      require(in.hasRemaining() && in.get() == each);
+    }
+    return in;
+  }
+
+  private static String readText(ByteBuffer in) {
+    require(skip(in, TEXT).remaining() >= Character.BYTES);
+    byte[] utf8 = new byte[in.getChar()];
+    require(in.remaining() >= utf8.length);
+    in.get(utf8);
+    return new String(utf8, UTF_8);
+  }
+
+  private static long readNumber(ByteBuffer in) {
+    require(in.remaining() > Long.BYTES);
+    return in.get(in.position()) == NEGATIVE
+        ? ~skip(in, NEGATIVE).getLong()
+        : skip(in, NUMBER).getLong();
+  }
+
+  private static void require(boolean isIntact) {
+    if (!isIntact) {
+      throw new IllegalArgumentException(
+          "a command of the library is truncated or damaged; if a newer release wrote it, upgrade this node");
+    }
+  }
+
+  @Override
+  public Set<String> names() {
+    Set<String> names = new TreeSet<>(own.names());
+    String root =
+        names.stream()
+            .filter(it -> it.startsWith("root "))
+            .findAny()
+            .orElseThrow()
+            .substring("root ".length());
+    if (takesKeys) {
+      names.addAll(
+          List.of(
+              "variant " + root + " paxos:once paxos:once",
+              "record paxos:once",
+              "required paxos:once java:String key",
+              "required paxos:once java:Long retentionMillis",
+              "required paxos:once " + root + " command"));
+    }
+    for (String table : outboxes.get()) {
+      names.addAll(
+          List.of(
+              "variant " + root + " paxos:sent " + SENT + table,
+              "record paxos:sent",
+              "required paxos:sent java:Long lastKey"));
+    }
+    return Collections.unmodifiableSet(names);
+  }
+
+  @Override
+  public Function<ByteBuffer, Optional<String>> checkAgainst(Set<String> names) {
+    return own.checkAgainst(names);
+  }
+
+  @Override
+  public Codec<Object> withNulls() {
+    return own.withNulls();
+  }
+}

@@ -1,0 +1,45 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.table.Table;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of an outbox by slot. It has every slot that is compared, because equal states at one
+ * slot prove nothing about the rows of an earlier or a later one (rule TB12). Thread-safe.
+ *
+ * @param <V> the type of the rows
+ */
+final class ComparedRows<V> {
+
+  /** As many as a leader keeps hashes for followers that lag. */
+  private static final int MAX_VERSIONS = 512;
+
+  private final NavigableMap<Long, Table<Long, V>> versions = new TreeMap<>();
+
+  synchronized void keep(long slot, Table<Long, V> rows) {
+    versions.put(slot, rows);
+    if (versions.size() > MAX_VERSIONS) {
+      versions.pollFirstEntry();
+    }
+  }
+
+  synchronized @Nullable Table<Long, V> rowsAt(long slot) {
+    Map.Entry<Long, Table<Long, V>> found = versions.floorEntry(slot);
+    if (found == null) {
+      return null;
+    }
+    forgetThrough(found.getKey() - 1);
+    return found.getValue();
+  }
+
+  synchronized void forgetThrough(long slot) {
+    versions.headMap(slot, true).clear();
+  }
+
+  synchronized void onRemoved(long lastKey) {
+    versions.replaceAll((slot, rows) -> rows.tailMap(lastKey, false));
+  }
+}

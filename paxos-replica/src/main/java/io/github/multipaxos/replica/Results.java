@@ -1,0 +1,35 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.codec.Converter;
+import java.lang.reflect.Type;
+import java.util.Optional;
+
+/** Encodes and compares the results of a state machine. Thread-safe. */
+interface Results {
+
+  /** Returns the codec of what {@link #reply} returns. */
+  Codec<Object> codec();
+
+  /** Returns the reply that carries the result of a request. */
+  default Object reply(Object request, Object result) {
+    return result;
+  }
+
+  /** Describes the first difference of two replies to the same request. */
+  Optional<String> difference(Object one, Object other);
+
+  /** Returns the results of one type. */
+  static Results of(Type type, Converter<?>[] converters) {
+    record OfType(Codec<Object> codec, CborState<Object> values) implements Results {
+      @Override
+      public Optional<String> difference(Object one, Object other) {
+        return values.difference(one, other);
+      }
+    }
+    return new OfType(
+        CborCodec.ofType(type, converters).withNulls(), CborState.of(type, converters));
+  }
+}

@@ -1,0 +1,203 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.client.logic.TypedReply;
+import io.github.multipaxos.replica.Desk.Add;
+import io.github.multipaxos.replica.Desk.Batch;
+import io.github.multipaxos.replica.Desk.Clear;
+import io.github.multipaxos.replica.Desk.Note;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.retry.StoredResults;
+import io.github.multipaxos.wrapper.Calls;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Rules SV6 to SV8. */
+@SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
+class IdempotencyKeysTest {
+
+  private static final Duration DAY = Duration.ofDays(1);
+
+  private ServedMachine<?, Object, ?> served = serve(new Desk());
+  private long now = 1000;
+
+  @SuppressWarnings("unchecked") // it takes the envelopes too
+  private static <S, C, R> ServedMachine<?, Object, ?> serve(TableMachine<S, C, R> machine) {
+    return (ServedMachine<?, Object, ?>) new ServedMachine<>(machine, MachineTypes.of(machine));
+  }
+
+  private Object logged(String key, Object command) {
+    Codec<Object> codec = served.service().requests();
+    return codec.decode(ByteBuffer.wrap(codec.encode(new Keyed(key, 100, command, null))));
+  }
+
+  /**
+   * Returns the result, or the code and the message of the failure, as a remote client gets them.
+   */
+  private String send(String key, Object command) {
+    served.onTime(new Moment(1, now));
+    Codec<Object> replies = served.service().replies();
+    Object reply =
+        replies.decode(
+            ByteBuffer.wrap(
+                replies.encode(served.apply(logged(key, command), new Moment(1, now)))));
+    RuntimeException failure = ApplyFailure.failureOf(reply);
+    return failure == null
+        ? String.valueOf(((TypedReply) reply).resultOf(command))
+        : ((Coded) failure).code() + " " + failure;
+  }
+
+  private byte[] restartAs(TableMachine<?, ?, ?> release) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    served.snapshot().writeTo(bytes);
+    long digest = served.digest();
+    served = serve(release);
+    served.restore(new ByteArrayInputStream(bytes.toByteArray()));
+    assertThat(served.digest()).isEqualTo(digest);
+    return bytes.toByteArray();
+  }
+
+  @Test
+  void aRepeatGetsTheFirstOutcomeUntilTheKeyExpires() throws IOException {
+    Supplier<List<String>> all =
+        () ->
+            List.of(
+                send("1", new Add("a")),
+                send("2", new Add("a")),
+                send("3", new Add("bug")),
+                send("4", new Clear()));
+    List<String> first = all.get();
+    long digest = served.digest();
+    restartAs(new Desk());
+    now += 99;
+
+    assertThat(all.get())
+        .isEqualTo(first)
+        .asString()
+        .containsSubsequence("Note", "DUPLICATE", "APPLY_FAILED", "null");
+    assertThat(send("1", new Add("b"))).startsWith("KEY_REUSED");
+    assertThat(served.digest()).isEqualTo(digest);
+    now++;
+    assertThat(send("2", new Add("a"))).startsWith("Note");
+  }
+
+  @Test
+  void eachRequestRemovesABoundedNumberOfKeysAndAnIdleClusterWakesForThem() {
+    IntStream.range(0, 1100).forEach(it -> send("k" + it, new Clear()));
+    now++;
+    send("last", new Clear());
+    assertThat(served.nextDeadlineMillis()).isEqualTo(2100);
+    assertThat(served.digest()).isNotZero();
+    now += 100;
+
+    assertThat(send("last", new Add("!"))).startsWith("LOUD");
+
+    assertThat(served.sampler().statistics().tables().toString())
+        .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
+    assertThat(send("last", new Clear())).startsWith("KEY_REUSED");
+    served.onTime(new Moment(2, now + 100));
+    assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
+    assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
+  }
+
+  @Test
+  void anErasureOrALargeResultLeavesOnlyTheCode() throws IOException {
+    List.of("Ann", "!Ann", "bug").forEach(it -> send("key of " + it, new Add(it)));
+    send("clear", new Clear());
+    long digest = served.digest();
+
+    ((Calls.Maker) served.sampler()).onErasure();
+
+    assertThat(new String(restartAs(new Desk()), StandardCharsets.ISO_8859_1))
+        .doesNotContain("Ann");
+    assertThat(send("key of Ann", new Add("Ann")))
+        .startsWith("RESULT_LOST")
+        .contains("OutcomeUnknown");
+    assertThat(send("key of !Ann", new Add("!Ann"))).startsWith("LOUD").doesNotContain("Ann");
+    assertThat(send("key of bug", new Add("bug")))
+        .startsWith("APPLY_FAILED")
+        .contains("OutcomeUnknown");
+    assertThat(served.digest()).isEqualTo(digest);
+    served.runner().limitResults(10);
+    assertThat(send("large", new Add("a"))).startsWith("Note");
+    assertThat(send("large", new Add("a"))).startsWith("RESULT_LOST");
+  }
+
+  static final class Later extends TableMachine<Later.State, Later.Batch, Object> {
+    record State(Tokens ids) {}
+
+    record Batch() implements Command<Later, Long> {
+      @Override
+      public Long applyTo(Later machine, Moment at) {
+        throw new IllegalStateException("it has run twice");
+      }
+    }
+  }
+
+  @Test
+  void aResultThatAnotherReleaseCannotReadIsLostAndNotCompared() throws IOException {
+    send("k", new Batch(List.of()));
+    restartAs(new Later());
+    StoredResults.current().setRepeated(false);
+
+    assertThat(send("k", new Later.Batch())).startsWith("RESULT_LOST");
+    assertThat(StoredResults.current().isRepeated()).isTrue();
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // it takes the envelopes too
+  void aFullMemberAdmitsOnlyRepeatsAndNewKeysThatShrinkTheTables() {
+    send("old", new Add("a"));
+    var trials = (Trials.Subject<Object>) served.sampler();
+
+    assertThat(
+            List.of(
+                logged("old", new Add("a")),
+                logged("new", new Add("!")),
+                logged("new", new Clear())))
+        .extracting(it -> trials.tryOut(() -> it, null, new Moment(2, now)))
+        .containsExactly(Trials.Effect.REPETITION, Trials.Effect.GROWTH, Trials.Effect.SHRINKAGE);
+    assertThat(send("new", new Add("b"))).startsWith("Note");
+  }
+
+  @Test
+  @Tag("full")
+  void allMembersRepeatAKeyAtOnceAndAnErasureReachesEachOfThem() {
+    try (var cluster = new Replicas(3, id -> new Desk())) {
+      Supplier<List<CompletableFuture<Note>>> all =
+          () ->
+              Stream.of(1, 2, 3)
+                  .map(id -> cluster.replica(id).client().call("k", DAY, new Add("a")))
+                  .toList();
+
+      assertThat(all.get().stream().map(CompletableFuture::join).distinct()).hasSize(1);
+      cluster.restartFromSnapshot(3);
+      assertThat(all.get().stream().map(CompletableFuture::join).distinct()).hasSize(1);
+      cluster.restUntil(cluster.node(1).erase()::isDone);
+
+      assertThat(all.get()).extracting(Desk::codeOf).containsOnly("RESULT_LOST");
+      cluster.rest();
+      assertThat(cluster.failures()).isEmpty();
+    }
+  }
+}
