@@ -74,6 +74,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The importer of docs/use/replay.md uses it. That page names the version too. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>1.14.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Reads the values of the chart, and what Helm renders. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica.manual;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.watch.Update;
@@ -9,14 +10,16 @@ import java.util.function.LongConsumer;
 
 /** Shows the balance of an account, and then each new balance. */
 record BalanceWatcher(
-    PaxosClient<Bank.Request, Long, Bank.Changed> client,
+    PaxosClient<Bank.Request, Object, Bank.Changed> client,
     String account,
     LongConsumer show,
     CompletableFuture<Void> done) {
 
   /** Reads the balance, and watches the events that follow this read. */
   void start() {
-    var unused = client.query(new Bank.Balance(account)).whenComplete(this::onAnswer);
+    var query = new Bank.Balance(account);
+    var answer = client.call(Consistency.LINEARIZABLE, query, client.options().timeout());
+    var unused = answer.whenComplete(this::onAnswer);
   }
 
   private void onAnswer(Answer<Long> answer, Throwable failure) {

@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
@@ -14,8 +13,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/use/replica.md, and the unit test of testing-your-application.md. */
+/** Runs the snippets of docs/use/replica.md. */
 class ReplicaPageTest {
+
+  /** The bank of the quick start. */
+  static class Bank extends TableMachine<Bank.State, Bank.Deposit, Long> {
+    record State(Table<String, Long> balances) {}
+
+    record Deposit(String account, int amount) {}
+
+    @Override
+    public Long apply(Deposit it, Moment at) {
+      return state().balances().merge(it.account(), (long) it.amount(), Math::addExact);
+    }
+  }
 
   /** Answers a deposit with the number of entries that its account has. */
   static class History extends TableMachine<History.State, Bank.Deposit, Integer> {
@@ -63,14 +74,6 @@ class ReplicaPageTest {
       assertThat(total).isEqualTo(57);
       assertThat(balances).containsEntry("ann", 50L);
     }
-  }
-
-  @Test
-  void appliesACommandWithoutACluster() {
-    var bank = new Bank();
-    var at = new Moment(1, 0); // the slot, and the time in milliseconds
-    bank.apply(new Bank.Deposit("ann", 50), at);
-    assertEquals(20, bank.apply(new Bank.Transfer("ann", "bob", 30), at));
   }
 
   static class Customers extends TableMachine<Customers.State, Customers.Customer, Long> {

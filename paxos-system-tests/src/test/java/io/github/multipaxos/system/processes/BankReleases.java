@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Compiles the tutorial's bank, with the changes that the page "Upgrading" makes to it. */
-final class BankReleases {
+public final class BankReleases {
 
   private static final Pattern CLASS = Pattern.compile("(?m)^class (\\w+)");
 
@@ -51,7 +51,7 @@ final class BankReleases {
   }
 
   /** Applies a diff whose parts are separated by a comment. White space does not matter. */
-  private static String patch(String source, String diff) {
+  public static String patch(String source, String diff) {
     String result = source;
     for (String part : diff.split("(?m)^ // \\.\\.\\.\n", -1)) {
       String old =

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.system.processes.BankReleases;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -62,7 +63,7 @@ class ReplayPageTest {
       }
       """;
 
-  /** A malformed line interrupts the first run, after two commands. */
+  /** A malformed line prevents the first run. An overflow ends the second after two commands. */
   private static final String IMPORT =
       """
       import static org.junit.jupiter.api.Assertions.*;
@@ -77,17 +78,55 @@ class ReplayPageTest {
           Path file = Files.write(Path.of("copy/bank").resolveSibling("accounts.csv"), lines);
           try (var cluster = TestCluster.from(Path.of("copy/bank"), Bank::new)) {
             assertEquals(Replay.Hash.MATCHES, cluster.replay().hash());
-            assertThrows(NumberFormatException.class, () -> Importer.run(cluster.replica(1), file));
-            System.out.println(cluster.read(it -> it.balances().get("carl")).join());
+            var fault = assertThrows(java.io.IOException.class, () -> Importer.run(cluster.replica(1), file));
+            assertTrue(fault.getMessage().startsWith("line 2201 has [dora, much]"), fault::toString);
+            assertFalse(cluster.read(it -> it.balances().containsKey("carl")).join());
             lines.set(2200, "dora,7");
             Files.write(file, lines);
+            cluster.propose(new Bank.Import("", 0, List.of(new Bank.Row("dora", Long.MAX_VALUE)))).join();
+            assertThrows(RuntimeException.class, () -> Importer.run(cluster.replica(1), file));
+            System.out.println(cluster.read(it -> it.balances().get("carl")).join());
+            cluster.propose(new Bank.Close("dora")).join();
             cluster.kill(1);
             System.out.println(Importer.run(cluster.replica(2), file));
-            System.out.println(Importer.run(cluster.replica(3), file));
-            var late = new Bank.Import("accounts.csv", 0, List.of(new Bank.Row("carl", 2)));
+            System.out.println(Importer.run(cluster.replica(3), Files.copy(file, file.resolveSibling("copy.csv"))));
+            String hash = cluster.read(it -> it.imported().lastKey()).join();
+            var late = new Bank.Import(hash, 0, List.of(new Bank.Row("carl", 2)));
             assertThrows(Exception.class, cluster.propose(late)::join);
+            Importer.run(cluster.replica(2), Files.writeString(file, "eve,8"));
             System.out.println(cluster.read(it -> it.balances().tailMap("bob")).join());
           }
+        }
+      }
+      """;
+
+  /** Gives the importer one file in the ways in which people and spreadsheets write it. */
+  private static final String VARIANTS =
+      """
+      import static java.nio.charset.StandardCharsets.*;
+      import static org.assertj.core.api.Assertions.*;
+      import java.util.List;
+
+      class Variants {
+        void run() throws Exception {
+          String plain = "ann,1250\\nzo\\u00eb,7\\n";
+          for (String alike : List.of(plain, plain.strip(), "\\uFEFF" + plain, "Account,Balance\\n" + plain,
+              plain.replace("\\n", "\\r\\n"), plain.replace("\\n", "\\r"), plain.replace("\\n", "\\n\\n,\\n"),
+              plain.replace(",", " , "), plain.replaceAll("[^,\\n]+", "\\"$0\\""),
+              plain.replace("\\u00eb", "e\\u0308"))) {
+            assertThat(Importer.parse(alike.getBytes(UTF_8))).as(alike)
+                .containsExactly(new Bank.Row("ann", 1250), new Bank.Row("zo\\u00eb", 7));
+          }
+          for (String line : List.of("ann,1,250", "ann,\\"1,250\\"", "ann,1.250", "ann,1 250", "ann,$5",
+              "ann,1E+3", "ann;50", "ann;12,50", "ann\\t12,50", "ann,", ",50", "50,ann", "A title", "Total,1257",
+              "\\uFEFFann,5", "ann\\u00a0,5", "#ann,5", "\\"ann,5", "\\"ann\\"x,5", "ann," + "9".repeat(19))) {
+            for (String rest : List.of("", "\\r\\nbob,1\\n")) {
+              assertThatThrownBy(() -> Importer.parse((plain + "\\n" + line + rest).getBytes(UTF_8)), line)
+                  .hasMessageFindingMatch("line:? 4\\\\b");
+            }
+          }
+          assertThatThrownBy(() -> Importer.parse(plain.getBytes(ISO_8859_1))).hasMessageStartingWith("line 2 ");
+          assertThatThrownBy(() -> Importer.parse(plain.getBytes(UTF_16))).hasMessageStartingWith("line 1 ");
         }
       }
       """;
@@ -105,6 +144,8 @@ class ReplayPageTest {
             cluster.propose(new Bank.Transfer("bob", "a0", 10)).join();
             cluster.propose(new Bank.Transfer("bob", "zoe", 5)).join();
             System.out.println(cluster.read(it -> it.accounts() + " " + it.balances().get("bob")).join());
+            cluster.propose(new Bank.Transfer("a0", "zoe", 11)).join();
+            System.out.println(cluster.replica(1).client().call(new Bank.EmptyAccounts("")).join());
           }
         }
       }
@@ -112,6 +153,8 @@ class ReplayPageTest {
 
   @TempDir private static Path directory;
   private static String bank;
+  private static String importingBank;
+  private static String migratingBank;
   private static List<String> blocks;
   private static String slot = "";
 
@@ -119,7 +162,11 @@ class ReplayPageTest {
   static void runProduction() throws Exception {
     bank = QuickStart.block("docs/use/tutorial.md", "java");
     blocks = QuickStart.blocks(PAGE, "java");
-    assertThat(blocks).hasSize(6);
+    assertThat(blocks).hasSize(5);
+    List<String> diffs = QuickStart.blocks(PAGE, "diff");
+    assertThat(diffs).hasSize(2);
+    importingBank = BankReleases.patch(bank, diffs.get(0));
+    migratingBank = BankReleases.patch(bank, diffs.get(1));
     slot = run(PRODUCTION, bank).strip();
   }
 
@@ -182,20 +229,31 @@ class ReplayPageTest {
   }
 
   @Test
+  void followsARow() throws Exception {
+    assertThat(withoutPlaceAndTime(run(blocks.get(2), bank)))
+        .isEqualTo(withoutPlaceAndTime(QuickStart.blocks(PAGE, "text").get(1)));
+  }
+
+  @Test
+  void readsEachVariantOfAFileAlikeOrNamesTheFaultyLine() throws Exception {
+    assertThat(run(VARIANTS, importingBank, blocks.get(3))).isEmpty();
+  }
+
+  @Test
   void importsEachRowOnceDespiteAFailure() throws Exception {
-    assertThat(run(IMPORT, blocks.get(2), blocks.get(3)).lines())
-        .containsExactly("4000", "2500", "2500", "{bob=50, carl=4998, dora=7}");
+    assertThat(run(IMPORT, importingBank, blocks.get(3)).lines())
+        .containsExactly("4000", "2500", "2500", "{bob=50, carl=4998, dora=7, eve=8}");
   }
 
   @Test
   void migratesEveryRow() throws Exception {
-    assertThat(run(blocks.get(5), blocks.get(4))).isEmpty();
+    assertThat(run(blocks.get(4), migratingBank)).isEmpty();
   }
 
   @Test
   void servesWhileItMigrates() throws Exception {
-    assertThat(run(HALF_MIGRATED, blocks.get(4)))
+    assertThat(run(HALF_MIGRATED, migratingBank))
         .isEqualTo(
-            "{a0=Account[balance=11, currency=EUR], zoe=Account[balance=5, currency=EUR]} 35\n");
+            "{a0=Account[balance=11, currency=EUR], zoe=Account[balance=5, currency=EUR]} 35\n[a0, ann]\n");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,13 +40,16 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialTest {
 
   private static final String PAGE = "docs/use/tutorial.md";
-  private static final List<String> CLASSES = List.of("Bank", "BankTest", "Server", "Teller");
+  private static final List<String> CLASSES =
+      List.of("Bank", "BankTest", "Server", "Teller", "Gateway");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** Stands in for {@code System.out}, which other tests share. */
+  /**
+   * Stands in for {@code System.out}, which other tests share, and keeps what the gateway opens.
+   */
   private static final String OUTPUT =
       "class Output { static final java.util.Queue<String> LINES ="
-          + " new java.util.concurrent.ConcurrentLinkedQueue<>(); }";
+          + " new java.util.concurrent.ConcurrentLinkedQueue<>(); static Object[] gateway; }";
 
   @TempDir private static Path directory;
   private static URLClassLoader loader;
@@ -56,7 +61,13 @@ class TutorialTest {
     for (int i = 0; i < sources.size(); i++) {
       Files.writeString(
           directory.resolve(CLASSES.get(i) + ".java"),
-          sources.get(i).replace("System.out.println", "Output.LINES.add"));
+          sources
+              .get(i)
+              .replace("System.out.println", "Output.LINES.add")
+              .replace(", 8080)", ", 0)")
+              .replace(
+                  "server.start();",
+                  "server.start(); Output.gateway = new Object[] {server, bank};"));
     }
     Files.writeString(directory.resolve("Output.java"), OUTPUT);
     QuickStart.compile(
@@ -132,8 +143,10 @@ class TutorialTest {
       }
 
       run("Teller", teller);
+      depositThroughANewGateway(teller);
       stop(machines.get(0));
       run("Teller", teller);
+      depositThroughANewGateway(teller);
     } finally {
       for (ExecutorService machine : machines) {
         stop(machine);
@@ -143,6 +156,43 @@ class TutorialTest {
     assertThat(output()).endsWith("bob has 30\nbob has 60");
     assertThat(Files.readString(QuickStart.root().resolve(PAGE)))
         .contains("`bob has 30`", "`bob has 60`");
+  }
+
+  /** Every gateway gives the same answers, because the keys are the same. */
+  private static void depositThroughANewGateway(String settings) throws Exception {
+    run("Gateway", settings);
+    Field opened = loader.loadClass("Output").getDeclaredField("gateway");
+    opened.setAccessible(true);
+    Object[] gateway = (Object[]) opened.get(null);
+    HttpServer server = (HttpServer) gateway[0];
+    try {
+      assertThat(post(server, "7f3a9c", "eve/5")).isEqualTo("200 5");
+      assertThat(post(server, "7f3a9c", "eve/5")).isEqualTo("200 5");
+      assertThat(post(server, "7f3a9c", "eve/6")).startsWith("422");
+      assertThat(post(server, "minus", "eve/-5")).isEqualTo("422 the amount must be positive");
+      assertThat(post(server, "word", "eve/five")).startsWith("400");
+      assertThat(post(server, "", "eve/5")).startsWith("422 an idempotency key has");
+      assertThat(post(server, null, "eve/5")).startsWith("400");
+      assertThat(post(server, "new", "eve/5")).isEqualTo("200 10");
+    } finally {
+      server.stop(0);
+      ((AutoCloseable) gateway[1]).close();
+    }
+  }
+
+  private static String post(HttpServer server, String key, String path) throws IOException {
+    URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/deposits/" + path);
+    var http = (HttpURLConnection) uri.toURL().openConnection();
+    http.setRequestMethod("POST");
+    if (key != null) {
+      http.setRequestProperty("Idempotency-Key", key);
+    }
+    int status = http.getResponseCode();
+    try (var body = status == 200 ? http.getInputStream() : http.getErrorStream()) {
+      return status + " " + new String(body.readAllBytes(), StandardCharsets.UTF_8).strip();
+    } finally {
+      http.disconnect();
+    }
   }
 
   /** Interrupts the main method, which then closes its replica. */

@@ -69,7 +69,7 @@ class UsingPagesTest {
   private static final String SNIPPET =
       """
       class Snippet%d {
-        Replica<Bank.State, Bank.Request, Long> bank;
+        Replica<Bank.State, Bank.Request, Object> bank;
         ServiceMachine<Long, Long, Long> machine;
         Settings settings;
         Executor executor;
@@ -79,7 +79,7 @@ class UsingPagesTest {
       """;
 
   private static final String STATEMENTS =
-      "AutoCloseable run(Replica<Bank.State, Bank.Request, Long> given) throws Exception {"
+      "AutoCloseable run(Replica<Bank.State, Bank.Request, Object> given) throws Exception {"
           + " this.bank = given; %s%n return bank; }";
 
   private static final List<String> snippets = new ArrayList<>();
