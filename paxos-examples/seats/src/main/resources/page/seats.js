@@ -38,18 +38,32 @@ async function choose(number) {
   const person = byId('person').value;
   const seat = seats.get(number);
   const action = seat.status === 'HELD' && seat.person === person ? 'book' : 'hold';
-  await post(`seats/${number}/${action}`, {person});
+  await post(`seats/${number}/${action}`, {person}, crypto.randomUUID());
 }
 
-async function post(path, fields) {
+/** A request with an idempotency key runs once, so it can go to the next instance if one fails. */
+async function send(path, fields, key) {
+  const headers = key ? {'Idempotency-Key': key} : {};
+  const request = {method: 'POST', headers, body: new URLSearchParams(fields)};
+  const others = key ? instances.filter(it => it.isRunning && it.id !== source.id) : [];
+  let response;
+  for (const {origin} of [source, ...others]) {
+    response = await fetch(`${origin}/${path}`, request).catch(() => null);
+    if (response && response.status < 500) return response;
+  }
+  // The last failure says nothing about the attempts before it.
+  if (!response || others.length > 0) throw new Error('the outcome is unknown');
+  return response;
+}
+
+async function post(path, fields, key) {
   if (!source) {
     byId('message').textContent = 'No instance serves the seats now.';
     return;
   }
   byId('message').textContent = '';
   try {
-    const response = await fetch(`${source.origin}/${path}`,
-        {method: 'POST', body: new URLSearchParams(fields)});
+    const response = await send(path, fields, key);
     if (!response.ok) {
       byId('message').textContent = (await response.json()).detail ?? `Status ${response.status}`;
     } else if (path === 'print') {

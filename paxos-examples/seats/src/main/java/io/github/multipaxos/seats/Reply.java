@@ -9,6 +9,13 @@ sealed interface Reply {
 
   record Conflict(String detail) implements Reply {}
 
-  /** The changes that lead from an empty hall to the present state. */
-  record Hall(List<Change> changes) implements Reply {}
+  /** The changes that lead from an empty hall to the present state, or a page of them. */
+  record Hall(List<Change> changes) implements Reply {
+    List<Change.Seat> seats() {
+      return changes.stream()
+          .filter(Change.Seat.class::isInstance)
+          .map(Change.Seat.class::cast)
+          .toList();
+    }
+  }
 }

@@ -10,17 +10,17 @@ import org.springframework.stereotype.Component;
 @Component
 class ReportJob implements LeaderTask {
 
-  private final PaxosClient<Command, Reply, Change> client;
+  private final PaxosClient<Seats.Request, Reply, Change> client;
   private final int instance;
 
-  ReportJob(PaxosClient<Command, Reply, Change> client, PaxosHost host) {
+  ReportJob(PaxosClient<Seats.Request, Reply, Change> client, PaxosHost host) {
     this.client = client;
     this.instance = host.id();
   }
 
   @Override
   public void run(Grant grant) throws Exception {
-    while (client.exec(new Command.Report(grant.token(), instance)).get() instanceof Reply.Done) {
+    while (client.call(new Seats.Report(grant.token(), instance)).get() instanceof Reply.Done) {
       Thread.sleep(1000);
     }
   }

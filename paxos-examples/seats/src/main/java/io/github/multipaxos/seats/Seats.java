@@ -1,26 +1,40 @@
 package io.github.multipaxos.seats;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.seats.Change.Job;
 import io.github.multipaxos.seats.Change.Seat;
 import io.github.multipaxos.seats.Change.Status;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.index.Indexed;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** The state machine: seats, the holds that expire, and the last run of the job. */
+/**
+ * The state machine: seats, the holds that expire, and the last run of the job.
+ *
+ * <p>A new service can name {@code Object} as its result type. This one keeps {@link Reply}, so
+ * that its results are still compared with those of its earlier releases.
+ */
 @Component
-final class Seats extends TableMachine<Seats.State, Command, Reply> {
+final class Seats extends TableMachine<Seats.State, Seats.Request, Reply> {
 
   static final int COUNT = 40;
+  static final int PAGE_ROWS = 10;
+
+  private static final Index<Seat, Status> STATUS = Index.of("status", Status.class, Seat::status);
 
   record State(Table<Long, Seat> taken, Deadlines<Long> holds, Cell<Job> job) {}
 
   Seats() {
+    declareIndex(State::taken, STATUS);
     onDue(State::holds, this::release);
   }
 
@@ -29,34 +43,82 @@ final class Seats extends TableMachine<Seats.State, Command, Reply> {
     return "seats";
   }
 
-  @Override
-  public Reply apply(Command command, Moment at) {
-    command.check();
-    if (command instanceof Command.Hold hold) {
-      return hold(hold, at);
-    } else if (command instanceof Command.Book book) {
-      return book(book);
-    } else if (command instanceof Command.Report report) {
-      return report(report);
+  sealed interface Request {}
+
+  /** Keeps a free seat for a person for some seconds, or renews that person's hold. */
+  record Hold(long seat, String person, int seconds) implements Request, Command<Seats, Reply> {
+    @Override
+    public Reply applyTo(Seats seats, Moment at) {
+      checkSeatAndPerson(seat, person);
+      require(seconds >= 1 && seconds <= 600, "a hold lasts 1 to 600 seconds");
+      if (seats.state().taken().containsKey(seat) && !seats.isHeld(seat, person)) {
+        return new Reply.Conflict("seat " + seat + " is taken");
+      }
+      long untilMillis = at.timeMillis() + seconds * 1000L;
+      seats.state().holds().schedule(seat, untilMillis);
+      return seats.take(new Seat(seat, Status.HELD, person, untilMillis));
     }
-    return new Reply.Conflict("this is a query");
   }
 
-  private Reply hold(Command.Hold hold, Moment at) {
-    if (state().taken().containsKey(hold.seat()) && !isHeld(hold.seat(), hold.person())) {
-      return new Reply.Conflict("seat " + hold.seat() + " is taken");
+  /** Makes a person's hold final. */
+  record Book(long seat, String person) implements Request, Command<Seats, Reply> {
+    @Override
+    public Reply applyTo(Seats seats, Moment at) {
+      checkSeatAndPerson(seat, person);
+      if (!seats.isHeld(seat, person)) {
+        return new Reply.Conflict("you do not hold seat " + seat);
+      }
+      seats.state().holds().cancel(seat);
+      return seats.take(new Seat(seat, Status.BOOKED, person, 0));
     }
-    long untilMillis = at.timeMillis() + hold.seconds() * 1000L;
-    state().holds().schedule(hold.seat(), untilMillis);
-    return take(new Seat(hold.seat(), Status.HELD, hold.person(), untilMillis));
   }
 
-  private Reply book(Command.Book book) {
-    if (!isHeld(book.seat(), book.person())) {
-      return new Reply.Conflict("you do not hold seat " + book.seat());
+  /** Records a run of the job. The token keeps out a deposed leader that has not noticed yet. */
+  record Report(long token, int instance) implements Request, Command<Seats, Reply> {
+    @Override
+    public Reply applyTo(Seats seats, Moment at) {
+      Job job = job(seats.state());
+      if (token < job.token()) {
+        return new Reply.Conflict("the job has moved to instance " + job.instance());
+      }
+      Job next = new Job(token, instance, job.runs() + 1);
+      seats.state().job().set(next);
+      seats.publish("job", next);
+      return new Reply.Done();
     }
-    state().holds().cancel(book.seat());
-    return take(new Seat(book.seat(), Status.BOOKED, book.person(), 0));
+  }
+
+  /** Asks for all seats and the last run of the job. */
+  record Show() implements Request, Query<State, Reply.Hall> {
+    @Override
+    public Reply.Hall readFrom(State state, Moment at) {
+      List<Change> changes = new ArrayList<>(List.of(job(state)));
+      for (long number = 1; number <= COUNT; number++) {
+        changes.add(state.taken().getOrDefault(number, free(number)));
+      }
+      return new Reply.Hall(changes);
+    }
+  }
+
+  /** Asks for a page of the booked seats above a number. An empty page is the end. */
+  record Bookings(long after) implements Request, Query<State, Reply.Hall> {
+    @Override
+    public Reply.Hall readFrom(State state, Moment at) {
+      var booked = state.taken().by(STATUS, Status.BOOKED);
+      var rest = booked.tailMap(new Indexed<>(Status.BOOKED, after), false);
+      return new Reply.Hall(List.copyOf(rest.values().stream().limit(PAGE_ROWS).toList()));
+    }
+  }
+
+  private static void checkSeatAndPerson(long seat, String person) {
+    require(seat >= 1 && seat <= COUNT, "the seats are 1 to " + COUNT);
+    require(!person.isBlank() && person.length() <= 40, "a name has 1 to 40 characters");
+  }
+
+  private static void require(boolean holds, String message) {
+    if (!holds) {
+      throw new RefusedException(message);
+    }
   }
 
   private boolean isHeld(long number, String person) {
@@ -70,20 +132,8 @@ final class Seats extends TableMachine<Seats.State, Command, Reply> {
     return new Reply.Done();
   }
 
-  /** The check of the token keeps out a deposed leader that has not noticed yet. */
-  private Reply report(Command.Report report) {
-    Job job = job();
-    if (report.token() < job.token()) {
-      return new Reply.Conflict("the job has moved to instance " + job.instance());
-    }
-    Job next = new Job(report.token(), report.instance(), job.runs() + 1);
-    state().job().set(next);
-    publish("job", next);
-    return new Reply.Done();
-  }
-
-  private Job job() {
-    return state().job().get().orElse(new Job(0, 0, 0));
+  private static Job job(State state) {
+    return state.job().get().orElse(new Job(0, 0, 0));
   }
 
   private void release(long number, Moment at) {
@@ -93,15 +143,6 @@ final class Seats extends TableMachine<Seats.State, Command, Reply> {
 
   private static Seat free(long number) {
     return new Seat(number, Status.FREE, "", 0);
-  }
-
-  @Override
-  public Reply query(Command query, Moment at) {
-    List<Change> changes = new ArrayList<>(List.of(job()));
-    for (long number = 1; number <= COUNT; number++) {
-      changes.add(state().taken().getOrDefault(number, free(number)));
-    }
-    return new Reply.Hall(changes);
   }
 
   @Override

@@ -1,12 +1,17 @@
 package io.github.multipaxos.seats;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.request.Command;
 import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.springframework.http.MediaType;
@@ -15,6 +20,7 @@ import org.springframework.web.bind.annotation.CrossOrigin;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -23,17 +29,25 @@ import org.springframework.web.bind.annotation.RestController;
 @CrossOrigin("${seats.page}")
 class SeatsController {
 
-  private final PaxosClient<Command, Reply, Change> client;
+  private static final Duration KEY_RETENTION = Duration.ofDays(1);
+
+  private final PaxosClient<Seats.Request, Reply, Change> client;
   private final PaxosNode<?, ?> node;
 
-  SeatsController(PaxosClient<Command, Reply, Change> client, PaxosNode<?, ?> node) {
+  SeatsController(PaxosClient<Seats.Request, Reply, Change> client, PaxosNode<?, ?> node) {
     this.client = client;
     this.node = node;
   }
 
   @GetMapping("/seats")
-  CompletableFuture<Answer<Reply>> seats() {
-    return client.query(new Command.Show());
+  CompletableFuture<Answer<Reply.Hall>> seats() {
+    return client.call(Consistency.LINEARIZABLE, new Seats.Show(), client.options().timeout());
+  }
+
+  /** A page of the booked seats. The number of its last seat is {@code after} for the next page. */
+  @GetMapping("/bookings")
+  CompletableFuture<List<Change.Seat>> bookings(@RequestParam(defaultValue = "0") long after) {
+    return client.call(new Seats.Bookings(after)).thenApply(Reply.Hall::seats);
   }
 
   /** The changes after the slot of an answer of {@link #seats}. The stream ends after a gap. */
@@ -46,20 +60,26 @@ class SeatsController {
   CompletableFuture<ResponseEntity<Reply>> hold(
       @PathVariable long seat,
       @RequestParam String person,
-      @RequestParam(defaultValue = "10") int seconds) {
-    return exec(new Command.Hold(seat, person, seconds));
+      @RequestParam(defaultValue = "10") int seconds,
+      @RequestHeader("Idempotency-Key") Optional<String> key) {
+    return call(key, new Seats.Hold(seat, person, seconds));
   }
 
   @PostMapping("/seats/{seat}/book")
   CompletableFuture<ResponseEntity<Reply>> book(
-      @PathVariable long seat, @RequestParam String person) {
-    return exec(new Command.Book(seat, person));
+      @PathVariable long seat,
+      @RequestParam String person,
+      @RequestHeader("Idempotency-Key") Optional<String> key) {
+    return call(key, new Seats.Book(seat, person));
   }
 
-  private CompletableFuture<ResponseEntity<Reply>> exec(Command command) {
-    return client
-        .exec(command)
-        .thenApply(it -> ResponseEntity.status(it instanceof Reply.Done ? 200 : 409).body(it));
+  /** A request that repeats a key gets the first answer, from whichever instance. */
+  private CompletableFuture<ResponseEntity<Reply>> call(
+      Optional<String> key, Command<Seats, Reply> command) {
+    var reply =
+        key.isPresent() ? client.call(key.get(), KEY_RETENTION, command) : client.call(command);
+    return reply.thenApply(
+        it -> ResponseEntity.status(it instanceof Reply.Done ? 200 : 409).body(it));
   }
 
   @GetMapping("/instance")

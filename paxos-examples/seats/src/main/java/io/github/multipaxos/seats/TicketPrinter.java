@@ -4,6 +4,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.CrossOrigin;
@@ -21,10 +22,12 @@ import org.springframework.web.bind.annotation.RestController;
 @CrossOrigin("${seats.page}")
 class TicketPrinter {
 
-  private final PaxosClient<Command, Reply, Change> client;
+  private static final String LOST = "this instance has lost the printer";
+
+  private final PaxosClient<Seats.Request, Reply, Change> client;
   private final Coordination locks;
 
-  TicketPrinter(PaxosClient<Command, Reply, Change> client, Coordination locks) {
+  TicketPrinter(PaxosClient<Seats.Request, Reply, Change> client, Coordination locks) {
     this.client = client;
     this.locks = locks;
   }
@@ -36,16 +39,18 @@ class TicketPrinter {
       return conflict("the printer is busy");
     }
     try (Permit permit = acquired.get()) {
-      Reply.Hall hall = (Reply.Hall) client.query(new Command.Show()).join().value();
-      for (Change change : hall.changes()) {
-        if (!permit.isValid()) { // a printer checks no token, so stop as soon as there is doubt
-          return conflict("this instance has lost the printer");
-        } else if (change instanceof Change.Seat seat && seat.status() == Change.Status.BOOKED) {
+      List<Change.Seat> page = client.call(new Seats.Bookings(0)).join().seats();
+      while (!page.isEmpty()) {
+        for (Change.Seat seat : page) {
+          if (!permit.isValid()) { // a printer checks no token, so stop as soon as there is doubt
+            return conflict(LOST);
+          }
           System.out.println("Ticket for seat " + seat.seat());
           Thread.sleep(1000);
         }
+        page = client.call(new Seats.Bookings(page.get(page.size() - 1).seat())).join().seats();
       }
-      return ResponseEntity.ok(new Reply.Done());
+      return permit.isValid() ? ResponseEntity.ok(new Reply.Done()) : conflict(LOST);
     }
   }
 

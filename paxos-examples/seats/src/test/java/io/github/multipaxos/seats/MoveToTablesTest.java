@@ -56,26 +56,36 @@ class MoveToTablesTest {
       replica.whenReady().get();
       assertThat(taken(replica)).containsExactly(ADA, BOB, CY);
       assertThat(replica.read(it -> it.job().get()).join()).contains(new Job(7, 1, 1));
-      assertThat(replica.propose(new Command.Hold(1, "Eve", 5)).join())
+      assertThat(replica.propose(new Seats.Hold(1, "Eve", 5)).join())
           .isInstanceOf(Reply.Conflict.class);
 
       now.set(Instant.ofEpochMilli(ADA.untilMillis()));
-      assertThat(replica.propose(new Command.Book(1, "Ada")).join())
+      assertThat(replica.propose(new Seats.Book(1, "Ada")).join())
           .isInstanceOf(Reply.Conflict.class);
       assertThat(taken(replica)).containsExactly(BOB, CY);
 
       now.set(Instant.ofEpochMilli(CY.untilMillis()));
-      assertThat(replica.propose(new Command.Report(8, 4)).join()).isEqualTo(new Reply.Done());
+      assertThat(replica.propose(new Seats.Report(8, 4)).join()).isEqualTo(new Reply.Done());
       assertThat(taken(replica)).containsExactly(BOB);
       assertThat(replica.read(it -> it.job().get()).join()).contains(new Job(8, 4, 2));
     }
   }
 
-  private static List<Seat> taken(Replica<Seats.State, Command, Reply> replica) {
+  private static List<Seat> taken(Replica<Seats.State, Seats.Request, Reply> replica) {
     return List.copyOf(replica.read(Seats.State::taken).join().values());
   }
 
   record State(TreeMap<Long, Seat> taken, Timers<Long> holds, Job job) {}
+
+  sealed interface Command {
+    record Hold(long seat, String person, int seconds) implements Command {}
+
+    record Book(long seat, String person) implements Command {}
+
+    record Report(long token, int instance) implements Command {}
+
+    record Show() implements Command {}
+  }
 
   /** As much of the example of e21705e9 as the snapshot and the log of the sample need. */
   private static final class Previous extends RecordMachine<State, Command, Reply> {
@@ -105,7 +115,7 @@ class MoveToTablesTest {
 
   @Test
   void aStartInPlaceStopsAndLeavesTheDataToThePreviousRelease() throws Exception {
-    unpack(SAMPLES.resolve("data.zip"));
+    unpack(SAMPLES.resolve("data.zip"), data);
 
     assertThatThrownBy(() -> start(new Seats(), 1, "seats").close())
         .isInstanceOf(IOException.class)
@@ -120,8 +130,8 @@ class MoveToTablesTest {
     }
   }
 
-  private <S> Replica<S, Command, Reply> start(
-      RecordMachine<S, Command, Reply> machine, int id, String cluster) throws IOException {
+  private <S, C, R> Replica<S, C, R> start(RecordMachine<S, C, R> machine, int id, String cluster)
+      throws IOException {
     return Replica.start(
         machine,
         node ->
@@ -134,7 +144,7 @@ class MoveToTablesTest {
                 .wallClock(now::get));
   }
 
-  private void unpack(Path archive) throws IOException {
+  static void unpack(Path archive, Path data) throws IOException {
     try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.isDirectory()) {

@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,9 +23,9 @@ class SeatsTest {
 
   @Test
   void aHoldExpiresAfterARestoreAndABookingDoesNot() throws IOException {
-    seats.apply(new Command.Hold(1, "Ada", 5), at(0));
-    seats.apply(new Command.Hold(2, "Bob", 5), at(0));
-    seats.apply(new Command.Book(2, "Bob"), at(0));
+    seats.apply(new Seats.Hold(1, "Ada", 5), at(0));
+    seats.apply(new Seats.Hold(2, "Bob", 5), at(0));
+    seats.apply(new Seats.Book(2, "Bob"), at(0));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     seats.snapshot().writeTo(bytes);
     Seats restored = new Seats();
@@ -32,8 +33,8 @@ class SeatsTest {
 
     restored.onTime(at(5000));
 
-    assertThat(restored.apply(new Command.Hold(1, "Eve", 5), at(5000))).isEqualTo(new Reply.Done());
-    assertThat(restored.apply(new Command.Hold(2, "Eve", 5), at(5000)))
+    assertThat(restored.apply(new Seats.Hold(1, "Eve", 5), at(5000))).isEqualTo(new Reply.Done());
+    assertThat(restored.apply(new Seats.Hold(2, "Eve", 5), at(5000)))
         .isInstanceOf(Reply.Conflict.class);
   }
 
@@ -57,9 +58,31 @@ class SeatsTest {
 
   @Test
   void refusesTheReportOfAnEarlierLeader() {
-    seats.apply(new Command.Report(9, 2), at(0));
+    seats.apply(new Seats.Report(9, 2), at(0));
 
-    assertThat(seats.apply(new Command.Report(4, 1), at(0))).isInstanceOf(Reply.Conflict.class);
+    assertThat(seats.apply(new Seats.Report(4, 1), at(0))).isInstanceOf(Reply.Conflict.class);
+  }
+
+  @Test
+  void pagesThroughTheBookedSeatsOnly() {
+    for (long seat = 24; seat >= 1; seat--) {
+      seats.apply(new Seats.Hold(seat, "Ada", 5), at(0));
+      if (seat % 2 == 0) {
+        seats.apply(new Seats.Book(seat, "Ada"), at(0));
+      }
+    }
+
+    assertThat(seats.query(new Seats.Bookings(0), at(0)))
+        .isEqualTo(booked(2, 4, 6, 8, 10, 12, 14, 16, 18, 20));
+    assertThat(seats.query(new Seats.Bookings(20), at(0))).isEqualTo(booked(22, 24));
+    assertThat(seats.query(new Seats.Bookings(24), at(0))).isEqualTo(booked());
+  }
+
+  private static Reply booked(long... numbers) {
+    return new Reply.Hall(
+        LongStream.of(numbers)
+            .<Change>mapToObj(it -> new Change.Seat(it, Change.Status.BOOKED, "Ada", 0))
+            .toList());
   }
 
   private static Moment at(long millis) {

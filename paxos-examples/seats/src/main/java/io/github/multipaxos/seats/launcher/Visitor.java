@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -66,11 +67,19 @@ final class Visitor {
     until(
         "the job goes on with a higher token",
         () -> changes(other).path(0).path("token").asLong(0) > job.path("token").asLong(0));
-    until("Ada books seat 1", () -> post(seats + "1/book?person=Ada") == 200 || isBooked(other));
+    String key = UUID.randomUUID().toString();
+    until("Ada books seat 1", () -> post(seats + "1/book?person=Ada", key) == 200);
     until("her ticket is printed", () -> post(instances.origin(other) + "/print") == 200);
     until("the instance restarts", () -> post(page + "/instances/" + leader + "/start") == 200);
     awaitReady(leader);
     until("it knows the booking", () -> isBooked(leader));
+    String book = instances.origin(leader) + "/seats/1/book?person=";
+    until("it repeats the answer for her key", () -> post(book + "Ada", key) == 200);
+    until("it refuses that key for Bob", () -> post(book + "Bob", key) == 400);
+    until("she cannot book again without it", () -> post(book + "Ada") == 409);
+    until(
+        "a page lists her seat", () -> get(leader, "/bookings").path(0).path("seat").asInt(0) == 1);
+    until("the next page is empty", () -> get(leader, "/bookings?after=1").isEmpty());
     System.out.println("All checks have passed.");
   }
 
@@ -97,7 +106,15 @@ final class Visitor {
   }
 
   private int post(String address) throws IOException, InterruptedException {
-    HttpRequest request = request(address).POST(HttpRequest.BodyPublishers.noBody()).build();
+    return post(request(address));
+  }
+
+  private int post(String address, String key) throws IOException, InterruptedException {
+    return post(request(address).header("Idempotency-Key", key));
+  }
+
+  private int post(HttpRequest.Builder builder) throws IOException, InterruptedException {
+    HttpRequest request = builder.POST(HttpRequest.BodyPublishers.noBody()).build();
     return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
