@@ -32,6 +32,7 @@ final class Jobs extends TableMachine<Jobs.State, Jobs.Command, Optional<Jobs.Jo
 
   record Finish(long id) implements Command {}
 
+  /** Only for the logs and members of earlier releases. A new application needs no such command. */
   record Sent(long lastKey) implements Command {}
 
   Jobs() {

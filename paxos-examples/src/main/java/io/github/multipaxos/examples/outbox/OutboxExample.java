@@ -95,8 +95,7 @@ public final class OutboxExample {
     try (var replica = Replica.start(new Jobs(), settings)) {
       // Both tasks end with the replica.
       var unusedDelivery =
-          replica.deliver(
-              Jobs.State::outbox, Jobs.Sent::new, (batch, grant) -> receiver.store(batch));
+          replica.deliver(Jobs.State::outbox, (batch, grant) -> receiver.store(batch));
       var unusedNotice =
           replica
               .node()
