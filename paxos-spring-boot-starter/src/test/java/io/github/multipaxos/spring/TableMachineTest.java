@@ -153,7 +153,6 @@ class TableMachineTest {
     }
   }
 
-  /** As docs/use/spring.md says. */
   @Configuration(proxyBeanMethods = false)
   static class Mails {
     @Bean

@@ -10,19 +10,19 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class BankController {
-  private final Replica<Bank.State, Bank.Request, Long> bank;
+  private final Replica<Bank.State, Bank.Request, Object> bank;
 
-  BankController(Replica<Bank.State, Bank.Request, Long> bank) {
+  BankController(Replica<Bank.State, Bank.Request, Object> bank) {
     this.bank = bank;
   }
 
   @PostMapping("/accounts/{name}/deposits")
   CompletableFuture<Long> deposit(@PathVariable String name, @RequestParam int amount) {
-    return bank.propose(new Bank.Deposit(name, amount));
+    return bank.client().call(new Bank.Deposit(name, amount));
   }
 
   @GetMapping("/accounts/{name}")
   CompletableFuture<Long> balance(@PathVariable String name) {
-    return bank.read(state -> state.balances().getOrDefault(name, 0L));
+    return bank.client().call(new Bank.Balance(name));
   }
 }

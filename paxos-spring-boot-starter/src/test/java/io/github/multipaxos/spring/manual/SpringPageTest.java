@@ -66,9 +66,9 @@ class SpringPageTest {
             });
   }
 
-  record Teller(PaxosClient<Bank.Request, Long, String> bank) {
+  record Teller(PaxosClient<Bank.Request, Object, String> bank) {
     long deposit(String account, int amount) {
-      return bank.exec(new Bank.Deposit(account, amount)).join();
+      return bank.call(new Bank.Deposit(account, amount)).join();
     }
   }
 
@@ -86,7 +86,7 @@ class SpringPageTest {
     }
 
     @Bean
-    BankController controller(@PaxosGroup("eu") Replica<Bank.State, Bank.Request, Long> bank) {
+    BankController controller(@PaxosGroup("eu") Replica<Bank.State, Bank.Request, Object> bank) {
       return new BankController(bank);
     }
   }
