@@ -48,6 +48,7 @@ class FrozenProgramsTest {
     "3bd5dd14, CustomLog",
     "3bd5dd14, CustomTransport",
     "414d053a, readme/QuickStart",
+    "414d053a, names/OwnNames",
     "414d053a, tutorial/Tutorial",
     "414d053a, holds/TimersAndOutbox"
   })

@@ -1,12 +1,14 @@
 package io.github.multipaxos.system.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
@@ -16,6 +18,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.request.Command;
 import io.github.multipaxos.system.compatibility.Commands;
 import io.github.multipaxos.system.formats.Sample;
 import io.github.multipaxos.table.Cell;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -315,5 +319,72 @@ class SeeTheDataTest {
         .allMatch(it -> it.contains("'hex':'"));
     assertThat(paxos(65, "export", directory.resolve("fixture.backup"))).isEmpty();
     assertThat(err).contains("a format of its own");
+  }
+
+  record Letters(Table<Long, String> mails, Tokens ids) {}
+
+  record Write(String to, Instant due) implements Command<Post, String> {
+    @Override
+    public String applyTo(Post post, Moment at) {
+      if (to.isEmpty()) {
+        throw new RefusedException("to whom?").withCode("NOBODY");
+      }
+      return post.write(to, at);
+    }
+  }
+
+  static final class Post extends TableMachine<Letters, Write, Object> {
+    Post() {
+      declareOutbox(Letters::mails, Letters::ids);
+    }
+
+    String write(String to, Moment at) {
+      state().mails().put(state().ids().next(at), to);
+      return to;
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void bothToolsShowIdempotencyKeysAndTheDumpShowsRemovals() throws IOException {
+    try (var post = Replica.start(new Post(), this::alone)) {
+      post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
+      post.client().call("key-1", MINUTE, new Write("ann", Instant.EPOCH)).join();
+      assertThat(post.client().call("key-2", MINUTE, new Write("", Instant.EPOCH)))
+          .failsWithin(MINUTE);
+      var unused = post.deliver(Letters::mails, (batch, grant) -> {});
+      await().atMost(MINUTE).until(() -> post.read(it -> it.mails().isEmpty()).join());
+      post.node().snapshot().join();
+    }
+
+    for (String text : List.of("key-1", "ann")) {
+      assertThat(paxos(0, "log", "dump", data(), "--contains", text))
+          .hasSize(2)
+          .allSatisfy(
+              it ->
+                  assertThat(it)
+                      .contains(
+                          "'status':'chosen'",
+                          "'command':{'$type':'paxos:once','key':'key-1','retentionMillis':60000,",
+                          "'command':{'$type':'Write','to':'ann','due':'1970-01-01T00:00:00Z'}"));
+    }
+    assertThat(paxos(0, "log", "dump", data(), "--contains", "paxos:sent"))
+        .singleElement()
+        .asString()
+        .contains("'command':{'$type':'paxos:sent:mails','lastKey':");
+    List<String> rows = rows(paxos(0, "export", data()));
+    String hash = "'key':'vil0VGl443OebW2oXEvp8zTOMt8rn9S2/xtVwNV+nUQ'";
+    assertThat(rows)
+        .hasSize(7)
+        .noneMatch(it -> it.contains("key-1"))
+        .anyMatch(it -> it.endsWith("'value':'NOBODY'}"));
+    assertThat(rows)
+        .filteredOn(it -> it.contains(hash))
+        .satisfiesExactly(
+            it ->
+                assertThat(it)
+                    .contains("'table':'paxos:keys'", "'command':{'$bytes':", "'untilMillis':"),
+            it -> assertThat(it).contains("'table':'paxos:codes'", "'value':''"),
+            it -> assertThat(it).contains("'table':'paxos:replies'", "'value':{'$bytes':"));
   }
 }

@@ -7,6 +7,7 @@ import io.github.multipaxos.log.segment.LogFormats;
 import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.node.state.hash.HashFormats;
 import io.github.multipaxos.register.RegisterFormats;
+import io.github.multipaxos.replica.TableFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class FormatsTest {
               SessionFormats.all(),
               OwningFormats.all(),
               PartFormats.all(),
+              TableFormats.all(),
               CoordinationFormats.all(),
               ParticipantFormats.all(),
               RegisterFormats.all(),

@@ -90,11 +90,29 @@ final class DepotCluster implements AutoCloseable {
 
     /** Sends the request of a subcommand of {@code paxos}. */
     String post(String path, String arguments) throws IOException {
+      return answerOf(send(path, arguments));
+    }
+
+    /** Asks all members in turn, because only the leader accepts a transfer. */
+    void takeTheLead() {
+      String id = String.valueOf(members.indexOf(this) + 1);
+      await(
+          () -> {
+            for (Member member : members) {
+              if (member.send("/transfer", id).getResponseCode() == 200) {
+                return true;
+              }
+            }
+            return false;
+          });
+    }
+
+    private HttpURLConnection send(String path, String arguments) throws IOException {
       HttpURLConnection request = open(path);
       request.setRequestProperty("Content-Type", "application/x-paxos");
       request.setDoOutput(true);
       request.getOutputStream().write(arguments.getBytes(UTF_8));
-      return answerOf(request);
+      return request;
     }
 
     private HttpURLConnection open(String path) throws IOException {

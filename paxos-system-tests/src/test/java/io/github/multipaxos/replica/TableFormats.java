@@ -1,0 +1,182 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.Removal;
+import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.client.logic.TypedReply;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.system.formats.Format;
+import io.github.multipaxos.system.formats.Values;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.wrapper.Calls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What a {@link TableMachine} stores beyond the history of tables. */
+public final class TableFormats {
+
+  private static final Moment AT = new Moment(1, Values.TIME_MILLIS);
+  private static final long RETENTION_MILLIS = 86_400_000;
+
+  private TableFormats() {}
+
+  public static List<Format> all() {
+    Codec<Object> commands = newTill().service().requests();
+    Keyed keyed = new Keyed("Schlüssel", RETENTION_MILLIS, new Pay(5), null);
+    return List.of(
+        new Format("table-command")
+            .mayGrow()
+            .example(
+                "once",
+                () -> commands.encode(keyed),
+                bytes ->
+                    assertThat((Keyed) commands.decode(ByteBuffer.wrap(bytes)))
+                        .extracting(Keyed::key, Keyed::retentionMillis, Keyed::command)
+                        .containsExactly("Schlüssel", RETENTION_MILLIS, new Pay(5)))
+            .value("sent", commands, new Removal("receipts", Values.TIME_MILLIS * 1000))
+            .value("sent-negative", commands, new Removal("receipts", -2))
+            .computed("names", () -> text(String.join("\n", commands.names()))),
+        new Format("idempotency-keys")
+            .example("snapshot", () -> Values.bytesOf(usedTill().snapshot()), TableFormats::repeat)
+            .computed("digest", () -> text(usedTill().digest())),
+        new Format("table-types")
+            .mayGrow()
+            .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)
+            .computed("digest", () -> text(filled().digest())));
+  }
+
+  private static byte[] text(Object value) {
+    return value.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  record Takings(Table<Long, Integer> receipts, Tokens ids) {}
+
+  record Receipt(int number, int amount) {}
+
+  record Pay(int amount) implements Command<Till, Receipt> {
+    @Override
+    public Receipt applyTo(Till till, Moment at) {
+      if (amount < 1) {
+        throw new RefusedException("pay more").withCode("TOO_LITTLE");
+      }
+      till.state().receipts().put(till.state().ids().next(at), amount);
+      return new Receipt(till.state().receipts().size(), amount);
+    }
+  }
+
+  static final class Till extends TableMachine<Takings, Pay, Object> {
+    Till() {
+      declareOutbox(Takings::receipts, Takings::ids);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // it takes the library's commands too
+  private static ServedMachine<?, Object, ?> newTill() {
+    Till till = new Till();
+    ServedMachine<?, ?, ?> served = new ServedMachine<>(till, MachineTypes.of(till));
+    return (ServedMachine<?, Object, ?>) served;
+  }
+
+  /** Returns the result, or the code and the message of the failure. */
+  private static String pay(ServedMachine<?, Object, ?> till, String key, int amount) {
+    Codec<Object> codec = till.service().requests();
+    byte[] logged = codec.encode(new Keyed(key, RETENTION_MILLIS, new Pay(amount), null));
+    Object reply = till.apply(codec.decode(ByteBuffer.wrap(logged)), AT);
+    RuntimeException failure = ApplyFailure.failureOf(reply);
+    return failure == null
+        ? ((TypedReply) reply).resultOf(new Pay(amount)).toString()
+        : ((Coded) failure).code() + " " + failure.getMessage();
+  }
+
+  private static ServedMachine<?, Object, ?> usedTill() {
+    var till = newTill();
+    pay(till, "erased result", 5);
+    pay(till, "erased refusal", 0);
+    ((Calls.Maker) till.sampler()).onErasure();
+    pay(till, "result", 7);
+    pay(till, "refusal", 0);
+    return till;
+  }
+
+  private static void repeat(byte[] snapshot) throws IOException {
+    var till = newTill();
+    till.restore(new ByteArrayInputStream(snapshot));
+
+    assertThat(pay(till, "erased result", 5)).startsWith("RESULT_LOST");
+    assertThat(pay(till, "erased refusal", 0)).startsWith("TOO_LITTLE").doesNotContain("pay more");
+    assertThat(pay(till, "result", 7)).isEqualTo("Receipt[number=2, amount=7]");
+    assertThat(pay(till, "refusal", 0)).isEqualTo("TOO_LITTLE pay more");
+    assertThat(pay(till, "result", 8)).startsWith("KEY_REUSED");
+    assertThat(till.digest()).isEqualTo(usedTill().digest());
+    till.onTime(new Moment(2, AT.timeMillis() + RETENTION_MILLIS));
+    assertThat(pay(till, "result", 8)).isEqualTo("Receipt[number=3, amount=8]");
+  }
+
+  record Rate(YearMonth month, BigDecimal percent) {}
+
+  record Sorted(SortedSet<String> set, NavigableMap<Integer, String> map) {}
+
+  record Rows(
+      Table<BigDecimal, String> decimals,
+      Table<LocalDateTime, Integer> times,
+      Table<YearMonth, Integer> months,
+      Table<Rate, Sorted> rates) {}
+
+  static final class Almanac extends TableMachine<Rows, String, Integer> {
+    @Override
+    public Integer apply(String command, Moment at) {
+      for (String decimal : List.of("100", "1.50", "0.00", "-2.5", "12345678901234567890.1")) {
+        state().decimals().put(new BigDecimal(decimal), decimal);
+      }
+      state().times().put(LocalDateTime.parse("2024-02-29T23:59:59.000000001"), 1);
+      state().times().put(LocalDateTime.parse("1969-12-31T00:00"), 2);
+      state().months().put(YearMonth.of(2024, 2), 1);
+      state().months().put(YearMonth.of(-1, 12), 2);
+      Sorted row = new Sorted(new TreeSet<>(), new TreeMap<>());
+      row.set().addAll(List.of("aa", "b"));
+      row.map().put(-1, "less");
+      row.map().put(1, "more");
+      state().rates().put(new Rate(YearMonth.of(2024, 2), new BigDecimal("2.50")), row);
+      return 0;
+    }
+  }
+
+  private static Almanac filled() {
+    Almanac almanac = new Almanac();
+    almanac.apply("fill", AT);
+    return almanac;
+  }
+
+  private static void readRows(byte[] snapshot) throws IOException {
+    Almanac almanac = new Almanac();
+    almanac.restore(new ByteArrayInputStream(snapshot));
+
+    Rows rows = almanac.state();
+    assertThat(rows.decimals().keySet())
+        .map(BigDecimal::toPlainString)
+        .containsExactly("-2.5", "0", "1.5", "100", "12345678901234567890.1");
+    assertThat(rows.times().toString())
+        .isEqualTo("{1969-12-31T00:00=2, 2024-02-29T23:59:59.000000001=1}");
+    assertThat(rows.months().toString()).isEqualTo("{-0001-12=2, 2024-02=1}");
+    assertThat(rows.rates().toString())
+        .isEqualTo("{Rate[month=2024-02, percent=2.5]=Sorted[set=[aa, b], map={-1=less, 1=more}]}");
+    assertThat(almanac.digest()).isEqualTo(filled().digest());
+  }
+}
