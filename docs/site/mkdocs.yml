@@ -23,6 +23,7 @@ nav:
       - use/comparison.md
   - Build your service:
       - use/replica.md
+      - use/requests.md
       - use/records.md
       - use/errors.md
       - use/clients.md
@@ -69,8 +70,7 @@ nav:
           - reference/tables.md
           - reference/clients.md
           - reference/overload.md
-          - reference/outbox.md
-          - reference/replay.md
+              - reference/replay.md
           - reference/test-kit.md
           - reference/spring.md
           - reference/groups.md

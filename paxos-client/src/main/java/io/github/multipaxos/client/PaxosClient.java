@@ -61,7 +61,8 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    *
    * @since 0.1.0
    */
-  @SuppressWarnings("unchecked") // the members have checked that the command returns a T
+  // The members have checked that the command returns a T. A request is never a lambda.
+  @SuppressWarnings({"unchecked", "overloads"})
   default <T extends @Nullable Object> CompletableFuture<T> call(Command<?, T> command) {
     return (CompletableFuture<T>) exec((C) command);
   }

@@ -37,7 +37,7 @@ final class ScalarRows {
         (byte)
             (major << MajorType.SHIFT | (count == 0 ? (int) argument : MajorType.ONE_BYTE + log));
     for (int i = 0; i < count; i++) {
-      bytes[count - i] = (byte) (argument >>> Byte.SIZE * i);
+      bytes[count - i] = (byte) (argument >>> (Byte.SIZE * i));
     }
     return bytes;
   }

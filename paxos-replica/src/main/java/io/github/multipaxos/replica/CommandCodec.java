@@ -7,7 +7,6 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.model.Bytes;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +82,9 @@ final class CommandCodec implements Codec<Object> {
     } else {
       return own.encode(command);
     }
-    return Arrays.copyOf(out.array(), out.position());
+    byte[] bytes = new byte[out.position()];
+    out.get(0, bytes);
+    return bytes;
   }
 
   private static ByteBuffer begin(String variant, int components, int contentBytes) {

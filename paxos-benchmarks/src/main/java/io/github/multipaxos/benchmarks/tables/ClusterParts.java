@@ -132,6 +132,57 @@ final class ClusterParts {
     }
   }
 
+  /** Compares typed requests with untyped ones, and an outbox's consumer with its callers. */
+  void service(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
+    String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
+    for (int id = 1; id <= 3; id++) {
+      processes.add(
+          site.start("member-" + id, ServiceProcess.class, site.directory(), id, members));
+    }
+    for (ReplicaProcess process : processes) {
+      process.bePatient();
+      process.awaitReady();
+    }
+    call(1, Line.of("fill").with("rows", rows));
+    long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
+    while (warm - System.nanoTime() > 0) {
+      progress.say("warm-up");
+      serviceTurn(new Report());
+    }
+    for (int turn = 1; turn <= repeat; turn++) {
+      progress.say("service, turn " + turn + " of " + repeat);
+      serviceTurn(report);
+    }
+  }
+
+  private void serviceTurn(Report into) throws IOException, InterruptedException {
+    callAll(Line.of("yield"));
+    for (int window : List.of(16, 256)) {
+      double exec = figure(load("exec", window, 1), "rate");
+      into.add("W = " + window + ": call/s", figure(load("call", window, 1), "rate"), "exec", exec);
+      into.add(
+          "W = " + window + ": call/s with a key",
+          figure(load("key", window, 1), "rate"),
+          "exec",
+          exec);
+    }
+    into.add(
+        "W = 16: p99 of writes beside a Query, ms",
+        figure(load("typed-scan", 16, 1), "p99") / 1e6,
+        "beside query()",
+        figure(load("scan", 16, 1), "p99") / 1e6);
+    Line outbox = load("outbox", 256, 3);
+    into.add(
+        "W = 256: delivered rows/s",
+        figure(outbox, "delivered"),
+        "callers",
+        figure(outbox, "rate"));
+  }
+
+  private Line load(String kind, int window, int turns) throws IOException, InterruptedException {
+    return call(1, Line.of(kind).with("window", window).with("millis", turns * turnMillis));
+  }
+
   /** Measures the pauses under load alone, during snapshots, and while a fourth member joins. */
   void jobs(int jobs, int warmupSeconds) throws IOException, InterruptedException {
     Line open = open("jobs", jobs);

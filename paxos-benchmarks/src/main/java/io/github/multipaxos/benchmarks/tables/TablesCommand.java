@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
       "growth: snapshot, restore and heap against a tenth of the rows.",
       "propose: three members against a RecordMachine with a map; ten times the rows; 10,000"
           + " failing commands a second.",
+      "service: call against exec, with and without a key; writes beside scans; an outbox.",
       "jobs: pauses and elections with a timer for each job, while snapshots are taken and a"
           + " member joins. By default it starts four processes of up to 4 GiB."
     },
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
 public final class TablesCommand implements Callable<Integer> {
 
   private static final List<String> PARTS =
-      List.of("rows", "index", "codec", "growth", "propose", "jobs");
+      List.of("rows", "index", "codec", "growth", "propose", "service", "jobs");
 
   @Option(
       names = "--parts",
@@ -53,7 +54,7 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--large-rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a large table, in rows, index and growth. Default: ${DEFAULT-VALUE}.")
+          "The rows of a large table, in rows, index, growth and service. Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
   @Option(
@@ -74,14 +75,15 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "TIME",
       description =
-          "The duration of one load in propose. In jobs, the load runs alone for five times as"
+          "The duration of one load in propose and service. In jobs, the load runs alone for five times as"
               + " long. Default: ${DEFAULT-VALUE}.")
   private double seconds = 1.5;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
-      description = "The seconds of warm-up in propose and jobs. Default: ${DEFAULT-VALUE}.")
+      description =
+          "The seconds of warm-up in propose, service and jobs. Default: ${DEFAULT-VALUE}.")
   private int warmupSeconds = 90;
 
   @Option(
@@ -134,6 +136,7 @@ public final class TablesCommand implements Callable<Integer> {
         case "codec" -> local.codec();
         case "growth" -> local.growth(largeRows);
         case "propose" -> cluster.propose(rows, warmupSeconds, repeat);
+        case "service" -> cluster.service(largeRows, warmupSeconds, repeat);
         default -> cluster.jobs(jobs, warmupSeconds);
       }
     }

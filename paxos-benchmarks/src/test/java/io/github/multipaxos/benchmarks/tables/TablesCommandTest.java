@@ -90,7 +90,15 @@ class TablesCommandTest {
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString())
-        .contains("transaction", "round trips", "restore", "beside failing ones", "elections");
+        .contains(
+            "transaction",
+            "round trips",
+            "restore",
+            "beside failing ones",
+            "elections",
+            "no index",
+            "with a key",
+            "delivered rows");
     assertThat(directory).isEmptyDirectory();
   }
 }

@@ -36,6 +36,7 @@ final class SortBytes {
   }
 
   /** Adds a key that is no record. */
+  @SuppressWarnings("EnumOrdinal") // that is the natural order of constants
   void add(Object key) {
     if (key instanceof String text) {
       addUnits(text);
@@ -115,7 +116,7 @@ final class SortBytes {
     reserve(1 + digits);
     bytes[size++] = (byte) (number < 0 ? ZERO - 1 - digits : ZERO + digits);
     for (int digit = digits - 1; digit >= 0; digit--) {
-      bytes[size++] = (byte) (number >> Byte.SIZE * digit);
+      bytes[size++] = (byte) (number >> (Byte.SIZE * digit));
     }
   }
 

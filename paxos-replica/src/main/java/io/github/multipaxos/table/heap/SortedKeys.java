@@ -174,7 +174,7 @@ final class SortedKeys {
     long first = head(prefix, target.prefix.length);
     for (int i = 0; i < count; i++) {
       target.heads[at + i] =
-          lost < Long.BYTES ? first | heads[from + i] >>> Byte.SIZE * lost : first;
+          lost < Long.BYTES ? first | (heads[from + i] >>> (Byte.SIZE * lost)) : first;
     }
   }
 

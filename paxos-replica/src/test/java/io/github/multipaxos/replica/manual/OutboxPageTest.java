@@ -1,7 +1,6 @@
 package io.github.multipaxos.replica.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
@@ -9,7 +8,6 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.TestCluster;
-import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.Table;
 import java.time.Duration;
 import java.util.Map;
@@ -41,24 +39,10 @@ class OutboxPageTest {
       return state().balances().merge(account, amount, Math::addExact);
     }
 
-    record Sent(long lastKey) implements Request {}
-
     @Override
     public Long apply(Request command, Moment at) {
-      if (command instanceof Sent it) {
-        state().outbox().headMap(it.lastKey(), true).clear();
-        return 0L;
-      }
       Deposit deposit = (Deposit) command;
       return add(deposit.account(), deposit.amount(), at);
-    }
-
-    @Override
-    public Long apply(Request command, SessionId session, Moment at) {
-      if (command instanceof Sent) {
-        throw RefusedException.denied("only a member may send Sent");
-      }
-      return apply(command, at);
     }
   }
 
@@ -69,17 +53,14 @@ class OutboxPageTest {
   }
 
   @Test
-  void deliversAndRemovesTheBookingsButLetsNoClientRemoveThem() {
+  void deliversAndRemovesTheBookings() {
     try (var cluster = TestCluster.start(Bank::new)) {
       cluster.propose(new Bank.Deposit("ann", 50)).join();
       cluster.propose(new Bank.Deposit("bob", 7)).join();
-      assertThatThrownBy(cluster.replica(1).client().exec(new Bank.Sent(Long.MAX_VALUE))::join)
-          .hasCauseInstanceOf(RefusedException.class);
 
       for (int id = 1; id <= 3; id++) {
         var bank = cluster.replica(id);
-        var unused =
-            bank.deliver(Bank.State::outbox, Bank.Sent::new, (batch, grant) -> store(batch));
+        var unused = bank.deliver(Bank.State::outbox, (batch, grant) -> store(batch));
       }
 
       await()

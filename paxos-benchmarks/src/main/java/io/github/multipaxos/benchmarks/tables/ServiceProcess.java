@@ -1,0 +1,158 @@
+package io.github.multipaxos.benchmarks.tables;
+
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.testkit.process.Answers;
+import io.github.multipaxos.testkit.process.Line;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A process with one member of each of the {@link Services}. The first leads, and runs the loads.
+ */
+final class ServiceProcess implements Answers {
+
+  private static final int ACCOUNTS = 10_000;
+  private static final int ROWS_PER_COMMAND = 2000;
+
+  /** It is short, so that a turn also pays for removing keys. */
+  private static final Duration RETENTION = Duration.ofMillis(500);
+
+  private final int id;
+  private final Replica<Services.State, Services.Request, Object> typed;
+  private final Replica<Services.State, Services.Old, Long> untyped;
+  private final AtomicLong delivered = new AtomicLong();
+
+  private ServiceProcess(Path directory, int id, String members) throws IOException {
+    this.id = id;
+    typed = Replica.start(new Services.Typed(), id, members, directory.resolve("member-" + id));
+    untyped = Replica.start(new Services.Untyped(), typed.host().group("untyped"));
+    var unused =
+        typed.deliver(Services.State::outbox, (batch, grant) -> delivered.addAndGet(batch.size()));
+  }
+
+  /** The arguments are the directory, the id of the member, and all members. */
+  public static void main(String[] args) {
+    Path directory = Path.of(args[0]);
+    Answers.serve(
+        directory, () -> new ServiceProcess(directory, Integer.parseInt(args[1]), args[2]));
+  }
+
+  @Override
+  public Line answer(Line request) throws InterruptedException {
+    for (Replica<?, ?, ?> replica : List.of(typed, untyped)) {
+      replica.whenReady().join();
+      if (id != 1 && replica.node().status().role() == Role.LEADER) {
+        replica.node().transferLeadership(NodeId.of(1)).join();
+      }
+    }
+    IntFunction<CompletableFuture<?>> exec =
+        it -> untyped.client().exec(new Services.Old(it, 1, false));
+    IntFunction<CompletableFuture<?>> call =
+        it -> typed.client().call(new Services.Add(it, 1, false));
+    return switch (request.verb()) {
+      case "yield" -> Line.of("figures");
+      case "fill" -> fill(request.count("rows"));
+      case "exec" -> run(request, exec, null);
+      case "call" -> run(request, call, null);
+      case "key" ->
+          run(
+              request,
+              it -> typed.client().call(randomKey(), RETENTION, new Services.Add(it, 1, false)),
+              null);
+      case "outbox" -> run(request, it -> typed.client().call(new Services.Add(it, 1, true)), null);
+      case "scan" ->
+          run(request, exec, () -> untyped.client().query(new Services.Old(0, 0, false)));
+      case "typed-scan" -> run(request, call, () -> typed.client().call(new Services.Sum()));
+      default -> throw new IllegalArgumentException("unknown request " + request);
+    };
+  }
+
+  private static String randomKey() {
+    return new UUID(ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong())
+        .toString();
+  }
+
+  private Line fill(int rows) {
+    for (int first = 0; first < rows; first += ROWS_PER_COMMAND) {
+      int count = Math.min(ROWS_PER_COMMAND, rows - first);
+      typed.propose(new Services.Add(first, count, false)).join();
+      untyped.propose(new Services.Old(first, count, false)).join();
+    }
+    return Line.of("figures");
+  }
+
+  private Line run(
+      Line request,
+      IntFunction<CompletableFuture<?>> write,
+      @Nullable Supplier<CompletableFuture<?>> scan)
+      throws InterruptedException {
+    long millis = request.number("millis");
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    LongStream.Builder latencies = LongStream.builder();
+    List<CompletableFuture<?>> loops = new ArrayList<>();
+    delivered.set(0);
+    if (scan != null) {
+      loops.add(repeat(scan, endNanos, LongStream.builder(), new CompletableFuture<>()));
+    }
+    for (int i = 0; i < request.count("window"); i++) {
+      loops.add(
+          repeat(
+              () -> write.apply(ThreadLocalRandom.current().nextInt(ACCOUNTS)),
+              endNanos,
+              latencies,
+              new CompletableFuture<>()));
+    }
+    loops.forEach(CompletableFuture::join);
+    long rows = delivered.get();
+    long[] sorted = latencies.build().sorted().toArray();
+    while (!typed.read(it -> it.outbox().isEmpty()).join()) {
+      Thread.sleep(50);
+    }
+    if (request.verb().equals("key")) { // The next load must not pay for the remaining keys.
+      Thread.sleep(RETENTION.toMillis() + 1500);
+    }
+    return Line.of("figures")
+        .with("rate", sorted.length * 1000L / millis)
+        .with("delivered", rows * 1000 / millis)
+        .with("p99", sorted[(int) (sorted.length * 0.99)]);
+  }
+
+  /** Sends one request after the other until the end, and notes their latencies. */
+  private static CompletableFuture<?> repeat(
+      Supplier<CompletableFuture<?>> send,
+      long endNanos,
+      LongStream.Builder latencies,
+      CompletableFuture<Boolean> done) {
+    long began = System.nanoTime();
+    var unused =
+        send.get()
+            .handle(
+                (result, failure) -> {
+                  long now = System.nanoTime();
+                  synchronized (latencies) {
+                    latencies.add(now - began);
+                  }
+                  if (failure != null) {
+                    return done.completeExceptionally(failure);
+                  }
+                  return now - endNanos >= 0
+                      ? done.complete(true)
+                      : repeat(send, endNanos, latencies, done);
+                });
+    return done;
+  }
+}
