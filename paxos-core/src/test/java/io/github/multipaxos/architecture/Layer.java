@@ -31,7 +31,7 @@ enum Layer {
   /** Runs the tasks of leaders. */
   TASK("task", "", "logging"),
   /** What the node knows of the library's own wrappers of state machines. */
-  WRAPPER("wrapper", ""),
+  WRAPPER("wrapper", "", "task"),
   /** The only layer that runs threads of the library. */
   NODE(
       "node",
@@ -51,7 +51,17 @@ enum Layer {
       "files",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
-  DOOR("PaxosNode", "model", "spi", "", "node", "session", "text", "text.unused", "watch"),
+  DOOR(
+      "PaxosNode",
+      "model",
+      "spi",
+      "",
+      "node",
+      "session",
+      "text",
+      "text.unused",
+      "watch",
+      "wrapper"),
   /** Repeats calls of the API. */
   RETRY("retry", ""),
   /** Built on the API, like any application. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.StoredBytes;
@@ -144,6 +145,9 @@ final class Outbox<V> implements LeaderTask {
   /** Returns for how many milliseconds to wait before the next batch. */
   private long deliverOnce(Grant grant, Future<Void> lost) throws InterruptedException {
     try {
+      if (hasRemovalFailed) {
+        var unused = read(); // The warning counts the rows that go on arriving.
+      }
       removeDelivered(hasRemovalFailed || ahead >= MAX_AHEAD, grant);
       step = "reading it";
       Table<Long, V> batch = nextBatch();
@@ -184,7 +188,9 @@ final class Outbox<V> implements LeaderTask {
       if (!lost.isDone()) {
         // Only the log has the message of the exception, which may name a password or a user's
         // data.
-        problem = step + " fails with a " + cause.getClass().getName() + "; the log has the cause";
+        String code = cause instanceof RejectedException it ? " (" + it.code() + ")" : "";
+        problem =
+            step + " fails with a " + cause.getClass().getName() + code + "; the log has the cause";
         log.log(
             "the outbox " + name() + " is tried again each second, since " + step + " fails",
             cause);

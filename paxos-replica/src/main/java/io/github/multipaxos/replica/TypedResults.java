@@ -8,8 +8,10 @@ import io.github.multipaxos.wrapper.BoundedCodec;
 import io.github.multipaxos.wrapper.Carried;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +26,17 @@ final class TypedResults implements Results, BoundedCodec<Object> {
     @Override
     public Object resultOf(Object request) {
       return value;
+    }
+
+    /** Replicas have a type object each, and a simulation compares their replies. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Fresh it && Objects.deepEquals(value, it.value);
+    }
+
+    @Override
+    public int hashCode() {
+      return Arrays.deepHashCode(new Object[] {value});
     }
 
     @Override

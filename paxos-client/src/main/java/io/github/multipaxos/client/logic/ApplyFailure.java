@@ -19,7 +19,7 @@ public final class ApplyFailure implements Undone {
       "the state machine has thrown an exception; see the log of a member";
 
   /** The code of a repeated command whose result is no longer stored (rule SV8). */
-  public static final String LOST = "RESULT_LOST";
+  public static final String LOST = "PAXOS_RESULT_LOST";
 
   private static final String LOST_TEXT =
       "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
@@ -64,7 +64,7 @@ public final class ApplyFailure implements Undone {
           : unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
               .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
-      if (refusal.code().equals(LOST) && LOST_TEXT.equals(refusal.getMessage())) {
+      if (refusal.code().equals(LOST)) {
         return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, LOST_TEXT);
       }
       boolean isFailure =

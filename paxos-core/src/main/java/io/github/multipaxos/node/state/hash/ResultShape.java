@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultShape {
 
+  private static final String MACHINE = StateMachine.class.getName();
+
+  /** This interface is in a module that depends on the engine. */
+  private static final String COMMAND = "io.github.multipaxos.request.Command";
+
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> facts = new TreeSet<>();
   private boolean isOpen;
@@ -35,7 +40,12 @@ final class ResultShape {
   static Shape of(StateMachine<?, ?> machine) {
     ResultShape shape = new ResultShape();
     try {
-      shape.add(resultOf(machine.getClass()));
+      Type result = argumentOf(machine.getClass(), MACHINE, 1);
+      shape.add(result);
+      if (result == Object.class
+          && argumentOf(machine.getClass(), MACHINE, 0) instanceof Class<?> commands) {
+        shape.addResultsOf(commands);
+      }
     } catch (RuntimeException | LinkageError e) { // a signature names a class that is missing
       shape.isOpen = true;
     }
@@ -44,19 +54,27 @@ final class ResultShape {
 
   record Shape(int hash, boolean isOpen, boolean hasQueue) {}
 
-  /** Returns what a class or interface passes as the result type; null if it is no machine. */
-  private static @Nullable Type resultOf(Type type) {
+  /** Adds the result types that commands declare for themselves (rule SV4). */
+  private void addResultsOf(Class<?> commands) {
+    if (commands.isSealed()) {
+      Arrays.stream(commands.getPermittedSubclasses()).forEach(this::addResultsOf);
+    }
+    add(argumentOf(commands, COMMAND, 1));
+  }
+
+  /** Returns what a type passes to a parameter of a supertype; null if it lacks that supertype. */
+  private static @Nullable Type argumentOf(Type type, String owner, int parameter) {
     Class<?> raw = (Class<?>) (type instanceof ParameterizedType it ? it.getRawType() : type);
-    if (!StateMachine.class.isAssignableFrom(raw)) {
+    if (owner.equals(MACHINE) && !StateMachine.class.isAssignableFrom(raw)) {
       return null;
     }
-    Type result = raw == StateMachine.class ? raw.getTypeParameters()[1] : null;
+    Type result = raw.getName().equals(owner) ? raw.getTypeParameters()[parameter] : null;
     List<Type> supertypes = new ArrayList<>(List.of(raw.getGenericInterfaces()));
     if (raw.getGenericSuperclass() != null) {
       supertypes.add(raw.getGenericSuperclass());
     }
     for (Type supertype : supertypes) {
-      result = result == null ? resultOf(supertype) : result;
+      result = result == null ? argumentOf(supertype, owner, parameter) : result;
     }
     int index = Arrays.asList(raw.getTypeParameters()).indexOf(result);
     return index >= 0 && type instanceof ParameterizedType it
