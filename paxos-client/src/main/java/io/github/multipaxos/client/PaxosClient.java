@@ -91,6 +91,7 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    *
    * @since 0.1.0
    */
+  @SuppressWarnings("overloads") // a request is never a lambda
   default <T extends @Nullable Object> CompletableFuture<T> call(Query<?, T> query) {
     CompletableFuture<Answer<T>> answer =
         call(Consistency.LINEARIZABLE, query, options().timeout());

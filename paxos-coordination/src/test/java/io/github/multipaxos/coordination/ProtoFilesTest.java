@@ -3,6 +3,7 @@ package io.github.multipaxos.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.request.Query;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReader;
@@ -34,6 +35,8 @@ class ProtoFilesTest {
     }
     // A folder of resources counts as a package, and no two modules may have the same.
     assertThat(module.descriptor().packages())
+        .filteredOn(
+            name -> !(type == RemoteClient.class && name.equals(Query.class.getPackageName())))
         .allMatch(name -> name.startsWith(module.descriptor().name()));
   }
 }

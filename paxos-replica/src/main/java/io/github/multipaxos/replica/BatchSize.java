@@ -11,6 +11,7 @@ final class BatchSize {
   private final int max;
   private int rows;
   private long growsAtNanos;
+  private boolean hasJustGrown;
 
   BatchSize(int max, long nowNanos) {
     this.max = max;
@@ -23,14 +24,16 @@ final class BatchSize {
   }
 
   void onSuccess(long nowNanos) {
-    if (nowNanos - growsAtNanos >= 0) {
+    hasJustGrown = rows < max && nowNanos - growsAtNanos >= 0;
+    if (hasJustGrown) {
       rows = Math.min(max, 2 * rows);
     }
   }
 
-  /** If even one row fails, the size is not the cause, and may grow again at the first success. */
+  /** Only a failure right after a doubling shows a limit. Any other may be an outage. */
   void onFailure(int failedRows, long nowNanos) {
     rows = Math.max(1, failedRows / 2);
-    growsAtNanos = nowNanos + (failedRows == 1 ? 0 : CALM.toNanos());
+    growsAtNanos = nowNanos + (hasJustGrown && failedRows > 1 ? CALM.toNanos() : 0);
+    hasJustGrown = false;
   }
 }

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
@@ -47,6 +48,7 @@ final class TableRunner<S, C>
   private final Results results;
   private final @Nullable IdempotencyKeys keys;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
+  private final RareWarning failedQueries = new RareWarning(Replica.class);
   private volatile boolean isClosed;
   private volatile QueryPool pool = QueryPool.COMMON;
   private final AtomicLong confirmedSlot = new AtomicLong();
@@ -174,9 +176,19 @@ final class TableRunner<S, C>
   @Override
   @SuppressWarnings("unchecked") // the query of another state fails in its handler
   public Supplier<Object> prepare(Query<?, ?> query, Moment at, BooleanSupplier hasEnded) {
-    S version = transactions.store().version(hasEnded);
-    return () ->
-        results.reply(query, transactions.detach(((Query<S, Object>) query).readFrom(version, at)));
+    Supplier<Object> answer =
+        transactions.store().query(it -> ((Query<S, Object>) query).readFrom(it, at), hasEnded);
+    return () -> {
+      try {
+        return results.reply(query, transactions.detach(answer.get()));
+      } catch (RuntimeException e) {
+        if (!(e instanceof RefusedException) && !hasEnded.getAsBoolean()) {
+          failedQueries.log(
+              "the query " + query.getClass().getName() + " has thrown an exception", e);
+        }
+        throw e;
+      }
+    };
   }
 
   @Override

@@ -254,7 +254,7 @@ final class Transactions<S> {
   /** Removes delivered rows. A later release may have given up the table (rule SV10). */
   void remove(Removal removal) {
     Table<Long, ?> outbox = store.table(removal.table());
-    if (outbox != null) {
+    if (outbox != null && store.firstKeyOf(outbox) instanceof Long) {
       store.begin(/* mayWrite= */ true);
       outbox.headMap(removal.lastKey(), true).clear();
       store.commit();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Authorizer;
@@ -48,7 +49,7 @@ class TypedQueriesTest {
     }
   }
 
-  record State(Table<Integer, Integer> rows) {}
+  record State(Table<Integer, Integer> rows, Tokens ids) {}
 
   sealed interface Request {}
 
@@ -56,6 +57,13 @@ class TypedQueriesTest {
     @Override
     public Integer applyTo(Counter counter, Moment at) {
       return counter.state().rows.merge(0, 1, Integer::sum);
+    }
+  }
+
+  record Draw() implements Request, Query<State, Long> {
+    @Override
+    public Long readFrom(State state, Moment at) {
+      return state.ids.next(at);
     }
   }
 
@@ -92,6 +100,11 @@ class TypedQueriesTest {
 
   private static void awaitRunning(int count) {
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> RUNNING.get() == count);
+  }
+
+  @Test
+  void aQueryThatDrawsATokenIsRefused() {
+    assertThat(Desk.codeOf(cluster.replica(1).client().call(new Draw()))).isEqualTo("INVALID");
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborView;
 import io.github.multipaxos.node.state.hash.ResultHash;
+import io.github.multipaxos.node.state.hash.StateHashes;
 import io.github.multipaxos.replica.Desk.Add;
 import io.github.multipaxos.replica.Desk.All;
 import io.github.multipaxos.replica.Desk.Batch;
@@ -24,13 +25,19 @@ import io.github.multipaxos.replica.Desk.Find;
 import io.github.multipaxos.replica.Desk.Note;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.watch.Update;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +81,9 @@ class TypedRequestsTest {
     class Checking extends Desk {
       @Override
       public Service<Desk.Request, Object, Object> service() {
-        return super.service().withValidator(Desk.Request::hashCode).withVersions(it -> 1);
+        return super.service()
+            .withValidator((Desk.Request it) -> assertThat(it).isNotNull())
+            .withVersions(it -> 1);
       }
     }
     List<Object> seen = new CopyOnWriteArrayList<>();
@@ -168,6 +177,56 @@ class TypedRequestsTest {
 
     assertThat(ResultHash.of(true, false).hash(List.of(List.of(reply))))
         .isEqualTo(ResultHash.of(true, false).hash(List.of(List.of(note))));
+  }
+
+  record Money(BigDecimal amount) {
+    Money {
+      if (amount.scale() < 2) {
+        throw new IllegalArgumentException("no cents");
+      }
+    }
+  }
+
+  record Prices(Table<Money, Money> rows) {}
+
+  @Test
+  void aKeyThatInsistsOnAScaleKeepsTheLowestThatItAccepts() {
+    Index<Money, Money> index = Index.of("price", Money.class, it -> it);
+    class Shop extends TableMachine<Prices, Waiting, Object> {
+      Shop() {
+        declareIndex(Prices::rows, index);
+      }
+    }
+    Table<Money, Money> rows = new Shop().state().rows();
+    Money exact = new Money(new BigDecimal("100.00"));
+    Money longer = new Money(new BigDecimal("100.000"));
+    rows.put(longer, longer);
+
+    assertThat(rows.firstKey()).isEqualTo(exact);
+    assertThat(rows.by(index, exact).firstKey().value()).isEqualTo(exact);
+  }
+
+  sealed interface Waiting {}
+
+  record Line() implements Waiting, Command<Object, Deque<String>> {
+    @Override
+    public Deque<String> applyTo(Object machine, Moment at) {
+      return new ArrayDeque<>();
+    }
+  }
+
+  @Test
+  void theBasisOfTheHashesCoversTheResultTypeOfEachCommand() {
+    class Lines extends TableMachine<Nothing, Waiting, Object> {}
+    class Untyped extends TableMachine<Nothing, Waiting, Deque<String>> {}
+
+    assertThat(basisOf(new Lines()))
+        .isEqualTo(basisOf(new Untyped()))
+        .isNotEqualTo(basisOf(new Desk()));
+  }
+
+  private static long basisOf(TableMachine<?, ?, ?> machine) {
+    return new StateHashes(machine, Set.of()).results().version();
   }
 
   record Nothing(Tokens ids) {}

@@ -76,7 +76,7 @@ public final class ApplyFailure implements Undone {
 
   /** Returns the way out of the usual mistake, whose exception has no message; else nothing. */
   public static String hint(Throwable cause) {
-    return cause instanceof UnsupportedOperationException
+    return cause instanceof UnsupportedOperationException && cause.getMessage() == null
         ? " (the collections of a row or a command are read-only: change a copy, and put the row again)"
         : "";
   }

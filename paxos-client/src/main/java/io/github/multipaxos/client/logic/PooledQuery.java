@@ -107,7 +107,7 @@ public final class PooledQuery<T> {
         RejectionReason.DEADLINE,
         isAbandoned.getAsBoolean()
             ? "the query was ended, because its replica or its connection has closed; send it to another member"
-            : "the query has not ended within "
+            : "the query has not ended within the remaining "
                 + TimeUnit.MILLISECONDS.convert(timeout)
                 + " ms; ask for less at once, or raise its timeout or query-threads");
   }

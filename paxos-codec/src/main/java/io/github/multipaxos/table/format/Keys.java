@@ -22,6 +22,8 @@ public final class Keys implements Comparator<Object> {
   /** Removing the zeros of a decimal takes quadratic time. These are about 1,000 digits. */
   private static final int MAX_DECIMAL_BITS = 3322;
 
+  private static final int MAX_FIXED_SCALE = 18;
+
   private final Class<?> type;
   private final boolean isRecord;
   private final Part[] parts;
@@ -82,12 +84,38 @@ public final class Keys implements Comparator<Object> {
       for (int i = 0; i < parts.length; i++) {
         components[i] = parts[i].order.checked(parts[i].getter.apply(key));
       }
-      return rebuild.apply(components);
+      return withFewestZeros(rebuild, components);
     }
     for (int i = 0; isRecord && i < parts.length; i++) {
       parts[i].order.checked(parts[i].getter.apply(key));
     }
     return key;
+  }
+
+  /** A record of money often insists on a scale. The result depends only on the numbers. */
+  private Object withFewestZeros(Function<Object[], Object> create, Object[] components) {
+    for (int scale = 0; ; scale++) {
+      try {
+        return create.apply(components);
+      } catch (RuntimeException e) {
+        if (e.getCause() instanceof Error) {
+          throw e;
+        } else if (scale > MAX_FIXED_SCALE) {
+          throw new IllegalArgumentException(
+              "the constructor of the key "
+                  + type.getSimpleName()
+                  + " rejects its decimals without their trailing zeros; let it call setScale()",
+              e);
+        }
+      }
+      for (int i = 0; i < components.length; i++) {
+        if (components[i] instanceof BigDecimal it
+            && it.scale() < scale
+            && it.scale() > -100) { // A huge exponent would become as many digits.
+          components[i] = it.setScale(scale);
+        }
+      }
+    }
   }
 
   @Override

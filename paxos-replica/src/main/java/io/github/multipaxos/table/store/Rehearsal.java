@@ -56,6 +56,8 @@ final class Rehearsal {
     state.rows().put(2L, schema.type().detach(row));
     state.rows().tailMap(1L).forEach((key, value) -> state.timers().schedule(key, 1));
     state.rows().remove(state.rows().by(days, LocalDate.EPOCH).firstKey().key());
+    var unusedNatural = state.rows().descendingMap().comparator();
+    var unusedOfRecords = state.rows().by(days).descendingMap().comparator();
     state.rows().clear();
     // The JVM reads a stack trace when it records an overflow in the linking of a lambda.
     var unused = Thread.currentThread().getStackTrace();

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -321,9 +322,27 @@ public final class Store<S> {
     return schema.create().apply(versions(schema.parts().size(), null));
   }
 
-  /** Returns a {@link #version()} whose tables throw once a query has ended. */
-  public S version(BooleanSupplier hasEnded) {
-    return schema.create().apply(versions(schema.parts().size(), hasEnded));
+  /** Returns what runs a query on the present version, whose tables throw once it has ended. */
+  public <T> Supplier<T> query(Function<S, T> query, BooleanSupplier hasEnded) {
+    Object[] components = versions(schema.parts().size(), hasEnded);
+    S version = schema.create().apply(components);
+    return () -> {
+      long before = sumOfTokens(components);
+      T answer = query.apply(version);
+      if (sumOfTokens(components) != before) {
+        throw new UnsupportedOperationException(
+            "a query has drawn a token, which others would get too; draw it in a command");
+      }
+      return answer;
+    };
+  }
+
+  private static long sumOfTokens(Object[] components) {
+    long sum = 0;
+    for (Object component : components) {
+      sum += component instanceof Tokens tokens ? tokens.last() : 0;
+    }
+    return sum;
   }
 
   /** Keeps the present content of all components. Called between two calls. */

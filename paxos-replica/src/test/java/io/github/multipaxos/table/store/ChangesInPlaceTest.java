@@ -66,6 +66,7 @@ class ChangesInPlaceTest {
   }
 
   /** On the way up, each change has a little more stack, so it overflows at a later point. */
+  @SuppressWarnings("InfiniteRecursion") // the overflow is the subject
   private int changeFromTheBottom(boolean puts) {
     int passed;
     try {
