@@ -205,6 +205,7 @@ final class StateComparison<S> implements Sampler {
     long began = System.nanoTime();
     long size = orNone(() -> type.size(state.get(), Long.MAX_VALUE));
     long seconds = Math.max(0, size) / ENTRIES_PER_SECOND;
+    boolean isFirst = period < 0;
     schedule(seconds);
     Digest none = new Digest(slot, NO_DIGEST, NO_DIGEST);
     newest =
@@ -213,7 +214,7 @@ final class StateComparison<S> implements Sampler {
     finishedSecond = last.timeMillis() / 1000 + 1 + seconds / 16;
     if (isChanged) {
       comparedSecond = finishedSecond;
-      isChanged = false;
+      isChanged = isFirst; // Each replica takes its first sample at a slot of its own.
     }
     long ended = System.nanoTime();
     restedNanos = ended + REST_PER_COPY * (ended - began);

@@ -123,6 +123,24 @@ class StateChecksTest {
     }
   }
 
+  /** A member that is a slot behind does not hash the state at which the others begin to sample. */
+  @Test
+  void aMemberThatMissesTheFirstSampleIsComparedInAnIdleCluster() {
+    try (var cluster =
+        new Replicas(
+            3,
+            id ->
+                new Machine(texts(1_000), (state, any) -> moveToEnd(state.texts(), "key " + id)))) {
+      cluster.stop(3);
+      cluster.propose("shuffle");
+      cluster.rest();
+      cluster.start(3);
+      cluster.restUntil(() -> !cluster.warnings(3).isEmpty());
+
+      assertThat(cluster.warnings(3).get(0)).contains("UNSAFE_STATE");
+    }
+  }
+
   private static void erase(Replicas cluster, int... members) {
     long before = cluster.caughtUp(1).status().appliedSlot();
     var unused = cluster.node(1).erase();
