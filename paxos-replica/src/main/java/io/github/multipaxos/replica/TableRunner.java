@@ -181,7 +181,7 @@ final class TableRunner<S, C>
     return () -> {
       try {
         return results.reply(query, transactions.detach(answer.get()));
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | AssertionError | StackOverflowError e) {
         if (!(e instanceof RefusedException) && !hasEnded.getAsBoolean()) {
           failedQueries.log(
               "the query " + query.getClass().getName() + " has thrown an exception", e);
