@@ -147,8 +147,8 @@ public final class Starts {
 
   /** Returns the start of a first member, when all of these hosts have agreed (rule F3). */
   public Start foundWith(String group, List<Integer> hosts) throws IOException {
-    List<NodeId> ids = hosts.stream().map(NodeId::of).toList();
     if (options.fleet().isPresent()) {
+      List<NodeId> ids = hosts.stream().map(NodeId::of).toList();
       Origin origin = HostOptions.isMain(group) ? Origin.FIRST : Origin.ADDED;
       return found(options.fleet().get().membersOf(ids), origin);
     }
@@ -157,6 +157,11 @@ public final class Starts {
             .nextGroup()
             .filter(it -> it.hosts().equals(hosts))
             .orElseThrow(() -> new IOException("the members have just changed"));
+    return foundAs(group, next);
+  }
+
+  private Start foundAs(String group, GroupNote next) throws IOException {
+    List<NodeId> ids = next.hosts().stream().map(NodeId::of).toList();
     return found(
         withAddresses(group, ids, List.of(options.members(), next.members())), next.origin());
   }
@@ -327,8 +332,11 @@ public final class Starts {
     if (given.isPresent() || (isNewHost && HostOptions.isMain(group))) {
       return found(given.orElse(options.members()), isNewHost ? Origin.FIRST : Origin.ADDED);
     }
-    List<Integer> hosts = founders.hosts();
-    return hosts.equals(List.of(options.id())) ? foundWith(group, hosts) : ask(group);
+    // This is read only once, because it is briefly unknown while the main group elects its first
+    // leader.
+    Optional<GroupNote> alone =
+        founders.nextGroup().filter(it -> it.hosts().equals(List.of(options.id())));
+    return alone.isPresent() ? foundAs(group, alone.get()) : ask(group);
   }
 
   private void requireMayFound(String group, boolean isNewHost) throws IOException {
