@@ -24,12 +24,12 @@ nav:
   - Build your service:
       - use/replica.md
       - use/requests.md
+      - use/timers-and-watches.md
+      - use/outbox.md
       - use/records.md
       - use/errors.md
       - use/clients.md
       - use/embedding.md
-      - use/timers-and-watches.md
-      - use/outbox.md
       - use/testing-your-application.md
       - use/replay.md
       - use/spring.md
@@ -52,39 +52,21 @@ nav:
       - operate/command.md
   - Example servers:
       - source/paxos-examples/README.md
-      - operate/kv-server.md
       - operate/coordination-server.md
   - Older and lower interfaces:
       - use/record-machine.md
       - use/plain.md
-      - use/node.md
       - use/state-on-disk.md
       - use/sessions.md
       - use/register.md
       - operate/migrating.md
   - Reference:
       - use/configuration.md
-      - Details for developers:
-          - reference/settings.md
-          - reference/guarantees.md
-          - reference/tables.md
-          - reference/clients.md
-          - reference/overload.md
-              - reference/replay.md
-          - reference/test-kit.md
-          - reference/spring.md
-          - reference/groups.md
-          - reference/locks.md
-          - reference/commit.md
-      - Details for operators:
-          - reference/tls.md
-          - reference/members.md
-          - reference/backup.md
-          - reference/upgrading.md
-          - reference/metrics.md
-          - reference/status-port.md
-          - reference/chart.md
-          - reference/dump-and-export.md
+      - reference/metrics.md
+      - reference/status-port.md
+      - reference/chart.md
+      - reference/dump-and-export.md
+      - reference/guarantees.md
       - internals/glossary.md
       - use/compatibility.md
       - benchmarks.md
@@ -113,9 +95,11 @@ nav:
   - Playground: playground/index.html
 
 # The decisions have an index of their own, and source files are reached by links.
+# Only the message of an earlier release leads to reference/spring.md.
 not_in_nav: |
   /adr/0*.md
   /source/
+  /reference/spring.md
 
 validation:
   nav:

@@ -108,9 +108,7 @@ class EverySettingTest {
 
   @Test
   void everyKeyIsDocumented() throws IOException {
-    String page =
-        Files.readString(Path.of("..", "docs", "use", "configuration.md"))
-            + Files.readString(Path.of("..", "docs", "reference", "clients.md"));
+    String page = Files.readString(Path.of("..", "docs", "use", "configuration.md"));
 
     for (String key : Settings.keys()) {
       String stem = key.replaceAll("(?<=password)-file|serve\\.(?=tls)", "");

@@ -122,7 +122,7 @@ class ClusterTransferTest {
     eventually().until(() -> eastBank.prepared() + westBank.prepared() == 0);
   }
 
-  /** The sample of docs/reference/commit.md. */
+  /** The sample of docs/use/commit.md. */
   @Test
   void movesMoneyBetweenTwoClusters() {
     var eastNode = eastBank.node();

@@ -12,15 +12,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the page on the test kit shows a test that is run, word for word, except for the
- * package declaration.
+ * Checks that the page on the plain interface shows a test that is run, word for word, except for
+ * the package declaration.
  */
 class TestingPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "reference", "test-kit.md");
+  private static final Path PAGE = Path.of("..", "docs", "use", "plain.md");
   private static final Path SOURCES =
       Path.of("src/test/java/io/github/multipaxos/examples/counter");
-  private static final Pattern PRINTED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern PRINTED =
+      Pattern.compile("TestingPageTest -->\\n```java\\n(.*?)```", Pattern.DOTALL);
 
   @Test
   void printsTestsThatAreRun() throws IOException {

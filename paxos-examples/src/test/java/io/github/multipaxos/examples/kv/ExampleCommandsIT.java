@@ -35,6 +35,7 @@ class ExampleCommandsIT {
       paxos() { show -jar paxos.jar "$@"; }
       redis-cli() { show redis-cli "$@"; }
       psql() { :; }
+      helm() { :; }
       ls() { echo driver.jar; }
       """;
 

@@ -142,7 +142,7 @@ class InstallationFilesTest {
 
   /** Returns the example of an options file on the page about installing the server. */
   private static String exampleOptions() {
-    return read("operate/kv-server.md")
+    return read("../paxos-examples/README.md")
         .replaceFirst("(?s).*```properties\n([^`]+)\n *```.*", "$1")
         .stripIndent();
   }

@@ -45,7 +45,7 @@ final class AheadOfTime implements BeanDefinitionRegistryPostProcessor {
     List<String> given = switchesOf(beans);
     if (!given.equals(builtWith) && !TrainingRun.isOn()) {
       throw new IllegalStateException(
-          "AOT processing has chosen the beans for %s, but the application starts with %s; give the build the same properties (docs/reference/spring.md#aot-processing), or start without spring.aot.enabled"
+          "AOT processing has chosen the beans for %s, but the application starts with %s; give the build the same properties (docs/use/spring.md#aot-processing), or start without spring.aot.enabled"
               .formatted(builtWith, given));
     }
     if (hasHost) {

@@ -64,10 +64,10 @@ class ChartKvIT extends Procedures {
     try (Load load = new Load(release, client)) {
       load.check(3);
     }
-    follow("Take a backup", "/data/kv", values, "kv");
+    follow("Back up on Kubernetes", "/data/kv", values, "kv");
     Waits.until("a later write", () -> client.call(release.pod(1), "SET later 1").equals("+OK"));
 
-    follow("Restore a backup", "/data/kv", values + ",bootstrap=false", "kv-second");
+    follow("Restore a fleet", "/data/kv", values + ",bootstrap=false", "kv-second");
 
     try (Load load = new Load(release, client)) {
       load.check(3);

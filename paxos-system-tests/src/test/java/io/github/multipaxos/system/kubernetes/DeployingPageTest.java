@@ -51,7 +51,13 @@ class DeployingPageTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {DEPLOYING, "operate/recover.md", "operate/kv-server.md", "reference/chart.md"})
+      strings = {
+        DEPLOYING,
+        "operate/recover.md",
+        "operate/backup.md",
+        "../paxos-examples/README.md",
+        "reference/chart.md"
+      })
   void givesHelmFilesAndValuesThatExist(String page) throws IOException {
     String commands = String.join("\n", find("(?m)^ *(helm .*)", read(page)));
 

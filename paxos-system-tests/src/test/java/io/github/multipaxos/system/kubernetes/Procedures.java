@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The procedures of deploying.md and recover.md, with real servers under load. */
+/** The procedures of deploying.md, backup.md and recover.md, with real servers under load. */
 abstract class Procedures extends OnControlPlane {
 
   private static final Duration NAME_CACHE = Duration.ofSeconds(30);
@@ -73,7 +73,7 @@ abstract class Procedures extends OnControlPlane {
   /** Runs the commands of a section, for the release kv with its directory and a new name. */
   final void follow(String section, String data, String values, String name) throws IOException {
     String recipe =
-        (Files.readString(Programs.OPERATIONS.resolve("../operate/deploying.md"))
+        (Files.readString(Programs.OPERATIONS.resolve("../operate/backup.md"))
                 + Files.readString(Programs.OPERATIONS.resolve("../operate/recover.md")))
             .replaceFirst("(?s).*\n## " + section + "\n.*?```sh\n(.*?)```.*", "$1")
             .replace(" --values bank.yaml", "")

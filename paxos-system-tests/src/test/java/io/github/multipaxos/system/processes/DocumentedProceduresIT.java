@@ -33,7 +33,6 @@ class DocumentedProceduresIT {
   private static final String MEMBERS = "operate/members.md";
   private static final String BACKUP = "operate/backup.md";
   private static final String UPGRADING = "operate/upgrading.md";
-  private static final String DETAILS = "reference/members.md";
 
   /** Keeps the servers on the loopback interface, and makes the machine's speed irrelevant. */
   private static final String LOCAL =
@@ -221,7 +220,7 @@ class DocumentedProceduresIT {
   void growsAndShrinks() throws IOException {
     found();
     joining("d", 4);
-    try (Section steps = new Section(DETAILS, "Join with a member list")) {
+    try (Section steps = new Section(MEMBERS, "Join with a member list")) {
       start(d.edit(steps.next("diff")), joining("e", 5));
     }
 
@@ -240,7 +239,7 @@ class DocumentedProceduresIT {
     found();
     start(joining("d", 4));
 
-    try (Section steps = new Section(DETAILS, "Learners")) {
+    try (Section steps = new Section(MEMBERS, "Learners")) {
       assertThat(a.run(steps.next("sh"))).contains("4 (learner)");
     }
 
@@ -251,7 +250,7 @@ class DocumentedProceduresIT {
   void addsAWitnessThatMakesAMajority() throws IOException {
     found();
 
-    try (Section steps = new Section(DETAILS, "Witnesses")) {
+    try (Section steps = new Section(MEMBERS, "Witnesses")) {
       Path witness = BankReleases.compile(releases.resolve("witness"), 0, steps.next("java"));
       d.set(steps.next("properties")).set(LOCAL).start(witness, "Witness");
       assertThat(a.run(steps.next("sh"))).contains("2 (voter), 4 (witness)");

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,8 +45,7 @@ class UsingPagesTest {
           "docs/use/embedding.md",
           "docs/use/errors.md",
           "docs/use/groups.md",
-          "docs/use/node.md",
-          "docs/reference/groups.md");
+          "docs/use/plain.md");
 
   private static final String IMPORTS =
       Stream.concat(
@@ -93,7 +93,7 @@ class UsingPagesTest {
   static void compile() throws Exception {
     StringBuilder source = new StringBuilder(IMPORTS);
     for (String page : PAGES) {
-      for (String block : QuickStart.blocks(page, "java")) {
+      for (String block : javaBlocks(page)) {
         String code = block.strip().replace("Path.of(\"", "Path.of(\"" + folder());
         String member = code.matches("(?s)(public )?static .*") ? code : STATEMENTS.formatted(code);
         source.append(
@@ -125,6 +125,15 @@ class UsingPagesTest {
   @AfterAll
   static void closeLoader() throws IOException {
     loader.close();
+  }
+
+  /** Returns the Java blocks that a page marks for this test. Other tests check the rest. */
+  private static List<String> javaBlocks(String page) throws IOException {
+    return Pattern.compile("(?s)UsingPagesTest -->\\s*```java\n(.*?)```")
+        .matcher(Files.readString(QuickStart.root().resolve(page)))
+        .results()
+        .map(it -> it.group(1))
+        .toList();
   }
 
   private static String folder() {
