@@ -137,7 +137,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.gate = new SkipGate(state, readable, this::readChosen, snapshotStart, inbox);
     this.replayCheck = new ReplayCheck(log.facts().orElse(null));
     schedule.awaitCheckOf(replayCheck.slot());
-    state.awaitHash(replayCheck.expected());
+    state.comparisons().awaitHash(replayCheck.expected());
     this.survey = new FailureSurvey<>(state, snapshots, observers, readable, this::readChosen);
     this.inbox = inbox;
     this.state = state;
@@ -613,7 +613,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (hash != null) {
       if (hash.slot() == replayCheck.slot()) {
         boolean hasPeers = state.configuration().membership().leaders().size() > 1;
-        replayCheck.check(hash, hasPeers || state.isDigestPortable());
+        replayCheck.check(hash, hasPeers || state.comparisons().isDigestPortable());
       }
       inbox.accept(new Event.StateHashed(hash));
     }

@@ -254,7 +254,8 @@ public final class Group<C, R> {
     stepper.everyTick(this::checkAdmissions);
     stepper.everyTick(() -> disputes.onTick(core, stepper.tick()));
     StateChecks checks =
-        new StateChecks(applier, state::onConfirmed, host.ticks().of(config.electionTimeout()));
+        new StateChecks(
+            applier, state.comparisons()::onConfirmed, host.ticks().of(config.electionTimeout()));
     stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
     stepper.everyTick(() -> retry.onTick(stepper.tick()));

@@ -95,7 +95,8 @@ record GroupStatus(
     }
     warnings.addAll(state.warnings());
     eraser.warning().ifPresent(warnings::add);
-    warnings.addAll(checks.warnings(state.isDigestSampled(), snapshots.newest().slot()));
+    warnings.addAll(
+        checks.warnings(state.comparisons().isDigestSampled(), snapshots.newest().slot()));
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
     for (NodeId voter : statusView.silentVoters()) {
       PeerStatus peer = peers.get(voter);

@@ -4,9 +4,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
-import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandRun;
@@ -15,14 +13,13 @@ import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.node.base.Stop;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.state.erase.Erasures;
 import io.github.multipaxos.node.state.hash.AppliedResults;
+import io.github.multipaxos.node.state.hash.Comparisons;
 import io.github.multipaxos.node.state.hash.PrefixHashes;
 import io.github.multipaxos.node.state.hash.RollingHash;
 import io.github.multipaxos.node.state.hash.StateHashes;
@@ -32,18 +29,13 @@ import io.github.multipaxos.node.state.skip.AppliedMark;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.node.state.skip.Skips;
 import io.github.multipaxos.node.state.skip.SlotCursor;
-import io.github.multipaxos.protocol.epoch.HashPart;
-import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Rerun;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,12 +60,11 @@ public final class ReplicatedState<C, R> {
   private final UserCode userCode;
   private final WatchedMachine<C, R> machine;
   private final boolean isWitness;
-  private final boolean isWrapped;
-  private final NodeId self;
   private final Versions supported;
   private final Codec<C> codec;
   private final RollingHash hash = new RollingHash();
-  private final StateHashes hashes;
+  private final Comparisons comparisons;
+  private final SnapshotReader reader;
   private final @Nullable Sampler sampler;
   private final AppliedResults results;
   private final Dispute dispute;
@@ -91,16 +82,10 @@ public final class ReplicatedState<C, R> {
   private MemberNames comparedNames = MemberNames.NONE;
   private final Map<NodeId, String> misread = new HashMap<>();
   private volatile Erasures erasures = Erasures.UNUSED;
-  private long notedSlot = -1; // hashed, so that an erasure need not wait for a comparison
-  private volatile long demandedSlot;
-  private volatile Sample sample = new Sample(0, StateHash.NONE);
   private volatile long storedThrough;
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
-  private StateHash awaited = StateHash.NONE;
-  private long secondBefore;
-  private boolean isNewSecond;
   private @Nullable OpenSlot unfinished;
 
   /**
@@ -146,12 +131,10 @@ public final class ReplicatedState<C, R> {
     this.userCode = userCode;
     this.store = store;
     this.isWitness = settings.isWitness();
-    this.isWrapped = store != null && store.isWrapped();
-    this.self = settings.self();
     this.supported = settings.supported();
     this.machine = new WatchedMachine<>(settings.machine(), userCode);
     this.codec = settings.codec();
-    this.hashes = new StateHashes(settings.machine(), codec.names());
+    StateHashes hashes = new StateHashes(settings.machine(), codec.names());
     this.results = hashes.results();
     this.dispute = new Dispute(results);
     this.sampler = Sampler.inside(settings.machine()).orElse(null);
@@ -163,6 +146,9 @@ public final class ReplicatedState<C, R> {
     this.configuration = first;
     this.bad = bad;
     this.kind = new RecordedKind(settings);
+    this.comparisons =
+        new Comparisons(settings.machine(), machine::watched, hashes, dispute::onHashed);
+    this.reader = new SnapshotReader(settings, machine, this.snapshots, kind, store);
     Calls.Maker tables = sampler instanceof Calls.Maker maker ? maker : null;
     this.fullness = new Fullness(settings, userCode, tables);
     if (tables != null) {
@@ -341,19 +327,19 @@ public final class ReplicatedState<C, R> {
   public void apply(long next, Decree decree, Outcomes<R> outcomes, Turn turn)
       throws StateMachineFailure {
     results.begin(next);
-    secondBefore = timeMillis / 1000;
+    comparisons.beginSlot(timeMillis);
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       bad.beginSlot(next, hash.value());
       new OpenSlot(batch, at(next), outcomes, store == null ? turn : endless).proceed();
       return;
     } else if (decree instanceof Decree.StopSign sign) {
-      requireSupport(sign.next());
+      reader.requireSupport(sign.next());
       erasures = erasuresIn(sign.next());
       configuration = sign.next();
       names = names.within(configuration);
       bad.onMembers(configuration);
-      hashes.use(configuration.versions());
+      comparisons.use(configuration.versions());
     }
     endSlot(next, decree);
   }
@@ -380,14 +366,14 @@ public final class ReplicatedState<C, R> {
   }
 
   private void endSlot(long next, Decree decree) throws StateMachineFailure {
-    isNewSecond = timeMillis / 1000 != secondBefore;
+    comparisons.endSlot(timeMillis);
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
     if (store != null) {
       store.endSlot(next, hash.value(), results, hasUnstoredSkip());
     }
     // Only a Replica has a sampler. The lock service needs its results, which quote no data.
-    if (sampler != null && notedSlot == next && erasures.slot() == next) {
+    if (sampler != null && comparisons.notedSlot() == next && erasures.slot() == next) {
       Wrapper.of(settings.machine()).ifPresent(it -> it.onErasure().run());
       if (sampler instanceof Calls.Maker tables) {
         tables.onErasure();
@@ -454,12 +440,12 @@ public final class ReplicatedState<C, R> {
       for (int index = 0; index < run.size(); index++) {
         ErasureNote note = ErasureNote.decode(run.payload(index));
         erasures = erasures.after(run.origin(), note, at.slot(), configuration);
-        if (note.kind() == ErasureNote.Kind.SAMPLE && note.slot() >= demandedSlot) {
-          demandSample(at.slot());
+        if (note.kind() == ErasureNote.Kind.SAMPLE && note.slot() >= comparisons.demandedSlot()) {
+          comparisons.demandSample(at.slot());
         }
       }
-      notedSlot = at.slot();
-      if (erasures.slot() == notedSlot) {
+      comparisons.onErasureNote(at.slot());
+      if (erasures.slot() == at.slot()) {
         bad.onErasure();
       }
     }
@@ -472,7 +458,7 @@ public final class ReplicatedState<C, R> {
           Announcement said = Announcement.decode(run.payload(index));
           names = names.after(run.id(index), said, at.slot(), configuration);
         }
-        requireSameClass(names);
+        reader.requireSameClass(names);
         return;
       }
       for (;
@@ -552,21 +538,7 @@ public final class ReplicatedState<C, R> {
     }
     dispute.onNote(note, at.slot());
     if (note.demandsSample()) {
-      demandSample(at.slot());
-    }
-  }
-
-  /** A replay needs only the sample that it is checked against. */
-  private void demandSample(long at) {
-    if (at > awaited.slot() || hashes.namesSample(awaited, at)) {
-      demandedSlot = at;
-    }
-  }
-
-  private void requireSameClass(MemberNames announced) throws StateMachineFailure {
-    Optional<String> problem = snapshots.names().otherClass(announced);
-    if (problem.isPresent()) {
-      throw new StateMachineFailure(problem.get(), null);
+      comparisons.demandSample(at.slot());
     }
   }
 
@@ -587,25 +559,6 @@ public final class ReplicatedState<C, R> {
     }
     if (!misread.isEmpty() && misread.containsKey(origin)) {
       throw new StateMachineFailure(misread.get(origin), null);
-    }
-  }
-
-  /**
-   * Checks that this node supports the feature level and command version of the next configuration.
-   * The check can fail if this node has been downgraded, or was offline when the cluster was
-   * upgraded.
-   */
-  private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
-    Optional<String> problem = supported.whyTooOld(self, next.versions());
-    if (problem.isPresent()) {
-      throw new StateMachineFailure(new Stop(Stop.Kind.TOO_OLD, problem.get()));
-    }
-  }
-
-  /** Rethrows an error that affects the whole process, such as an {@link OutOfMemoryError}. */
-  private static void rethrowFatal(Throwable thrown) {
-    if (thrown instanceof Error error && FailStop.isFatal(error)) {
-      throw error;
     }
   }
 
@@ -641,14 +594,9 @@ public final class ReplicatedState<C, R> {
     return hashed(false);
   }
 
-  /** Sets the hash that the replay of the log is checked against. */
-  public void awaitHash(StateHash agreed) {
-    awaited = agreed;
-  }
-
-  /** Returns whether the digest is known to be the same in every process. */
-  public boolean isDigestPortable() {
-    return sampler != null && sampler.isPortable();
+  /** Returns what decides when the state is compared. Called by any thread. */
+  public Comparisons comparisons() {
+    return comparisons;
   }
 
   /**
@@ -659,97 +607,21 @@ public final class ReplicatedState<C, R> {
    * @return false if it must be called again on another thread, before anything else is applied
    */
   public boolean prepareHash(boolean isWanted, boolean mayTakeTime) {
-    return sampler == null
-        || !isHashDue(isWanted)
-        || sampler.prepare(
-            new Sampler.Request(
-                mayTakeTime,
-                isWanted,
-                configuration.versions().hasAnyText(),
-                it -> slot <= awaited.slot() && hashes.namesSample(awaited, it),
-                demandedSlot == slot ? slot : 0));
+    return !isHashDue(isWanted)
+        || comparisons.prepare(slot, configuration.versions(), isWanted, mayTakeTime);
   }
 
   private boolean isHashDue(boolean isWanted) {
-    boolean isDue =
-        slot % StateHash.EVERY_SLOTS == 0
-            || ((isWanted || isNewSecond || slot == notedSlot)
-                && configuration.versions().hasStateChecks());
-    return isDue && !isWitness && !isBehindStore();
-  }
-
-  /** Reports that the state has passed a comparison at a slot. Called by the protocol thread. */
-  public void onConfirmed(long confirmedSlot) {
-    if (sampler != null) {
-      sampler.onConfirmed(confirmedSlot);
-    }
-  }
-
-  private Sampler.Digest digest() {
-    if (sampler == null) {
-      return new Sampler.Digest(Sampler.PRESENT, machine.digest(), StateMachine.NO_DIGEST);
-    }
-    Sampler.Digest inner = machine.watched(sampler::digest);
-    Wrapper sessions = Wrapper.of(settings.machine()).orElseThrow();
-    return new Sampler.Digest(
-        inner.slot(), sessions.digestAround().applyAsLong(inner.content()), inner.order());
-  }
-
-  /** The slot of the latest sample of a large state, and a hash that has it. */
-  private record Sample(long slot, StateHash in) {}
-
-  /** Returns the slot of the last sample that an erasure has asked for. Called by any thread. */
-  public long demandedSlot() {
-    return demandedSlot;
-  }
-
-  /** Returns whether no hash has had that sample yet, or a later one. Called by any thread. */
-  public boolean isSampling() {
-    return sample.slot < demandedSlot;
-  }
-
-  /**
-   * Returns the slot of the sample in a hash, if that is this node's latest; otherwise 0. Called by
-   * any thread.
-   */
-  public long sampleSlotIn(StateHash other) {
-    Sample own = sample;
-    return HashPart.DIGEST.isComparable(other, new StateHash(other.slot(), own.in.basis(), 0))
-        ? own.slot
-        : 0;
-  }
-
-  /** Returns whether replicas often lack each other's digests. Called by any thread. */
-  public boolean isDigestSampled() {
-    return hashes.isSampled();
+    return comparisons.isDue(slot, configuration.versions(), isWanted)
+        && !isWitness
+        && !isBehindStore();
   }
 
   /** Returns the hash as {@link #hashed()} does, and from level 7 on also if it is wanted. */
   public Optional<StateHash> hashed(boolean isWanted) throws StateMachineFailure {
-    if (!isHashDue(isWanted)) {
-      return Optional.empty();
-    }
-    try {
-      Sampler.Digest digest =
-          results.isSparse() ? StoredResults.current().uncounted(this::digest) : digest();
-      if (sampler != null) {
-        sampler.onHashed(slot);
-      }
-      StateHash own = hashes.of(slot, hash.value(), skips().hash(), digest);
-      if (digest.slot() != Sampler.PRESENT) {
-        sample = new Sample(digest.slot(), own);
-      }
-      dispute.onHashed(own, digest.slot());
-      return Optional.of(own);
-    } catch (RuntimeException | Error e) {
-      rethrowFatal(e);
-      throw new StateMachineFailure(
-          "the state machine's digest threw after slot "
-              + slot
-              + "; fix digest(), then restart the node: "
-              + e,
-          e);
-    }
+    return isHashDue(isWanted)
+        ? Optional.of(comparisons.hash(slot, hash.value(), skips().hash()))
+        : Optional.empty();
   }
 
   /**
@@ -811,89 +683,9 @@ public final class ReplicatedState<C, R> {
     return warnings;
   }
 
-  /**
-   * Checks that a snapshot taken before the first configuration change lists the same members as
-   * this node's settings. After a configuration change, the log and the snapshots define the
-   * members, so there is nothing to check.
-   */
-  private void requireSameMembers(ClusterConfiguration from) throws StateMachineFailure {
-    boolean isFirstEpoch = from.epoch() == 0 && configuration.epoch() == 0;
-    boolean isKnown = !from.members().isEmpty() && !configuration.members().isEmpty();
-    if (isFirstEpoch
-        && isKnown
-        && !from.members().keySet().equals(configuration.members().keySet())) {
-      throw new StateMachineFailure(
-          "the snapshot belongs to a cluster with the members "
-              + from.members().keySet()
-              + ", but this node is configured with "
-              + configuration.members().keySet()
-              + "; start the node with the members of the snapshot",
-          null);
-    }
-  }
-
-  private void requireStore(OpenedSnapshot snapshot) throws StateMachineFailure {
-    if (snapshot.manifest().isPresent() && store == null && !isWitness) {
-      throw new StateMachineFailure(
-          "the snapshot has the files of a store on disk, but this node has none; start it with"
-              + " diskState(…), like the member that took the snapshot",
-          null);
-    }
-  }
-
-  /**
-   * Stops a changeover from the heap to a store on disk that would drop the old state: the next
-   * snapshots would take the place of the only ones that have it.
-   */
-  private void requireHeapRead(boolean hasRead, PushbackInputStream rest)
-      throws IOException, StateMachineFailure {
-    if ((isWrapped || !hasRead) && hasMore(rest) && hasEmptyStream()) {
-      throw new StateMachineFailure(
-          "the snapshot has state from before the store on disk, which restore() has not read."
-              + " Make restore() load that stream into the store, then restart the node",
-          null);
-    }
-  }
-
   /** Returns whether the application's own snapshot, without that of any wrapper, has no bytes. */
   public boolean hasEmptyStream() throws IOException {
-    boolean[] hasBytes = {false};
-    OutputStream probe =
-        new OutputStream() {
-          @Override
-          public void write(int value) throws IOException {
-            hasBytes[0] = true;
-            throw new IOException("the first byte is enough"); // commands wait
-          }
-        };
-    try {
-      machine.innermost().snapshot().writeTo(probe);
-    } catch (IOException | RuntimeException e) {
-      if (!hasBytes[0]) {
-        throw e;
-      }
-    }
-    return !hasBytes[0];
-  }
-
-  private static boolean hasMore(PushbackInputStream in) throws IOException {
-    int next = in.read();
-    if (next >= 0) {
-      in.unread(next);
-    }
-    return next >= 0;
-  }
-
-  /**
-   * Reads the library's own state from a snapshot, and stops where the application's state begins.
-   * Fails if the snapshot has a format that only a later release can read.
-   */
-  private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
-    try {
-      return Checkpoint.readFrom(data);
-    } catch (IOException | RuntimeException e) {
-      throw new StateMachineFailure("a snapshot could not be restored: " + e.getMessage(), e);
-    }
+    return reader.hasEmptyStream();
   }
 
   /**
@@ -947,72 +739,40 @@ public final class ReplicatedState<C, R> {
    */
   public boolean restore(InputStream in, @Nullable Path files)
       throws StateMachineFailure, ShortageException {
-    boolean isTouched = false;
-    try (in) {
-      OpenedSnapshot snapshot = OpenedSnapshot.of(in);
-      requireStore(snapshot);
-      CountingInput counted =
-          new CountingInput(files == null ? snapshot.skipFiles() : snapshot.extractFiles(files));
-      PushbackInputStream rest = new PushbackInputStream(counted);
-      isTouched = true;
-      DataInputStream data = new DataInputStream(rest);
-      Checkpoint from = readCheckpoint(data);
-      requireSameMembers(from.configuration());
-      requireSupport(from.configuration());
-      kind.require(from.written().kind(), "snapshot");
-      requireSameClass(from.names());
-      if (store != null) {
-        store.requireNothingBeyond(from);
+    try {
+      Checkpoint from = reader.read(in, files, configuration);
+      if (from != null) {
+        adopt(from);
       }
-      StartedMachines.touch(machine);
-      if (store == null) {
-        snapshots.restore(from, data);
-        kind.onRead();
-      } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
-        if (files == null) {
-          return false;
-        }
-        store.restoreFrom(files);
-        long before = counted.bytes();
-        snapshots.restore(from, data);
-        kind.onRead();
-        if (snapshot.manifest().isEmpty()) {
-          requireHeapRead(counted.bytes() > before, rest);
-        }
-      }
-      configuration = from.configuration();
-      applied = from.applied();
-      timeMillis = from.timeMillis();
-      hash.reset(from.hash());
-      prefixes = from.prefixes();
-      hashes.use(configuration.versions());
-      results.reset(from.results());
-      names = from.names();
-      erasures = from.erasures();
-      dispute.onRestored(from.slot());
-      onStored(from.slot());
-      fullness.onState(timeMillis, configuration);
-      bad.onRestored(from.slot(), from.skips());
-      bad.onMembers(configuration);
-      if (store != null && !store.isSpared()) {
-        store.endSlot(from.slot(), hash.value(), results, false);
-      }
-      slot = from.slot();
-      return true;
+      return from != null;
     } catch (StateMachineFailure e) {
       if (store != null && files != null) {
         store.retryIfFull(e);
       }
       throw e;
-    } catch (Throwable e) {
-      if (e instanceof ShortageException shortage && !isTouched) {
-        throw shortage;
-      }
-      throw new StateMachineFailure(
-          "a snapshot could not be restored, and the state machine's state is unknown; fix the"
-              + " cause, then restart the node: "
-              + e,
-          e);
+    } catch (RuntimeException | Error e) {
+      throw SnapshotReader.failure(e);
     }
+  }
+
+  private void adopt(Checkpoint from) throws StateMachineFailure {
+    configuration = from.configuration();
+    applied = from.applied();
+    timeMillis = from.timeMillis();
+    hash.reset(from.hash());
+    prefixes = from.prefixes();
+    comparisons.use(configuration.versions());
+    results.reset(from.results());
+    names = from.names();
+    erasures = from.erasures();
+    dispute.onRestored(from.slot());
+    onStored(from.slot());
+    fullness.onState(timeMillis, configuration);
+    bad.onRestored(from.slot(), from.skips());
+    bad.onMembers(configuration);
+    if (store != null && !store.isSpared()) {
+      store.endSlot(from.slot(), hash.value(), results, false);
+    }
+    slot = from.slot();
   }
 }

@@ -1,0 +1,218 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.files.OpenedSnapshot;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.Stop;
+import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.spi.ShortageException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that this node can use a snapshot, and passes its content to the state machine and to the
+ * store on disk. Used by one thread at a time.
+ */
+final class SnapshotReader {
+
+  private final NodeId self;
+  private final Versions supported;
+  private final boolean isWitness;
+  private final boolean isWrapped;
+  private final StateMachine<?, ?> machine;
+  private final MachineSnapshots snapshots;
+  private final RecordedKind kind;
+  private final @Nullable AttachedStore store;
+
+  SnapshotReader(
+      NodeSettings<?, ?> settings,
+      StateMachine<?, ?> machine,
+      MachineSnapshots snapshots,
+      RecordedKind kind,
+      @Nullable AttachedStore store) {
+    this.isWitness = settings.isWitness();
+    this.isWrapped = store != null && store.isWrapped();
+    this.self = settings.self();
+    this.supported = settings.supported();
+    this.machine = machine;
+    this.snapshots = snapshots;
+    this.kind = kind;
+    this.store = store;
+  }
+
+  /**
+   * Reads a snapshot, and returns the library's part; null if its files are needed and not given.
+   *
+   * @param configuration that of the state which the snapshot replaces
+   */
+  @Nullable Checkpoint read(
+      InputStream in, @Nullable Path files, ClusterConfiguration configuration)
+      throws StateMachineFailure, ShortageException {
+    boolean isTouched = false;
+    try (in) {
+      OpenedSnapshot snapshot = OpenedSnapshot.of(in);
+      requireStore(snapshot);
+      CountingInput counted =
+          new CountingInput(files == null ? snapshot.skipFiles() : snapshot.extractFiles(files));
+      PushbackInputStream rest = new PushbackInputStream(counted);
+      isTouched = true;
+      DataInputStream data = new DataInputStream(rest);
+      Checkpoint from = readCheckpoint(data);
+      requireSameMembers(from.configuration(), configuration);
+      requireSupport(from.configuration());
+      kind.require(from.written().kind(), "snapshot");
+      requireSameClass(from.names());
+      if (store != null) {
+        store.requireNothingBeyond(from);
+      }
+      StartedMachines.touch(machine);
+      if (store == null) {
+        snapshots.restore(from, data);
+        kind.onRead();
+      } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
+        if (files == null) {
+          return null;
+        }
+        store.restoreFrom(files);
+        long before = counted.bytes();
+        snapshots.restore(from, data);
+        kind.onRead();
+        if (snapshot.manifest().isEmpty()) {
+          requireHeapRead(counted.bytes() > before, rest);
+        }
+      }
+      return from;
+    } catch (Throwable e) {
+      if (e instanceof ShortageException shortage && !isTouched) {
+        throw shortage;
+      }
+      throw failure(e);
+    }
+  }
+
+  /** Returns the failure with which a node stops if its restore has thrown. */
+  static StateMachineFailure failure(Throwable e) {
+    return e instanceof StateMachineFailure known
+        ? known
+        : new StateMachineFailure(
+            "a snapshot could not be restored, and the state machine's state is unknown; fix the"
+                + " cause, then restart the node: "
+                + e,
+            e);
+  }
+
+  void requireSameClass(MemberNames announced) throws StateMachineFailure {
+    Optional<String> problem = snapshots.names().otherClass(announced);
+    if (problem.isPresent()) {
+      throw new StateMachineFailure(problem.get(), null);
+    }
+  }
+
+  /**
+   * Checks that this node supports the feature level and command version of the next configuration.
+   * The check can fail if this node has been downgraded, or was offline when the cluster was
+   * upgraded.
+   */
+  void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
+    Optional<String> problem = supported.whyTooOld(self, next.versions());
+    if (problem.isPresent()) {
+      throw new StateMachineFailure(new Stop(Stop.Kind.TOO_OLD, problem.get()));
+    }
+  }
+
+  /**
+   * Checks that a snapshot taken before the first configuration change lists the same members as
+   * this node's settings. After a configuration change, the log and the snapshots define the
+   * members, so there is nothing to check.
+   */
+  private static void requireSameMembers(
+      ClusterConfiguration from, ClusterConfiguration configuration) throws StateMachineFailure {
+    boolean isFirstEpoch = from.epoch() == 0 && configuration.epoch() == 0;
+    boolean isKnown = !from.members().isEmpty() && !configuration.members().isEmpty();
+    if (isFirstEpoch
+        && isKnown
+        && !from.members().keySet().equals(configuration.members().keySet())) {
+      throw new StateMachineFailure(
+          "the snapshot belongs to a cluster with the members "
+              + from.members().keySet()
+              + ", but this node is configured with "
+              + configuration.members().keySet()
+              + "; start the node with the members of the snapshot",
+          null);
+    }
+  }
+
+  private void requireStore(OpenedSnapshot snapshot) throws StateMachineFailure {
+    if (snapshot.manifest().isPresent() && store == null && !isWitness) {
+      throw new StateMachineFailure(
+          "the snapshot has the files of a store on disk, but this node has none; start it with"
+              + " diskState(…), like the member that took the snapshot",
+          null);
+    }
+  }
+
+  /**
+   * Stops a changeover from the heap to a store on disk that would drop the old state: the next
+   * snapshots would take the place of the only ones that have it.
+   */
+  private void requireHeapRead(boolean hasRead, PushbackInputStream rest)
+      throws IOException, StateMachineFailure {
+    if ((isWrapped || !hasRead) && hasMore(rest) && hasEmptyStream()) {
+      throw new StateMachineFailure(
+          "the snapshot has state from before the store on disk, which restore() has not read."
+              + " Make restore() load that stream into the store, then restart the node",
+          null);
+    }
+  }
+
+  /** Returns whether the application's own snapshot, without that of any wrapper, has no bytes. */
+  boolean hasEmptyStream() throws IOException {
+    boolean[] hasBytes = {false};
+    OutputStream probe =
+        new OutputStream() {
+          @Override
+          public void write(int value) throws IOException {
+            hasBytes[0] = true;
+            throw new IOException("the first byte is enough"); // commands wait
+          }
+        };
+    try {
+      machine.innermost().snapshot().writeTo(probe);
+    } catch (IOException | RuntimeException e) {
+      if (!hasBytes[0]) {
+        throw e;
+      }
+    }
+    return !hasBytes[0];
+  }
+
+  private static boolean hasMore(PushbackInputStream in) throws IOException {
+    int next = in.read();
+    if (next >= 0) {
+      in.unread(next);
+    }
+    return next >= 0;
+  }
+
+  /**
+   * Reads the library's own state from a snapshot, and stops where the application's state begins.
+   * Fails if the snapshot has a format that only a later release can read.
+   */
+  private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
+    try {
+      return Checkpoint.readFrom(data);
+    } catch (IOException | RuntimeException e) {
+      throw new StateMachineFailure("a snapshot could not be restored: " + e.getMessage(), e);
+    }
+  }
+}
