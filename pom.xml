@@ -57,6 +57,7 @@
     <!-- services -->
     <module>paxos-client</module>
     <module>paxos-replica</module>
+    <module>paxos-tables-rocksdb</module>
     <module>paxos-coordination</module>
     <module>paxos-commit</module>
     <!-- integration -->
@@ -211,6 +212,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-tables-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -27,6 +27,10 @@
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-tables-rocksdb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-core</artifactId>
     </dependency>
     <dependency>

@@ -54,6 +54,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-tables-rocksdb</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-coordination</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -21,6 +21,11 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-tables-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Brings the modules of the library, and the servers that the tests start. -->
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -16,7 +16,7 @@
   <description>An example and a benchmark of a state machine that is larger than the heap.</description>
 
   <properties>
-    <!-- Code to read and to copy. Only -Procksdb, -Pfull and -Dlint build it: RocksDB's jar has 90 MB. -->
+    <!-- Code to read and to copy. Only -Procksdb, -Pfull and -Dlint build it. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

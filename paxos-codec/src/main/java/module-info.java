@@ -9,5 +9,6 @@ module io.github.multipaxos.codec {
   exports io.github.multipaxos.table;
   exports io.github.multipaxos.table.index;
   exports io.github.multipaxos.table.format to
-      io.github.multipaxos.replica;
+      io.github.multipaxos.replica,
+      io.github.multipaxos.tables.rocksdb;
 }

@@ -16,10 +16,13 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.failure to
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.replica,
+      io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.files to
       io.github.multipaxos.host,
-      io.github.multipaxos.log;
+      io.github.multipaxos.log,
+      io.github.multipaxos.replica,
+      io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,
       io.github.multipaxos.codec,
@@ -30,6 +33,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring,
+      io.github.multipaxos.tables.rocksdb,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.message;

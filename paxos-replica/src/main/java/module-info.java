@@ -1,4 +1,5 @@
 /** The one dependency of an application: a state machine made of records, and its replica. */
+@SuppressWarnings("module") // the target module of an export is compiled later
 module io.github.multipaxos.replica {
   requires transitive io.github.multipaxos.client;
   requires transitive io.github.multipaxos.codec;
@@ -8,6 +9,12 @@ module io.github.multipaxos.replica {
   requires static org.jspecify;
 
   exports io.github.multipaxos.replica;
+  exports io.github.multipaxos.table.heap to
+      io.github.multipaxos.tables.rocksdb;
+  exports io.github.multipaxos.table.tree to
+      io.github.multipaxos.tables.rocksdb;
+
+  uses io.github.multipaxos.table.tree.TreeStore.Factory;
 
   // The codec reads the records of IdempotencyKeys and Rehearsal.
   opens io.github.multipaxos.replica to

@@ -598,9 +598,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
      * join-as}, {@code existing}, {@code bootstrap}, {@code suspect-silence}, {@code erase-after},
-     * {@code query-threads}, {@code tables.stack}, {@code tables.max-bytes}, {@code fail-calls} and
-     * {@code skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What
-     * they leave out stays as it is.
+     * {@code query-threads}, {@code tables.*}, {@code fail-calls} and {@code skip-commands}, and
+     * {@linkplain PaxosConfig#with those of the configuration}. What they leave out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -778,7 +777,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
                   .orElse(tables.stackBytes()),
               settings.get("tables.max-bytes", Values::size).orElse(tables.maxBytes()),
               settings.get("fail-calls", CallName::parseAll).orElse(tables.failedCalls()),
-              (QueryPool) pools.computeIfAbsent(threads, QueryPool::new));
+              (QueryPool) pools.computeIfAbsent(threads, QueryPool::new),
+              settings.get("tables.store", TableLimits::namesDisk).orElse(tables.isOnDisk()),
+              settings
+                  .get("tables.memory", it -> TableLimits.checkedMemory(Values.size(it)))
+                  .orElse(tables.memoryBytes()));
     }
 
     private NodeSettings<C, R> options() {

@@ -1,5 +1,6 @@
 package io.github.multipaxos;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -12,18 +13,23 @@ import java.util.Objects;
 public final class StateStatistics {
 
   private static final StateStatistics EMPTY =
-      new StateStatistics(List.of(), List.of(), List.of(), 0);
+      new StateStatistics(List.of(), List.of(), List.of(), 0, new Store("", 0, Duration.ZERO));
+
+  private record Store(String name, long diskBytes, Duration lastRestore) {}
 
   private final List<TableSize> tables;
   private final List<TableSize> indexes;
   private final List<Failures> failures;
   private final long snapshotBytes;
+  private final Store store;
 
   private StateStatistics(
       List<TableSize> tables,
       List<TableSize> indexes,
       List<Failures> failures,
-      long snapshotBytes) {
+      long snapshotBytes,
+      Store store) {
+    this.store = store;
     this.tables = List.copyOf(tables);
     this.indexes = List.copyOf(indexes);
     this.failures = List.copyOf(failures);
@@ -37,7 +43,7 @@ public final class StateStatistics {
 
   /** Returns a copy with other {@link #tables}. */
   public StateStatistics withTables(List<TableSize> tables) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
   }
 
   /**
@@ -46,17 +52,17 @@ public final class StateStatistics {
    * @since 0.1.0
    */
   public StateStatistics withIndexes(List<TableSize> indexes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
   }
 
   /** Returns a copy with other {@link #failures}. */
   public StateStatistics withFailures(List<Failures> failures) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
   }
 
   /** Returns a copy with other {@link #snapshotBytes}. */
   public StateStatistics withSnapshotBytes(long snapshotBytes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
   }
 
   /**
@@ -89,6 +95,52 @@ public final class StateStatistics {
   /** Returns the size of this replica's newest snapshot; 0 if it has none. */
   public long snapshotBytes() {
     return snapshotBytes;
+  }
+
+  /**
+   * Returns these statistics with another {@link #store}, {@link #diskBytes} and {@link
+   * #lastRestore}.
+   *
+   * @since 0.1.0
+   */
+  public StateStatistics withStore(String store, long diskBytes, Duration lastRestore) {
+    return new StateStatistics(
+        tables,
+        indexes,
+        failures,
+        snapshotBytes,
+        new Store(
+            Objects.requireNonNull(store, "store"),
+            diskBytes,
+            Objects.requireNonNull(lastRestore, "lastRestore")));
+  }
+
+  /**
+   * Returns where the tables are: {@code heap} or {@code disk}. It is empty for a state without
+   * tables.
+   *
+   * @since 0.1.0
+   */
+  public String store() {
+    return store.name;
+  }
+
+  /**
+   * Returns the size of the files of tables on disk, without the log and the snapshots.
+   *
+   * @since 0.1.0
+   */
+  public long diskBytes() {
+    return store.diskBytes;
+  }
+
+  /**
+   * Returns how long the last restore of the tables took; zero if there was none since the start.
+   *
+   * @since 0.1.0
+   */
+  public Duration lastRestore() {
+    return store.lastRestore;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.SilentChanges;
+import io.github.multipaxos.table.format.StoredRows;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -97,10 +98,19 @@ record RowCodec(
   }
 
   @Override
+  public Object decodeKey(byte[] bytes) {
+    return kind == Kind.CELL ? StoredRows.CELL_KEY : decodeStored(key, bytes);
+  }
+
+  @Override
   public Object decodeValue(byte[] bytes) {
+    return decodeStored(value, bytes);
+  }
+
+  private Object decodeStored(StoredType type, byte[] bytes) {
     Object direct =
-        value instanceof ScalarType<?> scalar ? ScalarRows.decode(scalar.type(), bytes) : null;
-    return direct != null ? direct : decode(value, bytes);
+        type instanceof ScalarType<?> scalar ? ScalarRows.decode(scalar.type(), bytes) : null;
+    return direct != null ? direct : decode(type, bytes);
   }
 
   private static byte @Nullable [] encodeDirectly(StoredType type, Object live) {

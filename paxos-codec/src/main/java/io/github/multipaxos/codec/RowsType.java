@@ -56,13 +56,13 @@ final class RowsType implements StoredType {
   public void write(Object captured, CborWriter out) {
     Captured version = (Captured) ((Object[]) captured)[0];
     ValuePath uses = version.uses();
-    BiConsumer<Object, byte[]> row =
+    BiConsumer<byte[], byte[]> row =
         (key, bytes) -> {
           if (uses != null) {
-            codec.key().capture(key, uses);
+            codec.key().capture(codec.decodeKey(key), uses);
             codec.value().capture(codec.decodeValue(bytes), uses);
           }
-          out.writeEncoded(codec.encodeKey(key));
+          out.writeEncoded(key);
           out.writeEncoded(bytes);
         };
     if (codec.kind() == Kind.CELL) {

@@ -28,6 +28,11 @@ public final class Overflows {
     }
   }
 
+  /** Overflows the stack now, unless a few KiB are left for work that must not be cut in half. */
+  public static void requireSomeStack() {
+    descend(SPARE_FRAMES / 5);
+  }
+
   private static void descend(int frames) {
     if (frames > 0) {
       descend(frames - 1);

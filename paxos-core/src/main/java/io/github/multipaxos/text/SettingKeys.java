@@ -30,7 +30,7 @@ final class SettingKeys {
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
           inbox-bytes apply-queue-bytes apply-apart snapshot-bytes transfer-bytes-per-second
           lease-duration clock-drift upgrade-delay suspect-silence erase-after
-          tables.stack tables.max-bytes query-threads
+          tables.stack tables.max-bytes tables.store tables.memory query-threads
 
           data segment-bytes block-bytes durability unwritten-bytes
 

@@ -1,5 +1,7 @@
 package io.github.multipaxos.wrapper;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,12 @@ public interface Calls {
 
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();
+
+    /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
+    void moveToDisk(Path home, long memoryBytes) throws IOException;
+
+    /** Returns null while the tables are in the heap. */
+    @Nullable DiskTables disk();
   }
 
   /**

@@ -17,6 +17,9 @@ final class StateReport {
   static Map<String, Object> json(StateStatistics state) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("snapshotBytes", state.snapshotBytes());
+    json.put("store", state.store());
+    json.put("diskBytes", state.diskBytes());
+    json.put("lastRestoreMillis", state.lastRestore().toMillis());
     json.put("tables", state.tables().stream().map(StateReport::json).toList());
     json.put("indexes", state.indexes().stream().map(StateReport::json).toList());
     json.put("failures", state.failures().stream().map(StateReport::json).toList());
@@ -43,6 +46,7 @@ final class StateReport {
   static String text(StateStatistics state) {
     long snapshot = state.snapshotBytes();
     return (snapshot == 0 ? "" : "newest snapshot: " + number(snapshot) + " bytes\n")
+        + store(state)
         + sizes("TABLE", state.tables())
         + sizes("INDEX", state.indexes())
         + table(
@@ -50,6 +54,18 @@ final class StateReport {
             state.failures().stream()
                 .map(it -> List.of(it.command(), it.exception(), number(it.count())))
                 .toList());
+  }
+
+  private static String store(StateStatistics state) {
+    return state.store().isEmpty()
+        ? ""
+        : "store: "
+            + state.store()
+            + (state.diskBytes() == 0 ? "" : ", " + number(state.diskBytes()) + " bytes")
+            + (state.lastRestore().isZero()
+                ? ""
+                : ", restored in " + number(state.lastRestore().toMillis()) + " ms")
+            + "\n";
   }
 
   private static String sizes(String kind, List<TableSize> sizes) {

@@ -66,7 +66,10 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private @Nullable ServedMachine<S, C, R> twin;
   private long stepsLeft;
 
-  /** Restored with each twin, but not new, like a replica that gets a snapshot from its peers. */
+  /**
+   * Restored with each twin, but not new, like a replica that gets a snapshot from its peers. Its
+   * tables are on disk if the application has that store (rule ST11).
+   */
   private final ServedMachine<S, C, R> used;
 
   /** An event has no value if it is too large for any feed. */
@@ -96,6 +99,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
     RecordMachine<S, C, R> second = machines.get();
     second.observe(types, this::onEvent);
     used = new ServedMachine<>(second, types);
+    used.runner().moveToTemporaryFiles(/* batchBytes= */ 0);
     types
         .state()
         .difference(initial, used.runner().state())
@@ -195,7 +199,8 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
             .or(
                 () ->
                     events.equals(published) ? Optional.empty() : Optional.of("the events differ"))
-            .ifPresent(it -> report("replicas differ after " + step + ": " + it + CAUSES));
+            .ifPresent(
+                it -> report("replicas differ after " + step + ": " + it + CAUSES + hintFor(each)));
       }
       twin(); // now, so that a state that cannot be stored is blamed on this step
     } catch (RuntimeException | AssertionError e) {
@@ -204,6 +209,17 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> {
       report(step + " would stop a replica: " + e.getMessage());
     }
     return problem.get() == null ? reply : refusal();
+  }
+
+  private static String hintFor(ServedMachine<?, ?, ?> twin) {
+    return twin.runner() instanceof TableRunner<?, ?> tables && tables.disk() != null
+        ? ". One has its tables on disk, so look also for == on keys, and for side effects in a stream that ends in count()"
+        : "";
+  }
+
+  @Override
+  void closeFiles() {
+    used.closeFiles();
   }
 
   /** Looks for the mistakes that tables rule out. */

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.StoredBytes;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -17,11 +18,14 @@ final class ComparedRows<V> {
   /** As many as a leader keeps hashes for followers that lag. */
   private static final int MAX_VERSIONS = 512;
 
+  /** On disk, each version may keep a batch of changes in the heap. */
+  private static final int MAX_DISK_VERSIONS = 32;
+
   private final NavigableMap<Long, Table<Long, V>> versions = new TreeMap<>();
 
   synchronized void keep(long slot, Table<Long, V> rows) {
     versions.put(slot, rows);
-    if (versions.size() > MAX_VERSIONS) {
+    if (versions.size() > (StoredBytes.isOnDisk(rows) ? MAX_DISK_VERSIONS : MAX_VERSIONS)) {
       versions.pollFirstEntry();
     }
   }

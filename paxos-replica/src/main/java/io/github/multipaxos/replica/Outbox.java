@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoredBytes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -265,9 +266,14 @@ final class Outbox<V> implements LeaderTask {
     if (confirmed != null && deliveredKey != null) {
       confirmed = confirmed.tailMap(deliveredKey, false);
     }
-    return confirmed == null || confirmed.isEmpty()
-        ? null
-        : StoredBytes.head(confirmed, size.rows(), BATCH_BYTES);
+    try {
+      return confirmed == null || confirmed.isEmpty()
+          ? null
+          : StoredBytes.head(confirmed, size.rows(), BATCH_BYTES);
+    } catch (EndedVersionException e) { // A later version has the same rows.
+      versions.forgetThrough(confirmedSlot);
+      return null;
+    }
   }
 
   private Version<V> read() throws InterruptedException, ExecutionException {

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.table.store.StoredBytes;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,7 +118,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
     onEvent.accept(key, event);
     Object copy;
     try {
-      copy = types().state().detach(event);
+      copy = StoredBytes.copying(FEED_BYTES, () -> types().state().detach(event));
     } catch (RuntimeException e) { // it must not interrupt apply(), which has changed the state
       if (initial == null) { // a TableMachine undoes the call
         Overflows.passOn(e);

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.cluster.PausingClock;
 import io.github.multipaxos.text.Settings;
@@ -44,6 +45,7 @@ final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
     Instant time = from.replay().time(); // data without any command has none
     Instant begin = time.equals(Instant.EPOCH) ? Instant.now() : time;
     ReplayedNodes<S, C, R> nodes = new ReplayedNodes<>(machines, options.limits(), begin);
+    nodes.own(from.files());
     try {
       nodes.foundOn(from.disks());
       return nodes;
@@ -56,11 +58,10 @@ final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
   @Override
   protected Replica<S, C, R> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return new Replica<>(
-        new PausingMachine<>(machines.get(), clock),
-        limits,
-        place.andThen(node -> clock.attach(node.config(WITHOUT_UPGRADES))),
-        null);
+    var served = new PausingMachine<>(machines.get(), clock);
+    served.runner().moveToTemporaryFiles(Backing.BATCH_BYTES);
+    return served.startInTest(
+        limits, place.andThen(node -> clock.attach(node.config(WITHOUT_UPGRADES))));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.replay.LogReplay;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class Replayer<S, C, R> {
   private static final Logger LOG = AsyncLogger.of(TestCluster.class);
 
   /** A replay that has succeeded, and the disks from which a cluster continues it. */
-  record Outcome<S>(Replay<S> replay, List<MemoryDisk> disks) {}
+  record Outcome<S>(Replay<S> replay, List<MemoryDisk> disks, AutoCloseable files) {}
 
   private final StoredData data;
   private final ReplayedMachine<S, C, R> machine;
@@ -73,9 +74,22 @@ final class Replayer<S, C, R> {
     List<CommandName> skipped =
         start == newest
             ? List.of()
-            : new Replayer<>(data, machines.get(), options, newest, List.of()).restore().skipped();
-    return new Replayer<>(data, machines.get(), options, start, skipped)
-        .run(options.stopSlot(), size);
+            : new Replayer<>(data, machines.get(), options, newest, List.of()).skipped();
+    Replayer<S, C, R> replayer = new Replayer<>(data, machines.get(), options, start, skipped);
+    try {
+      return replayer.run(options.stopSlot(), size);
+    } catch (IOException | RuntimeException | Error e) {
+      replayer.machine.closeFiles();
+      throw e;
+    }
+  }
+
+  private List<CommandName> skipped() throws IOException {
+    try {
+      return restore().skipped();
+    } finally {
+      machine.closeFiles();
+    }
   }
 
   /**
@@ -114,6 +128,7 @@ final class Replayer<S, C, R> {
   }
 
   private LogReplay<?, ?> restore() throws IOException {
+    machine.runner().moveToTemporaryFiles(Backing.BATCH_BYTES);
     try {
       log.restore(start);
       return log;
@@ -133,7 +148,7 @@ final class Replayer<S, C, R> {
       }
       Replay<S> replay = report.finished(machine.read(it -> it));
       LOG.info("{}", replay);
-      return new Outcome<>(replay, log.save().disks(size));
+      return new Outcome<>(replay, log.save().disks(size), machine::closeFiles);
     } catch (StateMachineFailure e) {
       throw stoppedBy(e);
     } finally {

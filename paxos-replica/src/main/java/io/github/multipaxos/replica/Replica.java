@@ -536,6 +536,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
         host.close();
       }
       served.runner().setRunning(false);
+      served.closeFiles();
       closeStatus.run();
     }
   }

@@ -57,4 +57,10 @@ interface Runner<S, C> {
 
   /** Says how large a result may be that is kept for an idempotency key. */
   default void limitResults(int maxBytes) {}
+
+  /** Moves the empty tables of a test to disk, if the application has that store (rule ST11). */
+  default void moveToTemporaryFiles(long batchBytes) {}
+
+  /** Deletes the files of tables on disk. */
+  default void closeFiles() {}
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.Service;
@@ -8,11 +9,13 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,22 @@ class ServedMachine<S, C, R>
 
   final Runner<S, C> runner() {
     return runner;
+  }
+
+  /** Starts the replica of a test, which leaves no files if that fails. */
+  final Replica<S, C, R> startInTest(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
+      throws IOException {
+    try {
+      return new Replica<>(this, limits, place, null);
+    } catch (IOException | RuntimeException | Error e) {
+      closeFiles();
+      throw e;
+    }
+  }
+
+  /** Deletes the temporary files of a test. */
+  void closeFiles() {
+    runner.closeFiles();
   }
 
   @Override

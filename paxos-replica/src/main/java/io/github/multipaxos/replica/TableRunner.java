@@ -15,10 +15,14 @@ import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
+import io.github.multipaxos.wrapper.DiskTables;
 import io.github.multipaxos.wrapper.QueryPool;
 import io.github.multipaxos.wrapper.Sampler;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +71,7 @@ final class TableRunner<S, C>
             ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
             : null;
     transactions.requireReadyToStart(machine.getClass());
+    transactions.store().backing().forgetClosedDisk();
     transactions.calls().attach(new LoneCalls(/* mustTimersAdvance= */ true), false);
   }
 
@@ -94,7 +99,8 @@ final class TableRunner<S, C>
 
   @Override
   public long reachedDefaultLimit() {
-    return transactions.warnings().room().reachedLimit(bytes());
+    transactions.store().checkIntact(); // The session catches all while it encodes a result.
+    return disk() != null ? 0 : transactions.warnings().room().reachedLimit(bytes());
   }
 
   @Override
@@ -156,6 +162,27 @@ final class TableRunner<S, C>
     if (keys != null) {
       keys.onErasure();
     }
+  }
+
+  @Override
+  public void moveToDisk(Path home, long memoryBytes) throws IOException {
+    transactions.store().backing().moveToDisk(home, memoryBytes);
+  }
+
+  @Override
+  public void moveToTemporaryFiles(long batchBytes) {
+    transactions.store().backing().moveToTemporaryFiles(batchBytes);
+  }
+
+  @Override
+  public @Nullable DiskTables disk() {
+    Backing backing = transactions.store().backing();
+    return backing.isOnDisk() ? backing : null;
+  }
+
+  @Override
+  public void closeFiles() {
+    transactions.store().backing().close();
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -62,6 +63,7 @@ final class TableWarnings {
 
   private final Supplier<List<Store.Size>> sizes;
   private final HeapRoom room;
+  private final BooleanSupplier isOnDisk;
   private final Map<Label, Long> counts = new LinkedHashMap<>();
 
   /** One for each class of command and of exception, so that a frequent bug hides no other. */
@@ -79,7 +81,8 @@ final class TableWarnings {
 
   private volatile boolean areTimersOverdue;
 
-  TableWarnings(Supplier<List<Store.Size>> sizes) {
+  TableWarnings(Supplier<List<Store.Size>> sizes, BooleanSupplier isOnDisk) {
+    this.isOnDisk = isOnDisk;
     this.sizes = sizes;
     this.room = new HeapRoom(sizes, Runtime.getRuntime().maxMemory(), TableWarnings::neededByAll);
   }
@@ -185,7 +188,9 @@ final class TableWarnings {
                   + " and commands are slow. Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause"));
     }
-    addSize(all, own);
+    if (!isOnDisk.getAsBoolean()) {
+      addSize(all, own);
+    }
     return all;
   }
 
@@ -210,7 +215,11 @@ final class TableWarnings {
     Sized known = sized;
     if (System.nanoTime() - known.untilNanos >= 0) {
       List<TableWarnings> running = List.of(RUNNING.toArray(new TableWarnings[0]));
-      List<Store.Size> ofProcess = running.stream().flatMap(it -> it.sizes.get().stream()).toList();
+      List<Store.Size> ofProcess =
+          running.stream()
+              .filter(it -> !it.isOnDisk.getAsBoolean())
+              .flatMap(it -> it.sizes.get().stream())
+              .toList();
       long until = System.nanoTime() + Duration.ofMillis(running.size() - 1).toNanos();
       known = new Sized(aboutSize(ofProcess, Runtime.getRuntime().maxMemory()), until);
       sized = known;
@@ -241,7 +250,8 @@ final class TableWarnings {
                 + (heapBytes >> 20)
                 + " MiB, and a full heap stops the replica. The largest are "
                 + largest
-                + ". Remove rows, or raise -Xmx on one member after the other. The setting"
+                + ". Remove rows, or raise -Xmx or set tables.store=disk on one member after the other"
+                + " (docs/use/tables-on-disk.md). The setting"
                 + " tables.max-bytes rejects growth before the heap is full"));
   }
 }

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * all later operations then fail with a {@code RefusedException} whose code is {@link
  * #CHECK_FAILED}, and {@link #close} throws too. The checks take time in proportion to the state.
  *
+ * <p>With {@code paxos-tables-rocksdb} on the class path, the used state machine has its tables on
+ * disk, and so has a cluster that starts from data.
+ *
  * <p>A cluster that starts {@linkplain #from from the data of production} leaves these checks out.
  *
  * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
@@ -94,11 +97,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
           new CheckedMachine<>(
               machine, MachineTypes.of(machine), machines, problem, maxVersion.get());
       boolean isHeld = maxVersion.get() == HELD;
-      return new Replica<>(
-          checked,
+      return checked.startInTest(
           SessionLimits.defaults(),
-          isHeld ? place.andThen(it -> it.config(ReplayedNodes.WITHOUT_UPGRADES)) : place,
-          null);
+          isHeld ? place.andThen(it -> it.config(ReplayedNodes.WITHOUT_UPGRADES)) : place);
     }
 
     @Override

@@ -91,7 +91,7 @@ final class Transactions<S> {
     this.events = feed.driver();
     this.calls = new BoundedCalls(store, events);
     this.given = given;
-    this.warnings = new TableWarnings(store::sizes);
+    this.warnings = new TableWarnings(store::sizes, store.backing()::isOnDisk);
   }
 
   /** The machine may be a proxy, which passes on only the calls of public and protected methods. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
 import io.github.multipaxos.testkit.simulation.engine.HeldClock;
 import io.github.multipaxos.text.Settings;
@@ -42,7 +43,12 @@ final class Replicas extends ClusterFixture<Replica<?, ?, ?>> {
   @Override
   protected Replica<?, ?, ?> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
-    return Replica.start(release.apply(id), place);
+    RecordMachine<?, ?, ?> machine = release.apply(id);
+    if (machine instanceof TableMachine<?, ?, ?> tables
+        && id != 2) { // One member has the other store.
+      Stores.place(Transactions.of(tables).store());
+    }
+    return Replica.start(machine, place);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica;
 
+import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.session.SessionCommand;
@@ -56,6 +57,7 @@ final class ScriptedCluster implements AutoCloseable {
     MemoryDisk disk = disks.computeIfAbsent(id, any -> new MemoryDisk());
     machines.put(id, new Scripted(script));
     constructor.accept(machines.get(id));
+    Stores.place(Transactions.of(machines.get(id)).store());
     warnings.put(id, Transactions.of(machines.get(id)).warnings());
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {

@@ -123,7 +123,7 @@ class TableMachineTest {
 
   @Test
   void countsTheFailuresOfTooManyKindsTogether() {
-    TableWarnings warnings = new TableWarnings(List::of);
+    TableWarnings warnings = new TableWarnings(List::of, () -> false);
 
     for (int i = 0; i < 300; i++) {
       warnings.onFailure("call " + i % 150, "", new IllegalStateException(), new Moment(1, 1));

@@ -15,8 +15,13 @@ public final class KeyRange {
     this.to = to;
   }
 
+  /** Returns the range from an inclusive bound to an exclusive one that is not below it. */
+  public static KeyRange between(byte[] from, byte[] to) {
+    return new KeyRange(from, to);
+  }
+
   /** The bound after a prefix is that prefix plus one. No key begins with 0xFF. */
-  static KeyRange startingWith(byte[] prefix) {
+  public static KeyRange startingWith(byte[] prefix) {
     for (int length = prefix.length; length > 0; length--) {
       if (prefix[length - 1] != (byte) 0xFF) {
         byte[] after = Arrays.copyOf(prefix, length);

@@ -36,6 +36,8 @@ public interface RowFormat {
    */
   byte[] encodeValue(Object value);
 
+  Object decodeKey(byte[] bytes);
+
   Object decodeValue(byte[] bytes);
 
   /** Returns whether no decoded value can change, so that one copy serves several readers. */

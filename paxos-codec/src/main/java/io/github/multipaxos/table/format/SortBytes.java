@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /**
  * Writes a key as unsigned bytes that sort like it (rule ST4). The bytes of one key never begin
- * with those of another, or with 0xFF. They are never decoded, and never leave the process.
+ * with those of another, or with 0xFF. They are never decoded, and no other process reads them.
  */
 final class SortBytes {
 

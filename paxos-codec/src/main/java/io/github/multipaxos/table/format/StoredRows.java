@@ -36,8 +36,8 @@ public interface StoredRows {
   /** Returns the bytes of a key's value, or null if it has no row. */
   byte @Nullable [] bytesOf(Object key);
 
-  /** Passes each key and the bytes of its value, in the order of the keys. */
-  void forEach(BiConsumer<Object, byte[]> row);
+  /** Passes the bytes of each key and of its value, in the order of the keys. */
+  void forEach(BiConsumer<byte[], byte[]> row);
 
   /** Returns these rows as a read-only table, cell or deadlines. */
   Object asComponent();

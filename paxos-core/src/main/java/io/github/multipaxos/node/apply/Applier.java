@@ -28,6 +28,7 @@ import io.github.multipaxos.node.state.Turn;
 import io.github.multipaxos.node.storage.ReadablePrefix;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.node.storage.TableUpkeep;
 import io.github.multipaxos.protocol.step.Effects.ChosenDecree;
 import io.github.multipaxos.protocol.step.Effects.LeasedRead;
 import io.github.multipaxos.protocol.step.Event;
@@ -91,6 +92,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final Scheduler scheduler;
   private final Ticks ticks;
   private final Turn turn;
+  private volatile @Nullable TableUpkeep dueUpkeep;
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
@@ -236,6 +238,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     scheduler.applyReady();
   }
 
+  /** Has tables on disk looked after between two slots. Called by any thread. */
+  public void runSoon(TableUpkeep upkeep) {
+    dueUpkeep = upkeep;
+    scheduler.applyReady();
+  }
+
   public ReplayCheck replayCheck() {
     return replayCheck;
   }
@@ -352,6 +360,11 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return readable.throughSlot() >= state.sparedUntil()
           ? !isClosed && restorePaced(this::restoreSpared)
           : preview();
+    }
+    TableUpkeep upkeep = dueUpkeep;
+    if (upkeep != null && !isClosed) {
+      dueUpkeep = null;
+      upkeep.run();
     }
     if (isHashDue && !isClosed && !isInline) {
       isHashDue = false;

@@ -49,7 +49,10 @@ public final class InlineApply {
       Stopwatch stopwatch) {
     this.applier = applier;
     this.scheduler = scheduler;
-    this.isApart = settings.config().applyApart() || settings.attachments().store() != null;
+    this.isApart =
+        settings.config().applyApart()
+            || settings.attachments().store() != null
+            || settings.diskTables().isPresent();
     this.inbox = inbox;
     this.largeBytes = settings.config().batchBytes() / 2;
     this.failStop = failStop;

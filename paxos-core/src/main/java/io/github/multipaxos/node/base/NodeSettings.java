@@ -18,6 +18,9 @@ import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.protocol.step.UpgradeTerms;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.DiskTables;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -295,5 +298,15 @@ public record NodeSettings<C, R>(
   /** Returns the name of one of this node's threads. */
   public String threadName(String threadRole) {
     return "paxos-" + cluster + "-" + self + "-" + threadRole;
+  }
+
+  /** Returns the tables of the state machine, if it is made of tables. */
+  public Optional<Calls.Maker> tables() {
+    return Sampler.inside(machine).map(it -> it instanceof Calls.Maker tables ? tables : null);
+  }
+
+  /** Returns those tables if they are on disk, which is settled once the log is open. */
+  public Optional<DiskTables> diskTables() {
+    return tables().map(Calls.Maker::disk);
   }
 }

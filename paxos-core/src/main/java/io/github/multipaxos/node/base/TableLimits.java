@@ -3,6 +3,7 @@ package io.github.multipaxos.node.base;
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,15 +14,30 @@ import java.util.Optional;
  *     #BY_HEAP}
  * @param failedCalls the calls that fail without running (rule BD11)
  * @param queries runs the typed queries (rule SV5)
+ * @param isOnDisk whether the rows are on disk (rule ST1)
+ * @param memoryBytes the budget of all tables on disk in the process (rule ST9)
  */
 public record TableLimits(
-    long stackBytes, long maxBytes, List<CallName> failedCalls, QueryPool queries) {
+    long stackBytes,
+    long maxBytes,
+    List<CallName> failedCalls,
+    QueryPool queries,
+    boolean isOnDisk,
+    long memoryBytes) {
+  /** The default of the setting {@code tables.memory}. */
+  public static final long DEFAULT_MEMORY_BYTES = 256 << 20;
 
   /** Lets the limit follow from the size of the heap. */
   public static final long BY_HEAP = -1;
 
   public static final TableLimits DEFAULT =
-      new TableLimits(LargeStack.DEFAULT_CALL_BYTES, BY_HEAP, List.of(), QueryPool.COMMON);
+      new TableLimits(
+          LargeStack.DEFAULT_CALL_BYTES,
+          BY_HEAP,
+          List.of(),
+          QueryPool.COMMON,
+          false,
+          DEFAULT_MEMORY_BYTES);
 
   /** Returns the size if a thread can have such a stack, and throws otherwise. */
   public static long checkedStack(long bytes) {
@@ -31,9 +47,26 @@ public record TableLimits(
     return bytes;
   }
 
+  /** Returns whether a value of {@code tables.store} names the disk. */
+  public static boolean namesDisk(String store) {
+    return switch (store.strip().toLowerCase(Locale.ROOT)) {
+      case "disk" -> true;
+      case "heap" -> false;
+      default -> throw new IllegalArgumentException("expected heap or disk");
+    };
+  }
+
+  /** Returns the size if tables on disk can work with it, and throws otherwise. */
+  public static long checkedMemory(long bytes) {
+    if (bytes < 16 << 20 || bytes > 1L << 40) {
+      throw new IllegalArgumentException("expected a size from 16MiB to 1024GiB, such as 256MiB");
+    }
+    return bytes;
+  }
+
   /** Returns a warning if the limit would not protect a heap of this size. */
   public Optional<String> warning(long heapBytes) {
-    return maxBytes <= heapBytes / 10 * 7
+    return isOnDisk || maxBytes <= heapBytes / 10 * 7
         ? Optional.empty()
         : Optional.of(
             "tables.max-bytes is "

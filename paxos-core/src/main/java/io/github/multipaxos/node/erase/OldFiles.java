@@ -5,6 +5,7 @@ import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.state.erase.ErasureNote;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.node.storage.TableUpkeep;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.LogEraser;
 import java.io.IOException;
@@ -24,13 +25,19 @@ public final class OldFiles {
   private final Snapshots snapshots;
   private final SnapshotSchedule schedule;
   private final Scheduler scheduler;
+  private final @Nullable TableUpkeep tables;
 
   private interface Step<T> {
     T run() throws IOException;
   }
 
   public OldFiles(
-      DurableLog log, Snapshots snapshots, SnapshotSchedule schedule, Scheduler scheduler) {
+      DurableLog log,
+      Snapshots snapshots,
+      SnapshotSchedule schedule,
+      Scheduler scheduler,
+      @Nullable TableUpkeep tables) {
+    this.tables = tables;
     this.eraser = log.eraser().orElse(null);
     this.snapshots = snapshots;
     this.schedule = schedule;
@@ -39,6 +46,15 @@ public final class OldFiles {
 
   /** Separates the log so far from what follows, and returns its highest slot, or 0. */
   CompletableFuture<Long> seal() {
+    return tables == null ? sealLog() : tables.beginPurge().thenCompose(begun -> sealLog());
+  }
+
+  /** Erases the old rows of tables on disk; null if there are no such tables (rule ST10). */
+  @Nullable CompletableFuture<Boolean> purgeTables() {
+    return tables == null ? null : tables.purge();
+  }
+
+  private CompletableFuture<Long> sealLog() {
     LogEraser its = eraser;
     return its == null ? CompletableFuture.completedFuture(0L) : beginInLane(its::seal);
   }

@@ -181,11 +181,20 @@ final class OwnErasure {
 
   private void onDeleted(OptionalInt left) {
     if (left.isPresent()) {
+      CompletableFuture<Boolean> purged = parts.files.purgeTables();
       enter(Step.END);
-      kind = Kind.DONE;
-      remainders = left.getAsInt() | (state.store().isPresent() ? ErasureNote.STORE : 0);
-      LOG.info("has erased the log and the snapshots before_slot={}", slot);
+      if (purged == null) {
+        onDone(left.getAsInt());
+      } else {
+        await(purged, Kind.FILES_FAILED, it -> onDone(left.getAsInt()));
+      }
     }
+  }
+
+  private void onDone(int left) {
+    kind = Kind.DONE;
+    remainders = left | (state.store().isPresent() ? ErasureNote.STORE : 0);
+    LOG.info("has erased the log and the snapshots before_slot={}", slot);
   }
 
   private void enter(Step next) {

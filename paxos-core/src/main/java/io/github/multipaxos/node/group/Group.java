@@ -50,10 +50,12 @@ import io.github.multipaxos.node.storage.FileVerification;
 import io.github.multipaxos.node.storage.ReadablePrefix;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.node.storage.TableUpkeep;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.wrapper.DiskTables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -172,11 +174,12 @@ public final class Group<C, R> {
     HistoryCheck history = new HistoryCheck(settings.self(), state::prefixes, host.failStop());
     sources = new StateSources(links.cluster(), history);
     SplittableRandom random = new SplittableRandom(protocol.seed());
+    int replayedPart = settings.diskTables().isPresent() ? TableUpkeep.REPLAYED_PART : 1;
     schedule =
         new SnapshotSchedule(
             config.snapshotBytes(),
             host.log()::storedBytes,
-            snapshots::expectedBytes,
+            () -> snapshots.expectedBytes() / replayedPart,
             () -> state.configuration().membership().all().size() > 1 ? random.nextDouble() : 0,
             state.slot());
     if (state.skips().lastSlot() >= Math.max(1, recovered.firstRetained())) {
@@ -279,7 +282,7 @@ public final class Group<C, R> {
             host.identity(),
             state,
             applier.replayCheck(),
-            new OldFiles(host.log(), snapshots, schedule, scheduler),
+            new OldFiles(host.log(), snapshots, schedule, scheduler, startUpkeep(state.fullness())),
             erasures,
             host.ticks(),
             this::toLeader);
@@ -310,6 +313,21 @@ public final class Group<C, R> {
   }
 
   /** Asks a leader to propose a note, which may get lost. Called by the protocol thread. */
+  private @Nullable TableUpkeep startUpkeep(Fullness fullness) throws IOException {
+    DiskTables tables = settings.diskTables().orElse(null);
+    if (tables == null) {
+      return null;
+    }
+    TableUpkeep upkeep = new TableUpkeep(settings, tables, fullness);
+    stepper.everyTick(
+        () -> {
+          if (upkeep.isDue(host.ticks().nanos())) {
+            applier.runSoon(upkeep);
+          }
+        });
+    return upkeep;
+  }
+
   private void sendNote(ClusterNote note, Ballot leader) {
     toLeader(note.forward(leader, host.identity(), ++notes));
   }

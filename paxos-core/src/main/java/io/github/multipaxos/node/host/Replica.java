@@ -24,6 +24,7 @@ import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.node.state.StartedMachines;
 import io.github.multipaxos.node.storage.FoundRecords;
 import io.github.multipaxos.node.storage.LogAlarm;
+import io.github.multipaxos.node.storage.TableUpkeep;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.spi.DurableLog;
@@ -100,12 +101,14 @@ final class Replica<C, R> implements StepLoop.Steps {
         if (!mayBeNew) {
           FoundingOptions.checkOpened(settings, identity);
         }
+        TableUpkeep.open(settings);
         Replica<C, R> host =
             new Replica<>(
                 settings, identity, found, failStop, userCode, scheduler, events, observer, guest);
         host.start(alarm);
         return host;
       } catch (IOException | RuntimeException e) {
+        TableUpkeep.close(settings);
         log.close(); // not the transport: it may belong to another node
         throw e;
       }
@@ -269,6 +272,7 @@ final class Replica<C, R> implements StepLoop.Steps {
 
   /** Closes the log. Only logs a failure, because pending futures must still be completed. */
   void closeLog() {
+    TableUpkeep.close(settings);
     try {
       log.close();
     } catch (IOException | RuntimeException e) {

@@ -39,6 +39,9 @@ public final class Fullness implements Capacity {
   /** The limit that this member has last reached. */
   private volatile long limit;
 
+  /** How many more bytes must be free on the disk of the tables. */
+  private volatile long missingBytes;
+
   // Only the protocol thread uses these two.
   private @Nullable ClusterNote sent;
   private long sentNanos;
@@ -85,13 +88,21 @@ public final class Fullness implements Capacity {
     }
   }
 
+  /** Notes how many more bytes tables on disk need to be free there; 0 if they have room. */
+  public void onDisk(long missingBytes) {
+    this.missingBytes = missingBytes;
+    measure();
+  }
+
   /** Returns 0 while this member has room. */
   private long reachedLimit() {
     if (tables == null) {
       return 0;
     }
     long byHeap = tables.reachedDefaultLimit(); // This also tells the other groups of the process.
-    if (maxBytes == TableLimits.BY_HEAP) {
+    if (missingBytes > 0) {
+      return Math.max(1, tables.bytes() >> 20 << 20); // Each new limit costs a note in the log.
+    } else if (maxBytes == TableLimits.BY_HEAP) {
       return byHeap;
     }
     return tables.bytes() >= maxBytes ? maxBytes : 0;
@@ -161,7 +172,18 @@ public final class Fullness implements Capacity {
         + (isOverrun()
             ? " and have gone on growing, so only commands that shrink them are accepted"
             : ", so commands that add to them are rejected")
-        + "; remove rows, or raise tables.max-bytes and the heap on one member after the other";
+        + advice(member.equals(settings.self()));
+  }
+
+  private String advice(boolean isOwn) {
+    long missing = missingBytes;
+    if (isOwn && missing > 0) {
+      return "; its disk lacks "
+          + ((missing >> 20) + 1)
+          + " MiB of the room that it keeps for snapshots, so remove rows or enlarge the disk";
+    }
+    return "; remove rows, or raise tables.max-bytes and the heap on one member after the other"
+        + (isOwn ? "" : ". If that member has its tables on disk, enlarge its disk");
   }
 
   Optional<NodeWarning> warning() {

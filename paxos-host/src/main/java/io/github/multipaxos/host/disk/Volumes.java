@@ -1,6 +1,7 @@
 package io.github.multipaxos.host.disk;
 
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.files.TableFiles;
 import io.github.multipaxos.host.options.HostOptions;
 import io.github.multipaxos.log.DirectoryLock;
 import io.github.multipaxos.log.file.DiskDirectory;
@@ -163,6 +164,7 @@ public final class Volumes {
     Path moving = retired.resolve(name + MOVING);
     DirectoryLock lock = DirectoryLock.acquire(directory, "lock");
     try (lock) {
+      TableFiles.delete(directory);
       new DiskDirectory(moving).create();
       for (String file : StoredReplica.filesIn(directory)) {
         Files.move(directory.resolve(file), moving.resolve(file), StandardCopyOption.ATOMIC_MOVE);

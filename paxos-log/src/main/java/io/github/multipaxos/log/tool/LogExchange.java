@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.files.TableFiles;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.format.LogFormat;
 import java.io.IOException;
@@ -87,6 +88,7 @@ record LogExchange(Path directory) {
   void complete(String name) throws IOException {
     if (Files.exists(outgoing())) {
       begin();
+      TableFiles.delete(directory);
       List<String> old = StoredReplica.filesIn(directory);
       move(old.stream().filter(it -> !it.equals(PLACEHOLDER)).toList(), directory, outgoing());
       Files.move(outgoing(), retired().resolve(name), StandardCopyOption.ATOMIC_MOVE);

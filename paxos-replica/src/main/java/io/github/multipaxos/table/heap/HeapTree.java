@@ -265,8 +265,8 @@ public final class HeapTree implements Tree {
   }
 
   @Override
-  public Tree empty(Keys keys) {
-    return new HeapTree(keys, maxWidth, Node.EMPTY);
+  public Tree empty() {
+    return new HeapTree(order, maxWidth, Node.EMPTY);
   }
 
   @Override

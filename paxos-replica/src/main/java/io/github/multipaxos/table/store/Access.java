@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.table.tree.TreeStore;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinTask;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Knows which thread may read or change the live state at present (rules TB4, ST7, ST13 and IX2).
  */
 @SuppressWarnings("ReferenceEquality") // a thread is equal only to itself
-final class Access {
+final class Access implements TreeStore.Failures {
 
   private volatile boolean isGuarded;
 
@@ -25,10 +26,22 @@ final class Access {
   @Nullable Thread indexing;
 
   /** Records a failure, since the application may catch it, and returns it to be thrown. */
-  StoreFailure fail(String problem, @Nullable Throwable cause) {
+  @Override
+  public StoreFailure fail(String problem, @Nullable Throwable cause) {
     StoreFailure first = Objects.requireNonNullElse(failure, new StoreFailure(problem, cause));
     failure = first;
     return first;
+  }
+
+  /** Other members could still read the version, so a call must not go on. */
+  @Override
+  public RuntimeException ended() {
+    RuntimeException ended = new EndedVersionException();
+    if (isCaller() && isWriting) {
+      throw fail(
+          "a call has read a version of a table that has ended; keep no table in a field", ended);
+    }
+    return ended;
   }
 
   void checkIntact() {

@@ -2,7 +2,10 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.heap.HeapTree;
+import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
+import io.github.multipaxos.table.tree.TreeStore;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +55,11 @@ final class CountedTree {
     this.tree = tree;
   }
 
+  /** Returns an empty tree of a store, or for null in the heap. */
+  static CountedTree in(@Nullable TreeStore disk, Keys keys, KeyCodec codec) {
+    return new CountedTree(keys, disk == null ? new HeapTree(keys) : disk.create(keys, codec));
+  }
+
   Keys keys() {
     return keys;
   }
@@ -86,7 +94,9 @@ final class CountedTree {
   /** Stores a value, or removes the row for null. */
   void set(Tree.Position at, byte @Nullable [] value, Journal journal) {
     journal.add(new Before(at, null));
-    firstKey = null;
+    if (firstKey != null && keys.compare(at.key(), firstKey) <= 0) {
+      firstKey = null;
+    }
     tree.set(at, value);
     size += (value == null ? 0 : 1) - (at.found() == null ? 0 : 1);
   }
@@ -99,7 +109,7 @@ final class CountedTree {
 
   void clear(Journal journal) {
     journal.add(new Before(null, tree));
-    tree = tree.empty(keys);
+    tree = tree.empty();
     size = 0;
     heapBytes = 0;
     sum = 0;
@@ -113,7 +123,12 @@ final class CountedTree {
 
   /** Returns a version of a range. Its totals remain those of all rows. */
   CountedTree fork(KeyRange range) {
-    CountedTree fork = new CountedTree(keys, tree.fork(range));
+    return showing(tree.fork(range));
+  }
+
+  /** Returns these totals with another view of the rows. */
+  CountedTree showing(Tree view) {
+    CountedTree fork = new CountedTree(keys, view);
     fork.size = size;
     fork.add(heapBytes, sum);
     return fork;
@@ -133,14 +148,9 @@ final class CountedTree {
     return size == other.size && heapBytes == other.heapBytes && sum == other.sum;
   }
 
-  /** Returns an empty tree of the same store. */
-  CountedTree empty(Keys order) {
-    return new CountedTree(order, tree.empty(order));
-  }
-
   /** Fills a new tree of the same store and order. */
   final class Filler {
-    private final CountedTree result = empty(keys);
+    private final CountedTree result = new CountedTree(keys, tree);
     private final Tree.Loader rows = tree.loader();
 
     void add(Object key, byte[] value, long bytes, long number) {

@@ -4,6 +4,7 @@ import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -104,6 +105,26 @@ final class IndexFunction {
                   "the function of "
                       + this
                       + " overflows the stack; limit its input or its recursion"));
+    }
+  }
+
+  /** Returns the indexed value of a row that has an entry on disk. Any thread may call it. */
+  Object valueAgain(byte[] bytes, RowFormat format) {
+    LargeStack.Maker again = () -> values.checked(rule.function().apply(format.decodeValue(bytes)));
+    try {
+      return again.make();
+    } catch (Throwable first) {
+      Overflows.passOn(first);
+      if (overflowIn(first) == null) {
+        throw notDeterministic();
+      }
+    }
+    try {
+      return LargeStack.repeat(again, new StackOverflowError());
+    } catch (Throwable second) {
+      throw access.fail(
+          "the function of " + this + " fails for a row that it has indexed; raise tables.stack",
+          second);
     }
   }
 

@@ -56,7 +56,7 @@ record IndexPlace(Place table, int number, boolean showsUnindexed) implements Pl
   public Rows rows() {
     Rows rows = table.rows();
     IndexRows index = rows.indexes().get(number);
-    return rows.showing(showsUnindexed ? index.unindexed() : index.entries());
+    return rows.showing(showsUnindexed ? index.unindexed() : index.entriesOf(rows));
   }
 
   @Override

@@ -4,16 +4,20 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.store.IndexFunction.Failed;
 import io.github.multipaxos.table.tree.Tree;
+import io.github.multipaxos.table.tree.TreeStore;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One index of a table (rules IX1, IX2 and IX5). Its trees share the bytes of each value with the
- * table, so a lookup needs no second search, and the version of a range keeps no other rows.
+ * One index of a table (rules IX1, IX2 and IX5). In the heap, its trees share the bytes of each
+ * value with the table, so a lookup needs no second search, and the version of a range keeps no
+ * other rows. On disk, a {@link JoinedIndex} finds the values.
  *
  * @param entries has an {@link Indexed} for each row with an indexed value. If the index is ever
  *     unique, its sum counts the rows that have the value of the row before them
@@ -30,43 +34,66 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   /** The exception of an earlier write is not kept. */
   private static final Failed EARLIER = new Failed(new IllegalStateException());
 
-  static IndexRows emptyFor(CountedTree table, IndexFunction function) {
+  private static final byte[] NO_VALUE = {};
+
+  static IndexRows emptyFor(RowFormat format, IndexFunction function, @Nullable TreeStore disk) {
     Keys.Part value = new Keys.Part(it -> ((Indexed<?, ?>) it).value(), function.values());
-    Keys.Part key = new Keys.Part(it -> ((Indexed<?, ?>) it).key(), table.keys());
+    Keys.Part key = new Keys.Part(it -> ((Indexed<?, ?>) it).key(), format.keys());
     return new IndexRows(
         function,
-        table.empty(new Keys(Indexed.class, List.of(value, key))),
-        table.empty(table.keys()));
+        CountedTree.in(
+            disk, new Keys(Indexed.class, List.of(value, key)), new JoinedIndex.Entries(format)),
+        CountedTree.in(disk, format.keys(), new Rows.StoredKeys(format)));
   }
 
-  /** Builds the same index for other rows. */
-  IndexRows of(Rows table) {
-    CountedTree.Filler found = entries.new Filler();
-    CountedTree.Filler failed = unindexed.new Filler();
-    for (Tree.Cursor row = table.tree().scan(KeyRange.ALL, false); row.advance(); ) {
-      Object value = function.valueOf(row.value(), null, table, /* hasPassed= */ false);
+  /** Builds the same index for restored rows. */
+  final class Filler {
+    private final CountedTree.Filler found = entries.new Filler();
+    private final CountedTree.Filler failed = unindexed.new Filler();
+
+    void add(Object key, byte[] bytes, Place table) {
+      Object value = function.valueOf(bytes, null, table, /* hasPassed= */ false);
       if (value instanceof Failed) {
-        failed.add(row.key(), row.value(), ENTRY_BYTES, 0);
+        failed.add(key, bytes, ENTRY_BYTES, 0);
       } else if (value != null) {
-        found.add(new Indexed<>(value, row.key()), row.value(), bytesOf(value), 0);
+        found.add(new Indexed<>(value, key), isJoined(value) ? NO_VALUE : bytes, bytesOf(value), 0);
       }
     }
-    Function<Object, RuntimeException> twice =
-        key -> new IllegalStateException("a row has one entry");
-    IndexRows built = new IndexRows(function, found.finish(twice), failed.finish(twice));
-    if (isEverUnique()) {
-      built.countDuplicates();
+
+    IndexRows finish() {
+      Function<Object, RuntimeException> twice =
+          key -> new IllegalStateException("a row has one entry");
+      IndexRows built = new IndexRows(function, found.finish(twice), failed.finish(twice));
+      if (isEverUnique()) {
+        built.countDuplicates();
+      }
+      return built;
     }
-    return built;
   }
 
   private void countDuplicates() {
-    Object previous = null;
+    byte[] previous = null;
     for (Tree.Cursor row = entries.tree().scan(KeyRange.ALL, false); row.advance(); ) {
-      Object value = ((Indexed<?, ?>) row.key()).value();
-      entries.add(0, isSame(previous, value) ? 1 : 0);
+      Object key = row.key();
+      byte[] value =
+          key instanceof JoinedIndex.Entry stored
+              ? stored.valueBytes()
+              : function.values().sortBytes(((Indexed<?, ?>) key).value());
+      entries.add(0, Arrays.equals(previous, value) ? 1 : 0);
       previous = value;
     }
+  }
+
+  /** Returns whether the entry for an indexed value lacks the bytes of its row. */
+  private boolean isJoined(Object value) {
+    return entries.tree().isOnDisk() && !(value instanceof Failed);
+  }
+
+  /** Returns the entries with the values of their rows, for reading. */
+  CountedTree entriesOf(Rows table) {
+    return entries.tree().isOnDisk()
+        ? entries.showing(new JoinedIndex(entries.tree(), table.tree(), table.format(), function))
+        : entries;
   }
 
   IndexRows fork() {
@@ -124,15 +151,17 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       if (at.found() == null) {
         throw function.notDeterministic();
       }
-      tree.set(at, stays ? value : null, journal);
       if (!stays) {
+        tree.set(at, null, journal);
         tree.add(-bytesOf(move.from), tree.sum() > 0 && has(move.from) ? -1 : 0);
+      } else if (!isJoined(move.from)) {
+        tree.set(at, value, journal);
       }
     }
     if (move.to != null && !stays) {
       boolean isDuplicate =
           isEverUnique() && !(move.to instanceof Failed) && !function.isUniqueNow() && has(move.to);
-      treeOf(move.to).set(find(move.to, key), value, journal);
+      treeOf(move.to).set(find(move.to, key), isJoined(move.to) ? NO_VALUE : value, journal);
       treeOf(move.to).add(bytesOf(move.to), isDuplicate ? 1 : 0);
     }
   }
@@ -165,8 +194,9 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   }
 
   /** Returns whether another index of the same rows has the same entries and totals. */
-  boolean isLike(IndexRows other) {
-    return entries.isLike(other.entries) && unindexed.isLike(other.unindexed);
+  boolean isLike(Rows table, IndexRows other, Rows otherTable) {
+    return entriesOf(table).isLike(other.entriesOf(otherTable))
+        && unindexed.isLike(other.unindexed);
   }
 
   /** Reads only totals, so any thread may call it. Outside a call, the newest version counts. */

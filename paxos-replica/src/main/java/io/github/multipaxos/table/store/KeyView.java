@@ -5,6 +5,9 @@ import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.NavigableSet;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a table. It decodes no values. */
@@ -35,6 +38,54 @@ final class KeyView<K> extends AbstractSet<K> implements NavigableSet<K>, Versio
   @Override
   public int size() {
     return table.size();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return table.isEmpty();
+  }
+
+  @Override
+  public Spliterator<K> spliterator() {
+    return table.knowsSize() ? NavigableSet.super.spliterator() : new Uncounted();
+  }
+
+  /** Like that of a sorted set, it shows the rows of its first use, so both stores agree. */
+  private final class Uncounted implements Spliterator<K> {
+    private static final int TRAITS = DISTINCT | SORTED | ORDERED;
+    private @Nullable Spliterator<K> keys;
+
+    private Spliterator<K> keys() {
+      if (keys == null) {
+        keys = Spliterators.spliteratorUnknownSize(iterator(), TRAITS);
+      }
+      return keys;
+    }
+
+    @Override
+    public boolean tryAdvance(Consumer<? super K> action) {
+      return keys().tryAdvance(action);
+    }
+
+    @Override
+    public @Nullable Spliterator<K> trySplit() {
+      return keys().trySplit();
+    }
+
+    @Override
+    public long estimateSize() {
+      return keys().estimateSize();
+    }
+
+    @Override
+    public int characteristics() {
+      return TRAITS;
+    }
+
+    @Override
+    public @Nullable Comparator<? super K> getComparator() {
+      return comparator();
+    }
   }
 
   @Override

@@ -53,7 +53,7 @@ final class Rehearsal {
             LocalDate.EPOCH,
             Instant.EPOCH.atZone(ZoneOffset.UTC));
     state.rows().put(1L, row);
-    state.rows().put(2L, schema.type().detach(row));
+    state.rows().put(2L, StoredBytes.copying(1, () -> schema.type().detach(row)));
     state.rows().tailMap(1L).forEach((key, value) -> state.timers().schedule(key, 1));
     state.rows().remove(state.rows().by(days, LocalDate.EPOCH).firstKey().key());
     var unusedNatural = state.rows().descendingMap().comparator();

@@ -57,9 +57,12 @@ final class RowViews {
   }
 
   /** The default spliterator of a collection would not keep the order of the rows. */
-  private static <T> Spliterator<T> spliterator(Iterator<T> elements, int size, int traits) {
-    return Spliterators.spliterator(
-        elements, size, traits | Spliterator.ORDERED | Spliterator.NONNULL);
+  private static <T> Spliterator<T> spliterator(
+      Iterator<T> elements, TableView<?, ?> table, int traits) {
+    int all = traits | Spliterator.ORDERED | Spliterator.NONNULL;
+    return table.knowsSize()
+        ? Spliterators.spliterator(elements, table.size(), all)
+        : Spliterators.spliteratorUnknownSize(elements, all);
   }
 
   /** The values of a table. */
@@ -79,12 +82,17 @@ final class RowViews {
 
     @Override
     public Spliterator<V> spliterator() {
-      return RowViews.spliterator(iterator(), size(), 0);
+      return RowViews.spliterator(iterator(), table, 0);
     }
 
     @Override
     public int size() {
       return table.size();
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return table.isEmpty();
     }
 
     @Override
@@ -116,7 +124,7 @@ final class RowViews {
 
     @Override
     public Spliterator<Map.Entry<K, V>> spliterator() {
-      return RowViews.spliterator(iterator(), size(), Spliterator.DISTINCT);
+      return RowViews.spliterator(iterator(), table, Spliterator.DISTINCT);
     }
 
     @Override
@@ -137,6 +145,11 @@ final class RowViews {
       return other instanceof Map.Entry<?, ?> entry
           && contains(entry)
           && table.remove(entry.getKey()) != null;
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return table.isEmpty();
     }
 
     @Override

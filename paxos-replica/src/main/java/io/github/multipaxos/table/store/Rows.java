@@ -6,7 +6,9 @@ import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowHash;
 import io.github.multipaxos.table.format.StoredRows;
 import io.github.multipaxos.table.heap.HeapTree;
+import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
+import io.github.multipaxos.table.tree.TreeStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,8 +27,33 @@ final class Rows implements StoredRows, Place {
    */
   private static final int ROW_BYTES = 40;
 
+  /**
+   * The rows that the present restore replaces. Many stores share one schema, so the codec knows
+   * neither where a store keeps its trees nor which indexes it has.
+   */
+  static final ThreadLocal<List<Rows>> REPLACED = ThreadLocal.withInitial(List::of);
+
+  /** Stores the keys of a table as a snapshot does. */
+  record StoredKeys(RowFormat format) implements KeyCodec {
+    @Override
+    public byte[] encode(Object key) {
+      return format.encodeKey(key);
+    }
+
+    @Override
+    public Object decode(byte[] stored, byte[] sortBytes) {
+      return format.decodeKey(stored);
+    }
+
+    @Override
+    public boolean isDerived() {
+      return false;
+    }
+  }
+
   private final RowFormat format;
   private final long seed;
+  private final Access access;
   private final CountedTree byKey;
   private final @Nullable TimerOrder timers;
   private final List<IndexRows> indexes;
@@ -34,11 +61,13 @@ final class Rows implements StoredRows, Place {
   private Rows(
       RowFormat format,
       long seed,
+      Access access,
       CountedTree byKey,
       @Nullable TimerOrder timers,
       List<IndexRows> indexes) {
     this.format = format;
     this.seed = seed;
+    this.access = access;
     this.byKey = byKey;
     this.timers = timers;
     this.indexes = indexes;
@@ -46,10 +75,19 @@ final class Rows implements StoredRows, Place {
 
   /** Returns no rows, in the heap. */
   static Rows empty(RowFormat format) {
-    CountedTree byKey = new CountedTree(format.keys(), new HeapTree(format.keys()));
-    TimerOrder timers =
-        format.kind() == RowFormat.Kind.DEADLINES ? TimerOrder.emptyFor(byKey) : null;
-    return new Rows(format, RowHash.seed(format.name()), byKey, timers, List.of());
+    return empty(format, List.of(), null, new Access());
+  }
+
+  /** Returns no rows with some indexes, on a disk or for null in the heap. */
+  static Rows empty(
+      RowFormat format, List<IndexFunction> indexes, @Nullable TreeStore disk, Access access) {
+    return new Rows(
+        format,
+        RowHash.seed(format.name()),
+        access,
+        CountedTree.in(disk, format.keys(), new StoredKeys(format)),
+        format.kind() == RowFormat.Kind.DEADLINES ? TimerOrder.emptyFor(format, disk) : null,
+        indexes.stream().map(it -> IndexRows.emptyFor(format, it, disk)).toList());
   }
 
   /** Returns the rows behind a table, a cell or some deadlines that the library has created. */
@@ -58,28 +96,42 @@ final class Rows implements StoredRows, Place {
   }
 
   @Override
-  public Loader loader() {
-    CountedTree.Filler rows = byKey.new Filler();
-    return new Loader() {
-      @Override
-      public void add(Object given, byte[] value) {
-        Object key = keys().checked(given);
-        byte[] keyBytes = format.encodeNewKey(key);
-        long hash = RowHash.add(RowHash.add(seed, keyBytes), value);
-        rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
-      }
+  @SuppressWarnings("ReferenceEquality") // each component has one format
+  public Filler loader() {
+    return REPLACED.get().stream().filter(it -> it.format == format).findAny().orElse(this)
+    .new Filler();
+  }
 
-      @Override
-      public Rows build(Function<Object, RuntimeException> twice) {
-        CountedTree loaded = rows.finish(twice);
-        return new Rows(
-            format,
-            seed,
-            loaded,
-            timers == null ? null : timers.of(loaded.tree(), format),
-            List.of());
+  /** Fills all trees in one pass, so that the bytes read show how far a restore is. */
+  final class Filler implements Loader {
+    private final CountedTree.Filler rows = byKey.new Filler();
+    private final TimerOrder.@Nullable Filler times = timers == null ? null : timers.new Filler();
+    private final List<IndexRows.Filler> entries =
+        indexes.stream().map(it -> it.new Filler()).toList();
+
+    @Override
+    public void add(Object given, byte[] value) {
+      Object key = keys().checked(given);
+      long hash = RowHash.add(RowHash.add(seed, format.encodeNewKey(key)), value);
+      rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
+      if (times != null) {
+        times.add(key, (Long) format.decodeValue(value));
       }
-    };
+      for (int i = 0; i < entries.size(); i++) {
+        entries.get(i).add(key, value, Rows.this);
+      }
+    }
+
+    @Override
+    public Rows build(Function<Object, RuntimeException> twice) {
+      return new Rows(
+          format,
+          seed,
+          access,
+          rows.finish(twice),
+          times == null ? null : times.finish(),
+          entries.stream().map(IndexRows.Filler::finish).toList());
+    }
   }
 
   @Override
@@ -104,7 +156,7 @@ final class Rows implements StoredRows, Place {
     for (IndexRows index : indexes) {
       forks.add(index.fork());
     }
-    return new Rows(format, seed, byKey.fork(KeyRange.ALL), times, forks);
+    return new Rows(format, seed, access, byKey.fork(KeyRange.ALL), times, forks);
   }
 
   /** Returns a version of which only a range can be read, and which keeps no other rows. */
@@ -114,17 +166,21 @@ final class Rows implements StoredRows, Place {
 
   /** Returns another tree with values of this table, as rows that are only read. */
   Rows showing(CountedTree other) {
-    return new Rows(format, seed, other, null, List.of());
+    return new Rows(format, seed, access, other, null, List.of());
   }
 
-  /** Returns these rows with newly built indexes. */
-  Rows indexedBy(List<IndexFunction> functions) {
-    return new Rows(
-        format,
-        seed,
-        byKey,
-        timers,
-        functions.stream().map(it -> IndexRows.emptyFor(byKey, it).of(this)).toList());
+  /** Returns a version of a range that never ends, unless its rows take more than so many bytes. */
+  Rows copyToHeap(KeyRange range, long maxBytes) {
+    CountedTree.Filler copy = new CountedTree(keys(), new HeapTree(keys())).new Filler();
+    long bytes = 0;
+    for (Tree.Cursor row = tree().scan(range, false); row.advance(); ) {
+      bytes += ROW_BYTES + keys().heapBytes(row.key()) + row.value().length;
+      if (bytes > maxBytes) {
+        return fork(range);
+      }
+      copy.add(row.key(), row.value(), 0, 0);
+    }
+    return showing(copy.finish(key -> new IllegalStateException("a key has one row")));
   }
 
   List<IndexRows> indexes() {
@@ -146,11 +202,25 @@ final class Rows implements StoredRows, Place {
     return byKey.size();
   }
 
+  /** The digest follows the changes, so only this notices a row that a disk has lost (rule ST8). */
   @Override
-  public void forEach(BiConsumer<Object, byte[]> each) {
+  public void forEach(BiConsumer<byte[], byte[]> each) {
+    boolean verifies = tree().isOnDisk();
+    long sum = 0;
     for (Tree.Cursor row = tree().scan(KeyRange.ALL, false); row.advance(); ) {
-      each.accept(row.key(), row.value());
+      byte[] stored = row.storedKey();
+      byte[] key = stored == null ? format.encodeKey(row.key()) : stored;
+      sum += verifies ? RowHash.add(RowHash.add(seed, key), row.value()) : 0;
+      each.accept(key, row.value());
     }
+    if (verifies && sum != hash()) {
+      throw access.fail(
+          "the rows of "
+              + format.name()
+              + " on disk are not those that were put; check the disk and the memory",
+          null);
+    }
+    access.checkIntact();
   }
 
   Tree tree() {
@@ -183,6 +253,11 @@ final class Rows implements StoredRows, Place {
   /** Returns the estimated size, without that of the indexes. */
   long heapBytes() {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
+  }
+
+  /** Estimates the size in a snapshot, where a key takes less than in the heap. */
+  long snapshotBytes() {
+    return byKey.heapBytes() - (long) ROW_BYTES * size();
   }
 
   Tree.Position find(Object key) {

@@ -1,12 +1,12 @@
 package io.github.multipaxos.table.store;
 
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +22,7 @@ final class Slot implements Place {
   private final RowFormat format;
   private final Access access;
   private final Journal journal;
+  private final Backing backing;
   private final Component view;
   private final List<IndexFunction> declared = new ArrayList<>();
   private volatile Rows rows;
@@ -38,13 +39,14 @@ final class Slot implements Place {
   private byte @Nullable [] decodedBytes;
   private @Nullable Object decoded;
 
-  Slot(Schema.Part part, Rows empty, Access access, Journal journal) {
+  Slot(Schema.Part part, RowFormat format, Access access, Journal journal, Backing backing) {
     this.part = part;
-    this.format = empty.format();
+    this.format = format;
+    this.backing = backing;
     this.access = access;
     this.journal = journal;
     this.view = Component.at(this, format.kind());
-    this.rows = empty.fork();
+    this.rows = backing.empty(format, declared);
   }
 
   Schema.Part part() {
@@ -73,9 +75,9 @@ final class Slot implements Place {
   /** Replaces the rows between two calls; null stands for none. */
   void restore(@Nullable Rows restored) {
     Rows next =
-        (restored == null ? (Rows) Objects.requireNonNull(part.empty()) : restored)
-            .indexedBy(declared)
-            .fork();
+        restored == null || restored.size() == 0
+            ? backing.empty(format, declared)
+            : restored.fork();
     synchronized (journal) {
       beforeChange();
       rows = next;
@@ -138,6 +140,7 @@ final class Slot implements Place {
         return write(rows.find(key), value);
       } finally {
         journal.commit();
+        backing.afterCommit();
       }
     }
   }
@@ -208,7 +211,11 @@ final class Slot implements Place {
           index + " is declared twice; give each index of a table its own name");
     }
     declared.add(index);
-    restore(rows);
+    Rows.Filler indexed = backing.empty(format, declared).loader();
+    for (Tree.Cursor row = rows.tree().scan(KeyRange.ALL, false); row.advance(); ) {
+      indexed.add(row.key(), row.value());
+    }
+    restore(indexed.build(key -> new IllegalStateException("a key has one row")));
   }
 
   boolean isOutbox() {

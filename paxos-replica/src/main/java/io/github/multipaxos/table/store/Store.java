@@ -14,6 +14,7 @@ import io.github.multipaxos.table.index.Index;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -57,6 +58,8 @@ public final class Store<S> {
   private final List<Slot> deadlines;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
+  private final Backing backing = new Backing(slots, access, journal);
+  private volatile Duration lastRestore = Duration.ZERO;
 
   /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
@@ -88,7 +91,7 @@ public final class Store<S> {
         owners[i] = source;
         views[i] = source.live();
       } else {
-        Slot slot = new Slot(part, empty, access, journal);
+        Slot slot = new Slot(part, empty.format(), access, journal, backing);
         slots.add(slot);
         if (i >= schema.parts().size()) {
           hidden.add(slot);
@@ -100,6 +103,15 @@ public final class Store<S> {
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
+  }
+
+  public Backing backing() {
+    return backing;
+  }
+
+  /** Throws if the store has failed, whoever has caught that (rule ST7). */
+  public void checkIntact() {
+    access.checkIntact();
   }
 
   /** Returns whether this thread is between {@link #begin} and the end of that call. */
@@ -160,11 +172,13 @@ public final class Store<S> {
    */
   public Optional<String> indexUnlike(Store<S> other) {
     for (int i = 0; i < slots.size(); i++) {
-      List<IndexRows> its = other.slots.get(i).live().indexes();
-      for (IndexRows own : slots.get(i).live().indexes()) {
+      Rows rows = slots.get(i).live();
+      Rows its = other.slots.get(i).live();
+      for (IndexRows own : rows.indexes()) {
         String name = own.function().rule().name();
-        if (its.stream()
-            .anyMatch(it -> it.function().rule().name().equals(name) && !it.isLike(own))) {
+        if (its.indexes().stream()
+            .anyMatch(
+                it -> it.function().rule().name().equals(name) && !it.isLike(its, own, rows))) {
           return Optional.of(own.function().toString());
         }
       }
@@ -281,6 +295,7 @@ public final class Store<S> {
     }
     journal.commit();
     end();
+    backing.afterCommit();
     if (access.isGuarded()) { // not in put, where the stack may be too full for a logger
       schema.changes().logNew();
     }
@@ -328,7 +343,12 @@ public final class Store<S> {
     S version = schema.create().apply(components);
     return () -> {
       long before = sumOfTokens(components);
-      T answer = query.apply(version);
+      T answer;
+      try {
+        answer = query.apply(version);
+      } finally {
+        access.checkIntact();
+      }
       if (sumOfTokens(components) != before) {
         throw new UnsupportedOperationException(
             "a query has drawn a token, which others would get too; draw it in a command");
@@ -371,10 +391,18 @@ public final class Store<S> {
 
   /** Replaces the content of all components with that of a snapshot. */
   public void restore(InputStream in) throws IOException {
+    long began = System.nanoTime();
     for (Slot slot : slots) { // so that the heap need not hold two states
       slot.restore(null);
     }
-    Object[] restored = schema.snapshots().restore(in);
+    backing.write();
+    Object[] restored;
+    Rows.REPLACED.set(slots.stream().map(Slot::live).toList());
+    try {
+      restored = schema.snapshots().restore(in);
+    } finally {
+      Rows.REPLACED.remove();
+    }
     for (int i = 0; i < owners.length; i++) {
       Object component = restored[i];
       if (owners[i] instanceof TokenSource source) {
@@ -383,6 +411,8 @@ public final class Store<S> {
         ((Slot) owners[i]).restore(Rows.of(component));
       }
     }
+    backing.write();
+    lastRestore = Duration.ofNanos(System.nanoTime() - began);
   }
 
   /** Returns the sum of the hashes of all rows (rule TB8). Called between two calls. */
@@ -444,7 +474,10 @@ public final class Store<S> {
                 name + "." + it.function().rule().name(), it.entries().size(), it.heapBytes()));
       }
     }
-    return StateStatistics.empty().withTables(tables).withIndexes(indexes);
+    return StateStatistics.empty()
+        .withTables(tables)
+        .withIndexes(indexes)
+        .withStore(backing.isOnDisk() ? "disk" : "heap", backing.diskBytes(), lastRestore);
   }
 
   /** Returns the sizes of a recent moment. Called by any thread. */

@@ -2,10 +2,13 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.tree.Tree;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at the encoded values of a table of the library, or of a view of one. */
 public final class StoredBytes {
+
+  private static final ThreadLocal<Long> TO_COPY = ThreadLocal.withInitial(() -> 0L);
 
   private StoredBytes() {}
 
@@ -14,7 +17,7 @@ public final class StoredBytes {
     return ((Component) table).place().bytesOf(key);
   }
 
-  /** Returns the first row, and as many more as fit both limits. */
+  /** Returns the first row, and as many more as fit both limits, as a version that never ends. */
   @SuppressWarnings("unchecked") // the keys are those of the table
   public static <K, V> Table<K, V> head(Table<K, V> table, int maxRows, long maxBytes) {
     Tree.Cursor row = ((TableView<K, V>) table).scanVersion();
@@ -22,9 +25,35 @@ public final class StoredBytes {
     for (int taken = 0; row.advance(); taken++) {
       bytes += row.value().length;
       if (taken == maxRows || (taken > 0 && bytes > maxBytes)) {
-        return table.headMap((K) row.key());
+        return lasting(table.headMap((K) row.key()));
       }
     }
-    return table;
+    return lasting(table);
+  }
+
+  private static <K, V> Table<K, V> lasting(Table<K, V> table) {
+    return isOnDisk(table) ? copying(Long.MAX_VALUE, ((TableView<K, V>) table)::version) : table;
+  }
+
+  public static boolean isOnDisk(Table<?, ?> table) {
+    return table instanceof TableView<?, ?> view && view.isOnDisk();
+  }
+
+  /**
+   * Takes versions that must outlast those of a disk (rule ST5). Each one that fits so many bytes
+   * is copied to the heap.
+   */
+  public static <T> T copying(long maxBytes, Supplier<T> takeVersions) {
+    try {
+      TO_COPY.set(maxBytes);
+      return takeVersions.get();
+    } finally {
+      TO_COPY.set(0L);
+    }
+  }
+
+  /** Returns 0 outside of {@link #copying}. */
+  static long bytesToCopy() {
+    return TO_COPY.get();
   }
 }

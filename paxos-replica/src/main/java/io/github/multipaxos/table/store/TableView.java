@@ -46,6 +46,10 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public TableView<K, V> version() {
+    long maxBytes = isOnDisk() ? StoredBytes.bytesToCopy() : 0;
+    if (maxBytes > 0) {
+      return new TableView<>(place.rows().copyToHeap(range, maxBytes), range, isDescending);
+    }
     // A small range must not keep the whole table in the heap.
     return new TableView<>(
         isWhole ? place.version() : place.rows().fork(range), range, isDescending);
@@ -77,6 +81,20 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public int size() {
     return isWhole ? place.rows().size() : place.rows().tree().count(range);
+  }
+
+  boolean isOnDisk() {
+    return place.rows().tree().isOnDisk();
+  }
+
+  /** Returns whether {@link #size} needs no scan (rule ST6). */
+  boolean knowsSize() {
+    return isWhole || !isOnDisk();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return knowsSize() ? size() == 0 : first() == null;
   }
 
   @Override

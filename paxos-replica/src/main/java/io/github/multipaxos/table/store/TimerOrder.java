@@ -4,8 +4,12 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
+import io.github.multipaxos.table.tree.TreeStore;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,21 +29,43 @@ record TimerOrder(CountedTree entries) {
 
   private static final byte[] NO_VALUE = {};
 
-  /** Returns no timers, for the keys of these rows. */
-  static TimerOrder emptyFor(CountedTree rows) {
-    Keys.Part time = new Keys.Part(it -> ((Due) it).atMillis, new Keys(Long.class));
-    Keys.Part key = new Keys.Part(it -> ((Due) it).key, rows.keys());
-    return new TimerOrder(rows.empty(new Keys(Due.class, List.of(time, key))));
+  private record StoredDue(RowFormat format) implements KeyCodec {
+    @Override
+    public byte[] encode(Object due) {
+      byte[] key = format.encodeKey(((Due) due).key);
+      return ByteBuffer.allocate(Long.BYTES + key.length)
+          .putLong(((Due) due).atMillis)
+          .put(key)
+          .array();
+    }
+
+    @Override
+    public Object decode(byte[] stored, byte[] sortBytes) {
+      return new Due(
+          ByteBuffer.wrap(stored).getLong(),
+          format.decodeKey(Arrays.copyOfRange(stored, Long.BYTES, stored.length)));
+    }
   }
 
-  /** Returns the order of restored deadlines. */
-  TimerOrder of(Tree deadlines, RowFormat format) {
-    CountedTree.Filler all = entries.new Filler();
-    for (Tree.Cursor row = deadlines.scan(KeyRange.ALL, false); row.advance(); ) {
-      long atMillis = (Long) format.decodeValue(row.value());
-      all.add(new Due(atMillis, row.key()), NO_VALUE, TIMER_BYTES, atMillis == Timers.NONE ? 1 : 0);
+  /** Returns no timers, for the keys of these rows. */
+  static TimerOrder emptyFor(RowFormat format, @Nullable TreeStore disk) {
+    Keys.Part time = new Keys.Part(it -> ((Due) it).atMillis, new Keys(Long.class));
+    Keys.Part key = new Keys.Part(it -> ((Due) it).key, format.keys());
+    return new TimerOrder(
+        CountedTree.in(disk, new Keys(Due.class, List.of(time, key)), new StoredDue(format)));
+  }
+
+  /** Builds the order of restored deadlines. */
+  final class Filler {
+    private final CountedTree.Filler all = entries.new Filler();
+
+    void add(Object key, long atMillis) {
+      all.add(new Due(atMillis, key), NO_VALUE, TIMER_BYTES, atMillis == Timers.NONE ? 1 : 0);
     }
-    return new TimerOrder(all.finish(twice -> new IllegalStateException("a key has one timer")));
+
+    TimerOrder finish() {
+      return new TimerOrder(all.finish(twice -> new IllegalStateException("a key has one timer")));
+    }
   }
 
   void add(Object key, long atMillis, Journal journal) {

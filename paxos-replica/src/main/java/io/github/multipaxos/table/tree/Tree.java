@@ -1,7 +1,6 @@
 package io.github.multipaxos.table.tree;
 
 import io.github.multipaxos.table.format.KeyRange;
-import io.github.multipaxos.table.format.Keys;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +36,11 @@ public interface Tree {
     Object key();
 
     byte[] value();
+
+    /** Returns what {@link KeyCodec#encode} has made of the key, if that is at hand. */
+    default byte @Nullable [] storedKey() {
+      return null;
+    }
   }
 
   /** Fills a new tree, and needs little more heap than that. */
@@ -73,10 +77,15 @@ public interface Tree {
   /** Returns a cursor that is valid until this tree changes. */
   Cursor scan(KeyRange range, boolean isDescending);
 
+  /** Takes linear time on disk. */
   int count(KeyRange range);
 
-  /** Returns an empty tree of the same store. */
-  Tree empty(Keys keys);
+  default boolean isOnDisk() {
+    return false;
+  }
+
+  /** Returns an empty tree of the same store, with the same order. */
+  Tree empty();
 
   /** Begins a tree of the same store, with the same order. */
   Loader loader();

@@ -34,7 +34,7 @@ class BudgetTest {
   private final Codec<Page> pages = CborCodec.of(Page.class).withNulls();
 
   private static Table<String, Row> table(int size) {
-    Table<String, Row> rows = new Store<State>(Store.schemaOf(State.class)).state().rows();
+    Table<String, Row> rows = Stores.<State>of(Store.schemaOf(State.class)).state().rows();
     for (int i = 0; i < size; i++) {
       rows.put("k" + i, new Row("x".repeat(100), Set.of(i, -1)));
     }

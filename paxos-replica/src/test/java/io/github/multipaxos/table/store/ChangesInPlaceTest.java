@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,7 @@ class ChangesInPlaceTest {
   private int overflows;
 
   private static Store<State> newStore() {
-    Store<State> created = new Store<>(SCHEMA);
+    Store<State> created = Stores.of(SCHEMA);
     created.declareIndex(created.state().rows(), VALUE, () -> 1);
     return created;
   }
@@ -176,13 +177,7 @@ class ChangesInPlaceTest {
   void aLongCallKeepsFewOfItsOwnValuesAndRemovedRowsBecomeUnreachable() {
     List<WeakReference<Object>> gone = new ArrayList<>();
     store.begin(/* mayWrite= */ true);
-    Rows.of(state.rows)
-        .forEach(
-            (key, value) -> {
-              if (((Key) key).number % 7 != 0) {
-                gone.addAll(List.of(new WeakReference<>(key), new WeakReference<>(value)));
-              }
-            });
+    gone.addAll(keysAndValuesToRemove());
     state.rows.keySet().removeIf(it -> it.number % 7 != 0);
     store.commit();
     store.begin(/* mayWrite= */ true);
@@ -225,5 +220,13 @@ class ChangesInPlaceTest {
       savepoint.rollBack();
       assertThat(List.of(state.rows, state.timers.deadlinesMillis())).isEqualTo(before);
     }
+  }
+
+  private List<WeakReference<Object>> keysAndValuesToRemove() {
+    return state.rows.keySet().stream()
+        .filter(it -> it.number % 7 != 0)
+        .flatMap(it -> Stream.of(it, Rows.of(state.rows).bytesOf(it)))
+        .map(it -> new WeakReference<Object>(it))
+        .toList();
   }
 }

@@ -44,7 +44,7 @@ class IndexRowsTest {
   private final Table<Integer, User> users = store.state().users();
 
   private Store<State> storeWith(List<Index<User, ?>> indexes) {
-    Store<State> created = new Store<>(SCHEMA);
+    Store<State> created = Stores.of(SCHEMA);
     indexes.forEach(it -> created.declareIndex(created.state().users(), it, () -> version));
     return created;
   }

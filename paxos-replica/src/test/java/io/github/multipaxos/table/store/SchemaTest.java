@@ -107,7 +107,7 @@ class SchemaTest {
   @MethodSource("refused")
   void aRefusalNamesThePlaceAndTheWayOut(Class<?> state, String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Store<>(Store.schemaOf(state)))
+        .isThrownBy(() -> Stores.of(Store.schemaOf(state)))
         .withMessageContaining(text);
   }
 
@@ -129,7 +129,7 @@ class SchemaTest {
 
   @Test
   void keysAreComparedByTheirComponentsAsDeclared() {
-    Table<Wide, byte[]> all = new Store<>(Store.<Wides>schemaOf(Wides.class)).state().all();
+    Table<Wide, byte[]> all = Stores.of(Store.<Wides>schemaOf(Wides.class)).state().all();
     List<Wide> ascending =
         List.of(
             wide(DayOfWeek.MONDAY, -30, true),
@@ -168,7 +168,7 @@ class SchemaTest {
       Table<String, Few> few, Table<Escaped, Escaped> escaped, Table<String, Chain> chains) {}
 
   private final Schema<Values> schema = Store.schemaOf(Values.class);
-  private final Store<Values> store = new Store<>(schema);
+  private final Store<Values> store = Stores.of(schema);
 
   @Test
   void aValueThatARestartWouldNotBringBackFailsAtPut() {
@@ -229,8 +229,7 @@ class SchemaTest {
     store.state().escaped().put(new Escaped("A"), new Escaped("2"));
 
     assertThatThrownBy(
-            () ->
-                new Store<>(Store.schemaOf(Later.Values.class)).restore(snapshotOf(schema, store)))
+            () -> Stores.of(Store.schemaOf(Later.Values.class)).restore(snapshotOf(schema, store)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("two stored keys count as the same");
   }
@@ -239,7 +238,7 @@ class SchemaTest {
 
   @Test
   void aScalarThatCannotBeReadFailsAtPut() {
-    Table<String, URI> all = new Store<>(Store.<Links>schemaOf(Links.class)).state().all();
+    Table<String, URI> all = Stores.of(Store.<Links>schemaOf(Links.class)).state().all();
     URI relative = URI.create("http://h/d/").relativize(URI.create("http://h/d/12:30.txt"));
 
     assertThatIllegalArgumentException().isThrownBy(() -> all.put("k", relative));
@@ -253,7 +252,7 @@ class SchemaTest {
   @Test
   void equalDecimalsAreOneKeyWithOneHash() {
     Random random = new Random(1);
-    Store<Bids> bids = new Store<>(Store.schemaOf(Bids.class));
+    Store<Bids> bids = Stores.of(Store.schemaOf(Bids.class));
     Map<BigDecimal, Long> model = new TreeMap<>();
     for (long i = 0; i < 500; i++) {
       BigDecimal price =
@@ -281,8 +280,8 @@ class SchemaTest {
         SortedSet<String> tags, NavigableMap<Integer, Long> bids, NavigableSet<Long> none) {}
     record One(Cell<Loose> row) {}
     record Other(Cell<Ordered> row) {}
-    Store<One> plain = new Store<>(Store.schemaOf(One.class));
-    Store<Other> sorted = new Store<>(Store.schemaOf(Other.class));
+    Store<One> plain = Stores.of(Store.schemaOf(One.class));
+    Store<Other> sorted = Stores.of(Store.schemaOf(Other.class));
     Loose row = new Loose(Set.of("aa", "b"), Map.of(-1, 0L, 1, 0L), Set.of());
 
     plain.state().row.set(row);

@@ -37,7 +37,7 @@ class SilentChangesTest {
 
   private static final Card CARD = new Card("12345678");
 
-  private final Store<State> store = new Store<>(Store.schemaOf(State.class));
+  private final Store<State> store = Stores.of(Store.schemaOf(State.class));
 
   private static List<String> logOfTwo(Runnable call) {
     List<String> log = new ArrayList<>();
@@ -108,7 +108,7 @@ class SilentChangesTest {
     record Tagged(Cell<Tags> tags) {}
     Schema<Tagged> schema = Store.schemaOf(Tagged.class);
 
-    new Store<>(schema).state().tags().set(new Tags(Set.of("aa", "b")));
+    Stores.of(schema).state().tags().set(new Tags(Set.of("aa", "b")));
 
     assertThat(schema.changes().messages()).isEmpty();
   }

@@ -49,7 +49,7 @@ class StoreTest {
   private static final Schema<State> SCHEMA = Store.schemaOf(State.class);
   private static final Moment AT = new Moment(1, 5);
 
-  private final Store<State> store = new Store<>(SCHEMA);
+  private final Store<State> store = Stores.of(SCHEMA);
   private final State state = store.state();
 
   private static byte[] bytesOf(Snapshot snapshot) throws IOException {
@@ -59,7 +59,7 @@ class StoreTest {
   }
 
   private static Store<State> restored(Snapshot snapshot) throws IOException {
-    Store<State> other = new Store<>(SCHEMA);
+    Store<State> other = Stores.of(SCHEMA);
     other.restore(new ByteArrayInputStream(bytesOf(snapshot)));
     return other;
   }
@@ -143,7 +143,7 @@ class StoreTest {
 
   @Test
   void aLoopMayChangeItsTable() {
-    Table<String, Long> all = new Store<>(Store.<Texts>schemaOf(Texts.class)).state().all();
+    Table<String, Long> all = Stores.of(Store.<Texts>schemaOf(Texts.class)).state().all();
     all.putAll(Map.of("a", 1L, "b", 2L));
 
     all.forEach((key, value) -> all.put(key + key, value));
@@ -153,7 +153,7 @@ class StoreTest {
 
   @Test
   void textsStartWithAText() {
-    Table<String, Long> all = new Store<>(Store.<Texts>schemaOf(Texts.class)).state().all();
+    Table<String, Long> all = Stores.of(Store.<Texts>schemaOf(Texts.class)).state().all();
     List.of("a", "a\uFFFF", "a\uFFFFz", "ab", "b", "\uFFFF", "").forEach(it -> all.put(it, 1L));
 
     assertThat(all.startingWith("a").keySet()).containsExactly("a", "ab", "a\uFFFF", "a\uFFFFz");

@@ -10,8 +10,10 @@ import com.google.common.collect.testing.features.MapFeature;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.Schema;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import junit.framework.TestResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,12 @@ class TableContractTest {
 
   private static final Schema<State> SCHEMA = Store.schemaOf(State.class);
 
+  /** A test uses few tables at once, and opening a database for each would take long. */
+  private final List<Table<String, String>> tables =
+      Stream.generate(() -> Stores.of(SCHEMA).state().texts()).limit(4).toList();
+
+  private int created;
+
   @Test
   void aTableIsANavigableMap() {
     TestResult result = new TestResult();
@@ -32,7 +40,8 @@ class TableContractTest {
             new TestStringSortedMapGenerator() {
               @Override
               protected SortedMap<String, String> create(Map.Entry<String, String>[] entries) {
-                Table<String, String> table = new Store<>(SCHEMA).state().texts();
+                Table<String, String> table = tables.get(created++ % tables.size());
+                table.clear();
                 for (Map.Entry<String, String> entry : entries) {
                   table.put(entry.getKey(), entry.getValue());
                 }

@@ -4,15 +4,12 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemorySnapshots implements SnapshotStore {
 
-  private final TreeMap<Long, byte[]> bySlot = new TreeMap<>();
+  private final TreeMap<Long, SnapshotBytes> bySlot = new TreeMap<>();
   private final TreeMap<Long, SnapshotId> ids = new TreeMap<>();
   private SnapshotId assembling = SnapshotId.NONE;
-  private ByteArrayOutputStream assembled = new ByteArrayOutputStream();
+  private SnapshotBytes assembled = new SnapshotBytes();
 
   /** Creates an empty store. */
   public MemorySnapshots() {}
@@ -32,17 +29,17 @@ public final class MemorySnapshots implements SnapshotStore {
   /** Returns a copy of this store, including an incomplete download. */
   public synchronized MemorySnapshots copy() {
     MemorySnapshots copy = new MemorySnapshots();
-    bySlot.forEach((slot, bytes) -> copy.bySlot.put(slot, bytes.clone()));
+    copy.bySlot.putAll(bySlot);
     copy.ids.putAll(ids);
     copy.assembling = assembling;
-    copy.assembled.writeBytes(assembled.toByteArray());
+    copy.assembled = assembled.copy(-1);
     return copy;
   }
 
   /** Discards the parts of an incomplete download, as a power cut may. */
   public synchronized void discardIncompleteDownload() {
     assembling = SnapshotId.NONE;
-    assembled = new ByteArrayOutputStream();
+    assembled = new SnapshotBytes();
   }
 
   /**
@@ -55,8 +52,8 @@ public final class MemorySnapshots implements SnapshotStore {
     if (bySlot.isEmpty()) {
       return false;
     }
-    byte[] bytes = bySlot.lastEntry().getValue();
-    bytes[Math.floorMod(at, bytes.length)] ^= 1;
+    SnapshotBytes bytes = bySlot.lastEntry().getValue();
+    bySlot.put(bySlot.lastKey(), bytes.copy(Math.floorMod(at, bytes.size())));
     return true;
   }
 
@@ -89,16 +86,16 @@ public final class MemorySnapshots implements SnapshotStore {
 
   @Override
   public Draft begin(long slot) {
-    ByteArrayOutputStream draft = new ByteArrayOutputStream();
+    SnapshotBytes draft = new SnapshotBytes();
     return new Draft() {
       @Override
       public void write(byte[] bytes, int offset, int count) {
-        draft.write(bytes, offset, count);
+        draft.append(bytes, offset, count);
       }
 
       @Override
       public SnapshotId finish() {
-        return put(slot, draft.toByteArray());
+        return put(slot, draft);
       }
 
       @Override
@@ -108,39 +105,32 @@ public final class MemorySnapshots implements SnapshotStore {
     };
   }
 
-  private synchronized SnapshotId put(long slot, byte[] bytes) {
-    SnapshotId id = new SnapshotId(slot, bytes.length, checksum(bytes));
+  private synchronized SnapshotId put(long slot, SnapshotBytes bytes) {
+    SnapshotId id = new SnapshotId(slot, bytes.size(), bytes.checksum());
     bySlot.put(slot, bytes);
     ids.put(slot, id);
     return id;
   }
 
-  private static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
-  }
-
-  private byte @Nullable [] find(SnapshotId snapshot) {
+  private @Nullable SnapshotBytes find(SnapshotId snapshot) {
     return snapshot.equals(ids.get(snapshot.slot())) ? bySlot.get(snapshot.slot()) : null;
   }
 
   @Override
   public synchronized Optional<InputStream> open(SnapshotId snapshot) {
-    byte[] bytes = find(snapshot);
-    return bytes == null || checksum(bytes) != snapshot.checksum()
+    SnapshotBytes bytes = find(snapshot);
+    return bytes == null || bytes.checksum() != snapshot.checksum()
         ? Optional.empty()
-        : Optional.of(new ByteArrayInputStream(bytes));
+        : Optional.of(bytes.stream());
   }
 
   @Override
   public synchronized Optional<Bytes> read(SnapshotId snapshot, long offset, int maxBytes) {
-    byte[] bytes = find(snapshot);
-    if (bytes == null || offset > bytes.length) {
+    SnapshotBytes bytes = find(snapshot);
+    if (bytes == null || offset > bytes.size()) {
       return Optional.empty();
     }
-    int count = (int) Math.min(maxBytes, bytes.length - offset);
-    return Optional.of(Bytes.wrap(Bytes.wrap(bytes, (int) offset, count).toArray()));
+    return Optional.of(Bytes.wrap(bytes.read(offset, maxBytes)));
   }
 
   @Override
@@ -150,17 +140,18 @@ public final class MemorySnapshots implements SnapshotStore {
     }
     if (!snapshot.equals(assembling)) {
       assembling = snapshot;
-      assembled = new ByteArrayOutputStream();
+      assembled = new SnapshotBytes();
     }
     if (offset == assembled.size()) {
-      assembled.writeBytes(part.toArray());
+      byte[] more = part.toArray();
+      assembled.append(more, 0, more.length);
     }
     if (assembled.size() < snapshot.bytes()) {
       return assembled.size();
     }
-    byte[] whole = assembled.toByteArray();
+    SnapshotBytes whole = assembled;
     discardIncompleteDownload();
-    return checksum(whole) == snapshot.checksum() && whole.length == snapshot.bytes()
+    return whole.checksum() == snapshot.checksum() && whole.size() == snapshot.bytes()
         ? put(snapshot.slot(), whole).bytes()
         : 0;
   }

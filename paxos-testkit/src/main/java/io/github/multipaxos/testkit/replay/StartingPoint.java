@@ -17,9 +17,10 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,12 +56,11 @@ public record StartingPoint(
             .withVersions(earlier.recovered(1, members.firstKey(), HISTORY).versions())
             .withClusterId(HISTORY);
     long slot = Math.max(1, at.slot());
-    byte[] snapshot = encode(configuration, slot);
     List<MemoryDisk> disks = new ArrayList<>();
     for (var member : members.entrySet()) {
       MemoryDisk disk = new MemoryDisk(member.getValue().incarnation());
       try (SnapshotStore.Draft draft = disk.snapshots().begin(slot)) {
-        draft.write(snapshot, 0, snapshot.length);
+        write(configuration, slot, draft.stream());
         draft.finish();
       }
       begin(disk, member.getKey(), members.keySet(), slot);
@@ -69,10 +69,11 @@ public record StartingPoint(
     return disks;
   }
 
-  private byte[] encode(ClusterConfiguration configuration, long slot) throws IOException {
+  private void write(ClusterConfiguration configuration, long slot, OutputStream out)
+      throws IOException {
     PrefixHashes prefixes = new PrefixHashes();
     prefixes.add(slot, HISTORY);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    OutputStream bytes = new BufferedOutputStream(out);
     new Checkpoint(
             configuration,
             slot,
@@ -85,7 +86,7 @@ public record StartingPoint(
             MemberNames.NONE,
             application)
         .writeTo(new DataOutputStream(bytes));
-    return bytes.toByteArray();
+    bytes.flush();
   }
 
   private void begin(MemoryDisk disk, NodeId node, Set<NodeId> voters, long slot)

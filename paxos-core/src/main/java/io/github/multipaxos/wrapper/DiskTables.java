@@ -1,0 +1,25 @@
+package io.github.multipaxos.wrapper;
+
+/**
+ * The tables of one group while they are on disk, as their node sees them (rule ST1). The thread
+ * that applies calls it between two slots.
+ */
+public interface DiskTables extends AutoCloseable {
+  /**
+   * Frees what old versions keep, and throws an error if the store has failed (rules ST5 and ST7).
+   */
+  void maintain();
+
+  /** Estimates the size of a snapshot of the present rows, rather too high than too low. */
+  long snapshotBytes();
+
+  /** Begins to erase all rows that have been removed or replaced so far (rule ST10). */
+  void beginPurge();
+
+  /** Goes on with that, and returns whether it is done. It never waits. */
+  boolean purge();
+
+  /** Ends all versions, and deletes the files. Any thread may call it, at any time. */
+  @Override
+  void close();
+}

@@ -1,0 +1,30 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.tree.TreeStore;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Puts the stores of these tests on disk when {@code paxos-tables-rocksdb} runs them again. */
+public final class Stores {
+  private Stores() {}
+
+  public static <S> Store<S> of(Schema<S> schema) {
+    return place(new Store<>(schema));
+  }
+
+  /** The batches are so small that most reads meet both changes and stored rows. */
+  public static <S> Store<S> place(Store<S> store) {
+    store.backing().moveToTemporaryFiles(150);
+    if (store.backing().isOnDisk()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(store.backing()::close));
+    }
+    return store;
+  }
+
+  public static void place(Store<?> store, TreeStore.Factory factory, Path directory)
+      throws IOException {
+    store.backing().open(factory, directory, 0, 0, () -> FileTrees.delete(directory));
+  }
+}
