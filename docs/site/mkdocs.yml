@@ -26,6 +26,7 @@ nav:
       - use/requests.md
       - use/timers-and-watches.md
       - use/outbox.md
+      - use/tables-on-disk.md
       - use/records.md
       - use/errors.md
       - use/clients.md
