@@ -140,7 +140,7 @@ spec:
             httpGet: {path: /live, port: status, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 600
+            failureThreshold: 43200 # a day: the pod votes while it restores, and a kill would only repeat the restore
           livenessProbe:
             httpGet: {path: /live, port: status, scheme: HTTPS}
             periodSeconds: 10

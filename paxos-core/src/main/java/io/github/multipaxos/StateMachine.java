@@ -159,7 +159,7 @@ public interface StateMachine<C, R> {
    * Replaces the whole state with the state in a snapshot. If the node has a snapshot at startup,
    * the thread that starts the node calls this method before any command is applied. The apply
    * thread calls it when this replica catches up from a peer's snapshot. The checksum of the
-   * snapshot has been verified.
+   * snapshot has been verified. A node without a {@link DiskState} votes during either call.
    *
    * @throws IOException if the snapshot cannot be read. The node then stops and reports the
    *     exception's message

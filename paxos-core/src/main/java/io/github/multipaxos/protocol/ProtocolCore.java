@@ -59,6 +59,7 @@ public final class ProtocolCore {
   private final LeaderSilence silence;
   private EpochRoles roles;
   private boolean isInDoubt;
+  private Event.Restore restore = Event.Restore.DONE;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
   public ProtocolCore(ProtocolConfig config, RecoveredState recovered) {
@@ -158,6 +159,8 @@ public final class ProtocolCore {
     } else if (event instanceof Event.PeerGone gone) {
       roles.elections().onPeerGone(gone.peer());
       retainedLog.onPeerGone(gone.peer());
+    } else if (event instanceof Event.Restore next) {
+      onRestore(next);
     } else if (event instanceof Event.Restarted) {
       roles.elections().onRestart();
     } else if (event instanceof Event.Admitted) {
@@ -191,6 +194,19 @@ public final class ProtocolCore {
     } else if (event instanceof Event.LogClosing) {
       learner.onClosing();
     }
+  }
+
+  private void onRestore(Event.Restore next) {
+    if (restore == Event.Restore.READING && leader().equals(Ballot.NONE)) {
+      roles.elections().onRestart(); // the others may be waiting for a candidate
+    }
+    restore = next;
+    votingRight.setRestoring(next == Event.Restore.READING);
+  }
+
+  /** Returns whether this node would be slow to serve, so that others campaign first (rule E3). */
+  private boolean isFarBehind() {
+    return retainedLog.isFarBehind() || restore == Event.Restore.REPLAYING;
   }
 
   private void deliverLocal() {
@@ -232,10 +248,9 @@ public final class ProtocolCore {
     long passed = clock.advance(now);
     if (passed > 0) {
       clients.expire(clock.tick());
-      boolean isFarBehind = retainedLog.isFarBehind(); // rule E3
       roles
           .elections()
-          .onTick(passed, mayBePause, acceptor.promised(), learner.chosenThrough(), isFarBehind);
+          .onTick(passed, mayBePause, acceptor.promised(), learner.chosenThrough(), isFarBehind());
     }
   }
 
@@ -258,7 +273,7 @@ public final class ProtocolCore {
 
   /** Returns the tick at which this follower's election timeout expires. */
   public long campaignTick() {
-    return roles.elections().campaignTick(retainedLog.isFarBehind());
+    return roles.elections().campaignTick(isFarBehind());
   }
 
   /** Returns the latest committed cluster configuration on this node. */

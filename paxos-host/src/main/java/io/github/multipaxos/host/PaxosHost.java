@@ -162,8 +162,9 @@ public final class PaxosHost implements AutoCloseable {
 
   /**
    * Starts several {@linkplain #group groups}, eight at a time, so that their waits for the disk
-   * overlap. Those that have a directory start first, because new ones take their members from
-   * them. An interrupt does not end the call, but {@link #close} does.
+   * overlap. A group that restores a snapshot votes meanwhile, and lets the next one begin. Those
+   * that have a directory start first, because new ones take their members from them. An interrupt
+   * does not end the call, but {@link #close} does.
    *
    * <p>If a start throws, no further one begins. The call then closes the nodes that it has started
    * and the results that are {@link AutoCloseable}, and throws the first exception.

@@ -63,6 +63,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final long READ_BACK_BYTES = 1L << 20;
   private static final int REPLIES_PER_PART = 64;
+  private static final int BACKLOG_SLOTS = 256;
   private static final long RESTORE_RETRY_NANOS = 1_000_000_000L;
 
   /**
@@ -97,6 +98,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private volatile long chosenThrough;
   private volatile boolean isClosed;
   private volatile boolean isHashDue;
+  private volatile boolean awaitsRestore;
+  private boolean hasBacklog; // from a restore; used by the protocol thread only
   private long slotBytes;
   private boolean isInline;
 
@@ -156,6 +159,41 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.snapshots = snapshots;
     this.schedule = schedule;
     this.chosenThrough = readable.throughSlot();
+    this.awaitsRestore = state.isRestoreBegun();
+  }
+
+  /** Returns whether the start has yet to restore the state machine. Called by any thread. */
+  public boolean awaitsRestore() {
+    return awaitsRestore;
+  }
+
+  /** Returns whether an own or a fetched snapshot has yet to be restored. Called by any thread. */
+  public boolean isRestoring() {
+    return awaitsRestore || (toInstall.slot() > state.slot() && !state.isWitness());
+  }
+
+  /**
+   * Restores the state machine on the thread that starts the node. Until then nothing is applied,
+   * and no snapshot is taken or installed, so the one that is read and its log stay (rule E15).
+   * Returns false if the node has stopped meanwhile.
+   */
+  public boolean restoreAtStart() throws StateMachineFailure {
+    if (isClosed) {
+      state.abandonRestore();
+      return false;
+    }
+    try {
+      state.finishRestore(() -> isClosed);
+      observers.onRestore();
+    } catch (StateMachineFailure e) {
+      if (isClosed) {
+        return false;
+      }
+      snapshots.onStateMachineFailure();
+      throw e;
+    }
+    awaitsRestore = false;
+    return true;
   }
 
   /**
@@ -164,7 +202,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   public void submit(List<ChosenDecree> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
     for (ChosenDecree one : chosen) {
-      queue.add(one);
+      hasBacklog = isRestoring() || (hasBacklog && one.slot() - state.slot() > BACKLOG_SLOTS);
+      if (!hasBacklog) { // the queue would stay full for minutes, and the log has the decrees
+        queue.add(one);
+      }
       chosenThrough = Math.max(chosenThrough, one.slot()); // may be ahead already (rule L11)
     }
     for (Long read : dueReads) {
@@ -183,6 +224,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
     return next instanceof ApplyQueue.Item.Decided
+        && !awaitsRestore
         && !state.isInSlot()
         && readAhead.isEmpty()
         && !isHashDue
@@ -274,6 +316,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
   public boolean isUpToDate() {
+    if (awaitsRestore) {
+      return true; // the apply thread has nothing to do yet
+    }
     return queue.isEmpty()
         && state.slot() >= chosenThrough
         && owedHash == null
@@ -296,7 +341,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return turn.creditNanos();
   }
 
+  /** Returns the last slot whose effect the state machine has. */
   public long appliedThrough() {
+    return awaitsRestore ? 0 : state.slot();
+  }
+
+  /** Returns the slot after which this class goes on. Only {@link #runOnce} changes it. */
+  long slot() {
     return state.slot();
   }
 
@@ -330,6 +381,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private boolean doNext() throws IOException, StateMachineFailure {
+    if (awaitsRestore) {
+      // The peers no longer wait for this node, so they must hear what it has applied (rule L18).
+      return gate.hasWork() && !isClosed && tryToOpenGate();
+    }
     if (state.isInSlot()) {
       observers.setApplying(true);
       state.resume();

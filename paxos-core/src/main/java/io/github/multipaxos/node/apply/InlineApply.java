@@ -81,15 +81,15 @@ public final class InlineApply {
     if (failStop.hasFailed()) {
       return false;
     }
-    long before = applier.appliedThrough();
+    long before = applier.slot();
     if (!isTimingSlot) {
       stopwatch.applyBegins();
     }
     boolean isOutermost = Wakeups.FOR_REPLIES.hold();
     try {
       boolean isDone = applier.runOnce(beganNanos, isInline);
-      stopwatch.applyEnds(before, applier.appliedThrough());
-      isTimingSlot = applier.isInSlot() && applier.appliedThrough() == before;
+      stopwatch.applyEnds(before, applier.slot());
+      isTimingSlot = applier.isInSlot() && applier.slot() == before;
       return isDone;
     } catch (StateMachineFailure e) {
       failStop.fail(e);
@@ -97,7 +97,7 @@ public final class InlineApply {
       failStop.onError(isInline ? "protocol" : "apply", e);
       scheduler.onUnexpected(e);
     } catch (Throwable e) {
-      failStop.fail("cannot apply commands after slot " + applier.appliedThrough() + ": " + e, e);
+      failStop.fail("cannot apply commands after slot " + applier.slot() + ": " + e, e);
       if (!(e instanceof IOException)) {
         scheduler.onUnexpected(e);
       }

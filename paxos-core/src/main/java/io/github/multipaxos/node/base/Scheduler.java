@@ -34,6 +34,14 @@ public interface Scheduler {
    */
   boolean appliesInline();
 
+  /**
+   * Returns whether the group runs before its state machine is restored (rule E15). Otherwise the
+   * restore is a part of opening it, which suits a simulator in which a restore takes no time.
+   */
+  default boolean defersRestore() {
+    return true;
+  }
+
   /** Returns the limits of the groups that share their threads with this one; null if none do. */
   default @Nullable SharedLimits sharedLimits() {
     return null;

@@ -24,6 +24,7 @@ public final class UserCode {
   private final Activity queries = new Activity();
   private final Activity callbacks = new Activity();
   private final Activity snapshots = new Activity();
+  private final Activity restores = new Activity();
   private final Activity iterations = new Activity();
 
   /**
@@ -79,6 +80,13 @@ public final class UserCode {
   /** Returns the tracker for the application code that writes a snapshot. */
   public Activity snapshots() {
     return snapshots;
+  }
+
+  /**
+   * Returns the tracker for the reading of a snapshot, during which the state machine is called.
+   */
+  public Activity restores() {
+    return restores;
   }
 
   /**

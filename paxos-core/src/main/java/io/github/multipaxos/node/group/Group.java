@@ -62,9 +62,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * One replica of a replicated state machine: its protocol core, its state and the operations of its
@@ -78,6 +80,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  */
 public final class Group<C, R> {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final NodeSettings<C, R> settings;
   private final HostResources host;
@@ -97,6 +101,7 @@ public final class Group<C, R> {
   private final FileVerification verification;
   private final NameAgreement names;
   private final Stepper stepper;
+  private final RestoreRule restores;
   private final SkipChecks skips;
   private final ErasureRequests erasures;
   private final GroupStatus status;
@@ -109,9 +114,14 @@ public final class Group<C, R> {
   /**
    * Recovers a group, and connects its components.
    *
+   * @param undo receives what must be run if the start fails before {@link #restore}
    * @throws IOException if its state cannot be restored
    */
-  public Group(NodeSettings<C, R> settings, ProtocolConfig protocol, HostResources host)
+  public Group(
+      NodeSettings<C, R> settings,
+      ProtocolConfig protocol,
+      HostResources host,
+      Consumer<Runnable> undo)
       throws IOException {
     this.settings = settings;
     this.host = host;
@@ -162,7 +172,7 @@ public final class Group<C, R> {
             scheduler.background(Scheduler.Lane.SNAPSHOTS),
             inbox::put);
 
-    ReplicatedState<C, R> state = GroupRecovery.recover(settings, host, snapshots);
+    ReplicatedState<C, R> state = GroupRecovery.recover(settings, host, snapshots, undo);
     verification =
         new FileVerification(
             FileSnapshots.of(host.log().snapshots()),
@@ -187,7 +197,9 @@ public final class Group<C, R> {
     }
     observers = new SlotObservers(settings.attachments(), state, host.ticks());
     try {
-      observers.onRestore();
+      if (!state.isRestoreBegun()) {
+        observers.onRestore();
+      }
     } catch (StateMachineFailure e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -211,6 +223,9 @@ public final class Group<C, R> {
         new InlineApply(applier, inbox, scheduler, host.failStop(), settings, host.stopwatch());
     ProtocolCore core = new ProtocolCore(protocol, recovered);
     names = new NameAgreement(settings, host, state, operations, this::toLeader);
+    restores =
+        new RestoreRule(
+            protocol, core, applier, state.bad(), links.relays(), this::handOverLeadership);
     GroupEffects effects =
         new GroupEffects(
             host,
@@ -224,7 +239,8 @@ public final class Group<C, R> {
             schedule,
             applier,
             inlineApply,
-            names);
+            names,
+            restores);
     terms = new LeaderTerms(applier::appliedThrough, state.dispute()::isOpen);
     state.dispute().listen(limiter::onDispute);
     DisputeNotes disputes =
@@ -253,13 +269,19 @@ public final class Group<C, R> {
             wakeUps,
             names,
             operations.admissions(),
+            restores,
             applier::appliedThrough);
     stepper.everyTick(this::checkAdmissions);
     stepper.everyTick(() -> disputes.onTick(core, stepper.tick()));
     StateChecks checks =
         new StateChecks(
             applier, state.comparisons()::onConfirmed, host.ticks().of(config.electionTimeout()));
-    stepper.everyTick(() -> checks.onTick(core, stepper.tick()));
+    stepper.everyTick(
+        () -> {
+          if (!applier.awaitsRestore()) {
+            checks.onTick(core, stepper.tick());
+          }
+        });
     SnapshotRetry retry = new SnapshotRetry(host, state, snapshots, schedule, limiter);
     stepper.everyTick(() -> retry.onTick(stepper.tick()));
     skips = new SkipChecks(state.bad(), applier, config, host.ticks(), this::handOverLeadership);
@@ -286,7 +308,12 @@ public final class Group<C, R> {
             erasures,
             host.ticks(),
             this::toLeader);
-    stepper.everyTick(() -> eraser.onTick(core, stepper.tick()));
+    stepper.everyTick(
+        () -> {
+          if (restores.isDone()) { // an erasure deletes snapshots, and needs a state to compare
+            eraser.onTick(core, stepper.tick());
+          }
+        });
     stepper.everyTick(() -> noteFullness(state.fullness(), core));
     status =
         new GroupStatus(
@@ -466,6 +493,7 @@ public final class Group<C, R> {
 
   private boolean isReady() {
     return names.isSettled()
+        && !restores.isReading()
         && statusView.view().leaderNode().isPresent() // saves the status while a host starts
         && !awaitsHost.getAsBoolean()
         && details().health().isReady();
@@ -481,6 +509,34 @@ public final class Group<C, R> {
   }
 
   // What the host calls while the group runs
+
+  /** Returns whether {@link #restore} has yet to succeed. The group can vote before that. */
+  public boolean awaitsRestore() {
+    return applier.awaitsRestore();
+  }
+
+  /** Returns whether an own or a fetched snapshot has yet to be restored. */
+  public boolean isRestoring() {
+    return applier.isRestoring();
+  }
+
+  /**
+   * Restores the state machine on the calling thread (rule E15). Returns early if the group stops.
+   *
+   * @throws IOException if the state cannot be restored. The caller must then stop the group
+   */
+  public void restore() throws IOException {
+    long beganNanos = settings.time().nanos();
+    try {
+      if (applier.restoreAtStart()) {
+        LOG.info(
+            "has restored its snapshot millis={}",
+            (settings.time().nanos() - beganNanos) / 1_000_000);
+      }
+    } catch (StateMachineFailure e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
 
   public Stepper stepper() {
     return stepper;

@@ -48,6 +48,7 @@ final class GroupEffects implements EffectHandler {
   private final Compaction compaction;
   private final ReadBacks readBacks;
   private final PromotionGate promotion;
+  private final RestoreRule restores;
   private final boolean maySync;
 
   GroupEffects(
@@ -62,7 +63,9 @@ final class GroupEffects implements EffectHandler {
       SnapshotSchedule schedule,
       Applier<?, ?> applier,
       InlineApply inlineApply,
-      NameAgreement names) {
+      NameAgreement names,
+      RestoreRule restores) {
+    this.restores = restores;
     this.core = core;
     this.maySync = !host.scheduler().isShared();
     this.log = host.log();
@@ -97,9 +100,11 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void send(NodeId to, Message message) {
-    if (!(message instanceof Message.HeartbeatAck ack)
-        || promotion.passes(ack, core.configuration(), applier.appliedThrough())) {
+    if (!(message instanceof Message.HeartbeatAck ack)) {
       relays.send(to, message);
+    } else if (promotion.passes(
+        ack, core.configuration(), applier.isRestoring() ? -1 : applier.appliedThrough())) {
+      relays.send(to, restores.report(ack));
     }
   }
 

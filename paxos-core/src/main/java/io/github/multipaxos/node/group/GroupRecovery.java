@@ -14,6 +14,7 @@ import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.spi.LocalFacts;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /** Rebuilds the state of a group from its newest snapshot and the records that its log had. */
@@ -24,17 +25,20 @@ final class GroupRecovery {
   private GroupRecovery() {}
 
   /**
-   * Restores the state machine, and completes the recovered state from which the protocol core is
+   * Begins to restore the state, and completes the recovered state from which the protocol core is
    * created.
    *
+   * @param undo receives what must be run if the start fails
    * @throws IOException if the node must not run with this state; the message says why
    */
   static <C, R> ReplicatedState<C, R> recover(
-      NodeSettings<C, R> settings, HostResources host, Snapshots snapshots) throws IOException {
+      NodeSettings<C, R> settings, HostResources host, Snapshots snapshots, Consumer<Runnable> undo)
+      throws IOException {
     RecoveredState recovered = host.found().state();
     ReplicatedState<C, R> state;
     try {
       state = firstState(settings, host, recovered);
+      undo.accept(state::abandonRestore);
       snapshots.restoreAtStart(state, recovered);
     } catch (StateMachineFailure e) {
       snapshots.onStateMachineFailure();

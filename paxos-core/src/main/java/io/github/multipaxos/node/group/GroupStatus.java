@@ -70,7 +70,9 @@ record GroupStatus(
             Math.max(statusView.progress().knownThrough(), view.chosenThrough()), readableFrom);
     long applied = Math.min(applier.appliedThrough(), view.chosenThrough());
     Duration lag =
-        tick.multipliedBy(Math.max(statusView.lagTicks(), applied < readableFrom ? 1 : 0));
+        tick.multipliedBy(
+            Math.max(
+                statusView.lagTicks(), applied < readableFrom || applier.isRestoring() ? 1 : 0));
     Duration stall = tick.multipliedBy(statusView.stalledTicks());
     Optional<String> shortage = limiter.shortage();
     Optional<String> download = snapshots.download().failure(view.chosenThrough());

@@ -29,6 +29,8 @@ final class PromotionGate {
    * Returns whether an acknowledgement may be sent. A joining member must have applied what it knew
    * to be chosen at its first heartbeat, and later at its previous acknowledgement. Under load it
    * has never applied everything that it knows now.
+   *
+   * @param appliedThrough -1 while the member restores a snapshot
    */
   boolean passes(HeartbeatAck ack, ClusterConfiguration configuration, long appliedThrough) {
     ConfiguredMember member = configuration.members().get(self);

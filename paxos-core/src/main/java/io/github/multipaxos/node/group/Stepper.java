@@ -50,6 +50,7 @@ public final class Stepper {
   private final LeaderTerms terms;
   private final NameAgreement names;
   private final Admissions admissions;
+  private final RestoreRule restores;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
@@ -80,6 +81,7 @@ public final class Stepper {
       WakeUps<?> wakeUps,
       NameAgreement names,
       Admissions admissions,
+      RestoreRule restores,
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
@@ -96,6 +98,7 @@ public final class Stepper {
     this.terms = terms;
     this.names = names;
     this.admissions = admissions;
+    this.restores = restores;
     this.isFounding = core.isFounding();
     this.isRestarting = host.identity().boot() > 1 && !core.promised().equals(Ballot.NONE);
     int operationTicks = ticks.of(config.operationTimeout());
@@ -122,6 +125,7 @@ public final class Stepper {
     tick = now.tick();
     lastTurn.lazySet(tick);
     events.set(0, scheduler.isShared() ? onSharedLoop(now) : now);
+    restores.beforeStep(events, tick);
     run(events);
     if (steppedTick != tick) {
       steppedTick = tick;

@@ -32,6 +32,7 @@ final class EventPublisher implements Runnable {
   private boolean isClosed;
   private @Nullable Executor lane;
   private boolean isQueued;
+  private boolean isHeld;
 
   EventPublisher(NodeListener listener, FailStop failStop) {
     this(new CopyOnWriteArrayList<>(List.of(withOnEvent(listener))), failStop);
@@ -90,8 +91,27 @@ final class EventPublisher implements Runnable {
     lane = shared;
   }
 
+  /** Keeps the events from the listeners, which may rely on a restored state machine. */
+  synchronized void hold() {
+    isHeld = true;
+  }
+
+  /** Delivers the events that were held, and the later ones. */
+  synchronized void release() {
+    isHeld = false;
+    notifyAll();
+    queueDelivery();
+  }
+
+  /** Drops all events, because a start that throws tells the listeners nothing. */
+  synchronized void discard() {
+    waiting.clear();
+    close();
+    release();
+  }
+
   private synchronized void queueDelivery() {
-    if (lane != null && !isQueued && !waiting.isEmpty()) {
+    if (lane != null && !isQueued && !isHeld && !waiting.isEmpty()) {
       try {
         lane.execute(this::deliverNext);
         isQueued = true;
@@ -139,7 +159,7 @@ final class EventPublisher implements Runnable {
   }
 
   private synchronized @Nullable NodeEvent take() throws InterruptedException {
-    while (waiting.isEmpty() && !isClosed) {
+    while (isHeld || (waiting.isEmpty() && !isClosed)) {
       wait();
     }
     return poll();

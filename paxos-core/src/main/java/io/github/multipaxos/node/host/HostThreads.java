@@ -6,10 +6,13 @@ import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.group.Group;
 import io.github.multipaxos.node.group.HostResources;
 import io.github.multipaxos.node.observe.WarningLog;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +41,7 @@ final class HostThreads {
   private final Group<?, ?> group;
   private final NodeSettings<?, ?> settings;
   private final Workers workers;
+  private final ReentrantLock restoring = new ReentrantLock();
   private final @Nullable Tenancy<?> tenancy;
 
   HostThreads(Replica<?, ?> host, Workers workers, @Nullable Tenancy<?> tenancy) {
@@ -76,11 +80,14 @@ final class HostThreads {
         });
     checks.add(group::answerIfReady);
     checks.add(
-        () ->
+        () -> {
+          if (!group.awaitsRestore()) { // all members may be restoring
             noLeaderAlarm.check(
                 group.statusView(),
                 !resources.links().admission().awaited().isEmpty(),
-                nanos.getAsLong()));
+                nanos.getAsLong());
+          }
+        });
     Duration period = Duration.ofSeconds(workers.isShared() ? 5 : 1); // a host may have many groups
     WarningLog warningLog = new WarningLog(LOG, host::warningsToLog, period, System.nanoTime());
     checks.add(() -> warningLog.check(nanos.getAsLong()));
@@ -130,12 +137,31 @@ final class HostThreads {
         stage.name().toLowerCase(Locale.ROOT),
         switch (stage) {
           case PROTOCOL -> workers::endProtocol;
-          case APPLY -> workers::endApplying;
+          case APPLY -> limit -> workers.endApplying(limit) && endRestoring(limit);
           case READER -> limit -> workers.end(Scheduler.Lane.READER, limit);
           case SNAPSHOTS -> limit -> workers.end(Scheduler.Lane.SNAPSHOTS, limit);
           case CALLBACKS -> workers::endCallbacks;
           case EVENTS -> workers::endEvents;
         });
+  }
+
+  /** Restores the state machine on the calling thread, for which a shutdown then waits too. */
+  void restore() throws IOException {
+    restoring.lock();
+    try {
+      group.restore();
+    } finally {
+      restoring.unlock();
+    }
+    workers.applyReady();
+  }
+
+  private boolean endRestoring(Duration limit) throws InterruptedException {
+    boolean hasEnded = restoring.tryLock(limit.toNanos(), TimeUnit.NANOSECONDS);
+    if (hasEnded) {
+      restoring.unlock();
+    }
+    return hasEnded;
   }
 
   private interface Ending {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,10 @@ final class HostedNodes {
   /** One round in so many lets a node look for files to verify, even while others have some. */
   private static final int ROUNDS_PER_SEARCH = 4;
 
+  /** Further restores wait for a turn, because each needs a processor and memory. */
+  private static final int MAX_RESTORES = 8;
+
+  private final Semaphore restores = new Semaphore(MAX_RESTORES, true);
   private final AtomicReference<@Nullable Stop> fatal = new AtomicReference<>();
   private final FailStop ofWatchdog = new FailStop("", this::failAll);
 
@@ -72,6 +77,21 @@ final class HostedNodes {
     if (isLate) {
       node.beginShutdown();
     }
+  }
+
+  /** Restores the state machine of a starting node, which votes while it waits for its turn. */
+  void restore(HostThreads node) throws IOException {
+    restores.acquireUninterruptibly();
+    try {
+      node.restore();
+    } finally {
+      restores.release();
+    }
+  }
+
+  /** Returns how many starts wait for their restores. */
+  int restoring() {
+    return (int) Arrays.stream(running).filter(it -> it.group().awaitsRestore()).count();
   }
 
   /** Removes a node, after which nothing that is shared refers to it. */

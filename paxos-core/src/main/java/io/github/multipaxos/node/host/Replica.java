@@ -29,6 +29,7 @@ import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -96,6 +97,7 @@ final class Replica<C, R> implements StepLoop.Steps {
       SortedSet<NodeId> voters = FoundingOptions.firstVoters(settings);
       Identity opened = log.open(settings.cluster(), settings.self(), voters, found, alarm);
       Identity identity = opened.openedAt(found.position().get());
+      List<Runnable> undo = new ArrayList<>();
       try {
         VotingAdmission.requireNotRejected(settings.self(), log.peers());
         if (!mayBeNew) {
@@ -104,11 +106,16 @@ final class Replica<C, R> implements StepLoop.Steps {
         TableUpkeep.open(settings);
         Replica<C, R> host =
             new Replica<>(
-                settings, identity, found, failStop, userCode, scheduler, events, observer, guest);
+                settings, identity, found, failStop, userCode, scheduler, events, observer, guest,
+                undo::add);
+        if (host.group.awaitsRestore() && !scheduler.defersRestore()) {
+          host.group.restore();
+        }
         host.start(alarm);
         return host;
       } catch (IOException | RuntimeException e) {
         TableUpkeep.close(settings);
+        undo.forEach(Runnable::run);
         log.close(); // not the transport: it may belong to another node
         throw e;
       }
@@ -127,7 +134,8 @@ final class Replica<C, R> implements StepLoop.Steps {
       Scheduler scheduler,
       Consumer<NodeEvent> events,
       StepObserver observer,
-      Guest<?> guest)
+      Guest<?> guest,
+      Consumer<Runnable> undo)
       throws IOException {
     this.settings = settings;
     this.log = settings.log();
@@ -159,7 +167,7 @@ final class Replica<C, R> implements StepLoop.Steps {
             userCode,
             events,
             observer);
-    group = new Group<>(settings, protocol, resources);
+    group = new Group<>(settings, protocol, resources, undo);
     stepper = group.stepper();
     stepper.everyTick(this::updateLinks);
   }

@@ -146,6 +146,11 @@ public final class SharedThreads implements AutoCloseable {
     return Optional.ofNullable(nodes.fatal());
   }
 
+  /** Returns how many nodes vote already, while their starts wait for their restores. */
+  public int restoring() {
+    return nodes.restoring();
+  }
+
   /** Returns whether the caller is on a thread that closing would have to wait for. */
   public boolean isCurrent() {
     return HostedWork.isCurrent()

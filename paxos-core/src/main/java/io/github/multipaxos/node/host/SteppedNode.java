@@ -91,7 +91,8 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
   }
 
   /**
-   * Starts a node that logs no events, and calls its listener at once.
+   * Starts a node that logs no events, and calls its listener at once. If it {@link
+   * #awaitsRestore}, the simulator must call {@link #restore}.
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
    * @param observer is called after each step of the protocol core
@@ -182,6 +183,25 @@ public final class SteppedNode<C, R> extends RunningNode<C, R> {
   /** Sends the commit index by itself, as the timer of a {@link ThreadedNode} does. */
   public void announce() {
     host.announce();
+  }
+
+  /** Returns whether the start has left the state machine to {@link #restore}. */
+  public boolean awaitsRestore() {
+    return group.awaitsRestore();
+  }
+
+  /** Returns whether an own or a fetched snapshot has yet to be restored. */
+  public boolean isRestoring() {
+    return group.isRestoring();
+  }
+
+  /**
+   * Restores the state machine, as the thread that starts a {@link ThreadedNode} does.
+   *
+   * @throws IOException if the start fails. The caller must then end the node
+   */
+  public void restore() throws IOException {
+    group.restore();
   }
 
   /** Runs the applier once. Returns false if the applier had no work that was ready to run. */

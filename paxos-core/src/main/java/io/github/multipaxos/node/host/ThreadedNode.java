@@ -1,5 +1,7 @@
 package io.github.multipaxos.node.host;
 
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.UserCode;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A running node with the threads that execute it.
@@ -19,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadedNode<C, R> extends RunningNode<C, R> {
 
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
   private final Workers workers;
   private final HostThreads threads;
   private volatile boolean hasStopped;
 
   /**
-   * Opens the log, starts the threads and starts listening. If it throws an exception, nothing is
-   * left running.
+   * Opens the log, starts the threads, starts listening, and restores the state machine. If it
+   * throws an exception, nothing is left running.
    *
    * @param tenancy the node's place on a host, if it has one. The start then does not wait while
    *     the node listens for an existing cluster, which would add up over the groups
@@ -36,6 +41,7 @@ public final class ThreadedNode<C, R> extends RunningNode<C, R> {
     FailStop failStop = tenancy == null ? new FailStop() : tenancy.newFailStop();
     UserCode userCode = new UserCode(settings);
     EventPublisher publisher = EventPublisher.of(settings.listener(), tenancy, failStop);
+    publisher.hold();
     Workers workers =
         tenancy == null
             ? new ThreadScheduler(settings, failStop, publisher, null)
@@ -43,12 +49,39 @@ public final class ThreadedNode<C, R> extends RunningNode<C, R> {
     Replica<C, R> host = open(settings, tenancy, failStop, userCode, workers, publisher, it -> it);
     ThreadedNode<C, R> node = new ThreadedNode<>(host, workers, publisher, tenancy);
     node.threads.start(node::shutDownAndLeave);
-    if (tenancy == null) {
-      node.awaitListening();
-    } else {
+    if (tenancy != null) {
       tenancy.host().nodes().add(node);
     }
+    if (node.group.awaitsRestore()) {
+      node.restore(publisher);
+    }
+    publisher.release();
+    if (tenancy == null) {
+      node.awaitListening();
+    }
     return node;
+  }
+
+  /** Restores the state machine while the node votes (rule E15). Closes the node if that fails. */
+  private void restore(EventPublisher publisher) throws IOException {
+    NodeId self = host.settings().self();
+    if (members().isVoter(self)) {
+      LOG.info("this node ({}) votes while it restores its snapshot", self);
+    }
+    try {
+      if (tenancy == null) {
+        threads.restore();
+      } else {
+        tenancy.host().nodes().restore(threads);
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      publisher.discard();
+      var unused = giveWay(() -> {}); // the exception tells the application and the host
+      beginShutdown();
+      threads.join();
+      AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
+      throw e;
+    }
   }
 
   private void shutDownAndLeave() {

@@ -4,6 +4,7 @@ import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.client.ClientOperations;
 import io.github.multipaxos.node.client.NodeFuture;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ final class UserCodeWatch {
   private final UserCode userCode;
   private final BiConsumer<String, Throwable> log;
   private final List<Stall> stalls;
+  private final List<Stall> stallsOfRestore;
 
   /**
    * Creates a monitor for all kinds of application code that {@code userCode} tracks.
@@ -77,6 +79,14 @@ final class UserCodeWatch {
                 () -> "the log cannot be compacted, because a snapshot has made no progress",
                 nanos,
                 SNAPSHOT_REPORT));
+    // A restore is one long call of the state machine, so only its reading shows progress.
+    this.stallsOfRestore = new ArrayList<>(stalls.subList(1, stalls.size()));
+    stallsOfRestore.add(
+        new Stall(
+            userCode.restores(),
+            () -> "the restore has read nothing of its snapshot",
+            nanos,
+            SNAPSHOT_REPORT));
   }
 
   /** Checks once for blocked threads. Called about ten times a second. */
@@ -85,7 +95,7 @@ final class UserCodeWatch {
     if (proposedInside != null) {
       log.accept(ClientOperations.PROPOSED_INSIDE, proposedInside);
     }
-    for (Stall stall : stalls) {
+    for (Stall stall : userCode.restores().worker() == null ? stalls : stallsOfRestore) {
       if (stall.check(log)) {
         return; // this also explains why the protocol thread is blocked
       }

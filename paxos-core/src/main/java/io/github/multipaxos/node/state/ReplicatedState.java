@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,7 @@ public final class ReplicatedState<C, R> {
   private volatile long slot;
   private long previewedThrough;
   private @Nullable OpenSlot unfinished;
+  private SnapshotReader.@Nullable Begun begun;
 
   /**
    * Creates the initial state. Calls into application code are tracked by {@code userCode}.
@@ -148,7 +150,8 @@ public final class ReplicatedState<C, R> {
     this.kind = new RecordedKind(settings);
     this.comparisons =
         new Comparisons(settings.machine(), machine::watched, hashes, dispute::onHashed);
-    this.reader = new SnapshotReader(settings, machine, this.snapshots, kind, store);
+    this.reader =
+        new SnapshotReader(settings, machine, this.snapshots, kind, userCode.restores(), store);
     Calls.Maker tables = sampler instanceof Calls.Maker maker ? maker : null;
     this.fullness = new Fullness(settings, userCode, tables);
     if (tables != null) {
@@ -739,10 +742,19 @@ public final class ReplicatedState<C, R> {
    */
   public boolean restore(InputStream in, @Nullable Path files)
       throws StateMachineFailure, ShortageException {
+    return restore(in, 0, files);
+  }
+
+  /**
+   * Restores as {@link #restore(InputStream, Path)} does, and logs the progress of so many bytes.
+   */
+  public boolean restore(InputStream in, long bytes, @Nullable Path files)
+      throws StateMachineFailure, ShortageException {
     try {
-      Checkpoint from = reader.read(in, files, configuration);
+      Checkpoint from = reader.read(in, bytes, files, configuration);
       if (from != null) {
         adopt(from);
+        fullness.onState(timeMillis, configuration);
       }
       return from != null;
     } catch (StateMachineFailure e) {
@@ -752,6 +764,38 @@ public final class ReplicatedState<C, R> {
       throw e;
     } catch (RuntimeException | Error e) {
       throw SnapshotReader.failure(e);
+    }
+  }
+
+  /**
+   * Takes the library's part of a verified snapshot, which is all that the protocol needs (rule
+   * E15). The state machine must not be used before {@link #finishRestore}, and must have no store
+   * on disk.
+   */
+  public void beginRestore(InputStream in, long bytes) throws StateMachineFailure {
+    begun = reader.begin(in, bytes, configuration);
+    adopt(begun.header());
+  }
+
+  /** Returns whether {@link #finishRestore} has yet to be called. */
+  public boolean isRestoreBegun() {
+    return begun != null;
+  }
+
+  /** Has the state machine read the rest of the snapshot. Its stream fails once it is cancelled. */
+  public void finishRestore(BooleanSupplier isCancelled) throws StateMachineFailure {
+    SnapshotReader.Begun open = Objects.requireNonNull(begun);
+    begun = null;
+    reader.finish(open, isCancelled);
+    fullness.onState(timeMillis, configuration);
+    kind.onReached(slot);
+  }
+
+  /** Closes the snapshot of a restore that was begun, if there is one. */
+  public void abandonRestore() {
+    if (begun != null) {
+      SnapshotReader.abandon(begun.rest());
+      begun = null;
     }
   }
 
@@ -767,7 +811,6 @@ public final class ReplicatedState<C, R> {
     erasures = from.erasures();
     dispute.onRestored(from.slot());
     onStored(from.slot());
-    fullness.onState(timeMillis, configuration);
     bad.onRestored(from.slot(), from.skips());
     bad.onMembers(configuration);
     if (store != null && !store.isSpared()) {

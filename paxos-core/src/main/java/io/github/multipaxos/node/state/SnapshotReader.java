@@ -5,6 +5,7 @@ import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.Stop;
@@ -17,6 +18,7 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ final class SnapshotReader {
   private final StateMachine<?, ?> machine;
   private final MachineSnapshots snapshots;
   private final RecordedKind kind;
+  private final Activity activity;
   private final @Nullable AttachedStore store;
 
   SnapshotReader(
@@ -39,6 +42,7 @@ final class SnapshotReader {
       StateMachine<?, ?> machine,
       MachineSnapshots snapshots,
       RecordedKind kind,
+      Activity activity,
       @Nullable AttachedStore store) {
     this.isWitness = settings.isWitness();
     this.isWrapped = store != null && store.isWrapped();
@@ -47,6 +51,7 @@ final class SnapshotReader {
     this.machine = machine;
     this.snapshots = snapshots;
     this.kind = kind;
+    this.activity = activity;
     this.store = store;
   }
 
@@ -56,7 +61,7 @@ final class SnapshotReader {
    * @param configuration that of the state which the snapshot replaces
    */
   @Nullable Checkpoint read(
-      InputStream in, @Nullable Path files, ClusterConfiguration configuration)
+      InputStream in, long bytes, @Nullable Path files, ClusterConfiguration configuration)
       throws StateMachineFailure, ShortageException {
     boolean isTouched = false;
     try (in) {
@@ -67,26 +72,21 @@ final class SnapshotReader {
       PushbackInputStream rest = new PushbackInputStream(counted);
       isTouched = true;
       DataInputStream data = new DataInputStream(rest);
-      Checkpoint from = readCheckpoint(data);
-      requireSameMembers(from.configuration(), configuration);
-      requireSupport(from.configuration());
-      kind.require(from.written().kind(), "snapshot");
-      requireSameClass(from.names());
+      Checkpoint from = readHeader(data, configuration);
       if (store != null) {
         store.requireNothingBeyond(from);
       }
       StartedMachines.touch(machine);
+      long left = snapshot.manifest().isEmpty() ? Math.max(0, bytes - counted.bytes()) : 0;
       if (store == null) {
-        snapshots.restore(from, data);
-        kind.onRead();
+        restoreMachine(from, data, left, () -> false);
       } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
         if (files == null) {
           return null;
         }
         store.restoreFrom(files);
         long before = counted.bytes();
-        snapshots.restore(from, data);
-        kind.onRead();
+        restoreMachine(from, data, left, () -> false);
         if (snapshot.manifest().isEmpty()) {
           requireHeapRead(counted.bytes() > before, rest);
         }
@@ -98,6 +98,68 @@ final class SnapshotReader {
       }
       throw failure(e);
     }
+  }
+
+  /**
+   * A snapshot of which only the library's part has been read.
+   *
+   * @param rest the state machine's part, which has {@code bytes} bytes
+   */
+  record Begun(Checkpoint header, InputStream rest, long bytes) {}
+
+  /** Reads and checks the library's part. Leaves the stream open unless it throws. */
+  Begun begin(InputStream in, long bytes, ClusterConfiguration configuration)
+      throws StateMachineFailure {
+    try {
+      OpenedSnapshot snapshot = OpenedSnapshot.of(in);
+      requireStore(snapshot);
+      CountingInput rest = new CountingInput(snapshot.skipFiles());
+      Checkpoint header = readHeader(new DataInputStream(rest), configuration);
+      return new Begun(header, rest, bytes - rest.bytes());
+    } catch (Throwable e) {
+      abandon(in);
+      throw failure(e);
+    }
+  }
+
+  /** Has the state machine read its part, and closes the stream. */
+  void finish(Begun begun, BooleanSupplier isCancelled) throws StateMachineFailure {
+    try (InputStream rest = begun.rest()) {
+      StartedMachines.touch(machine);
+      restoreMachine(begun.header(), rest, begun.bytes(), isCancelled);
+    } catch (Throwable e) {
+      throw failure(e);
+    }
+  }
+
+  /** Closes the snapshot of a start that has failed. */
+  static void abandon(InputStream in) {
+    try {
+      in.close();
+    } catch (IOException e) {
+      // It was only read, and the caller reports the failure of the start.
+    }
+  }
+
+  private Checkpoint readHeader(DataInputStream data, ClusterConfiguration configuration)
+      throws StateMachineFailure {
+    Checkpoint from = readCheckpoint(data);
+    requireSameMembers(from.configuration(), configuration);
+    requireSupport(from.configuration());
+    kind.require(from.written().kind(), "snapshot");
+    requireSameClass(from.names());
+    return from;
+  }
+
+  private void restoreMachine(
+      Checkpoint from, InputStream in, long bytes, BooleanSupplier isCancelled) throws IOException {
+    activity.begin();
+    try {
+      snapshots.restore(from, new RestoreInput(in, from.slot(), bytes, activity, isCancelled));
+    } finally {
+      activity.end();
+    }
+    kind.onRead();
   }
 
   /** Returns the failure with which a node stops if its restore has thrown. */

@@ -97,7 +97,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
         recordFetched(snapshot.slot());
       }
       try {
-        if (isStart ? restoreOrRepair(snapshot, state) : restore(snapshot, state)) {
+        if (isStart ? startFrom(snapshot, state) : restore(snapshot, state)) {
           restored = snapshot;
           break;
         }
@@ -142,6 +142,22 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
       throw new IOException(
           "the snapshot of slot " + snapshot.slot() + " is damaged; restart the node");
     }
+  }
+
+  /**
+   * Verifies a snapshot, and leaves the state machine's part for later (rule E15). A witness has no
+   * such part, and a store on disk decides by itself whether and when it is restored (rule L16).
+   */
+  private boolean startFrom(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    if (state.isWitness() || state.store().isPresent()) {
+      return restoreOrRepair(snapshot, state);
+    }
+    Optional<InputStream> in = announce(snapshot, files.openAnyForm(snapshot));
+    if (in.isPresent()) {
+      state.beginRestore(in.get(), snapshot.bytes());
+    }
+    return in.isPresent();
   }
 
   private boolean restoreOrRepair(SnapshotId snapshot, ReplicatedState<?, ?> state)
@@ -189,7 +205,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     boolean mayNeedNoFiles = state.store().map(it -> it.mayStayOver(snapshot.slot())).orElse(true);
     if (mayNeedNoFiles) {
       Optional<InputStream> in = announce(snapshot, files.openAnyForm(snapshot));
-      if (in.isEmpty() || state.restore(in.get(), null)) {
+      if (in.isEmpty() || state.restore(in.get(), snapshot.bytes(), null)) {
         return in.isPresent();
       }
     }
@@ -197,7 +213,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     SnapshotFiles work = new SnapshotFiles(path);
     try (work) {
       Optional<InputStream> in = announce(snapshot, files.openLinking(snapshot, path));
-      return in.isPresent() && state.restore(in.get(), path);
+      return in.isPresent() && state.restore(in.get(), snapshot.bytes(), path);
     }
   }
 

@@ -28,6 +28,7 @@ public final class VotingRight {
   private final CurrentEpoch epoch;
   private final boolean hasStateMachine;
   private boolean isGranted;
+  private boolean isRestoring;
 
   public VotingRight(CurrentEpoch epoch, boolean isGranted, Versions supported) {
     this.hasStateMachine = supported.commands() != Versions.ANY_COMMANDS;
@@ -42,6 +43,9 @@ public final class VotingRight {
    * records.
    */
   public boolean mayCampaign(Ballot promised) {
+    if (isRestoring) { // rule E15
+      return false;
+    }
     return isGranted && hasStateMachine && epoch.mayLead() && !epoch.isBefore(promised);
   }
 
@@ -51,6 +55,17 @@ public final class VotingRight {
    */
   public void grant() {
     isGranted = true;
+  }
+
+  /**
+   * Says whether this node restores a snapshot. It votes meanwhile, but cannot serve (rule E15).
+   */
+  public void setRestoring(boolean isRestoring) {
+    this.isRestoring = isRestoring;
+  }
+
+  public boolean isRestoring() {
+    return isRestoring;
   }
 
   /**

@@ -159,9 +159,9 @@ public final class Leadership implements ProposerState {
 
   void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long chosenThrough, long tick) {
     peers.onAck(from, tick, config.timing().electionTicks());
-    transfer.onAck(from, ack.round(), tick);
     inTransit.onAck(from, ack.round(), tick);
     peers.onConfirmed(from, ack.round(), ack.chosenThrough(), chosenThrough);
+    transfer.onAck(from, ack.round(), tick);
     states.onReported(from, ack.state());
     if (config.timing().lease().isOn() && ack.guardMillis() >= config.timing().lease().millis()) {
       peers.onGuarded(from, ack.round());

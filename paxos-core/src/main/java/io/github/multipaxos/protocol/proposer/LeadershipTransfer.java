@@ -79,7 +79,7 @@ public final class LeadershipTransfer {
 
   /** Stops the proposals if this is the target's answer, and gives it its time to take over. */
   void onAck(NodeId from, long round, long tick) {
-    if (from.equals(target) && round >= askedRound && !hasAnswered) {
+    if (from.equals(target) && round >= askedRound && !hasAnswered && !peers.hasNothing(from)) {
       hasAnswered = true;
       waitForTarget(tick);
     }
@@ -171,7 +171,9 @@ public final class LeadershipTransfer {
     Set<NodeId> avoided = new TreeSet<>(absent);
     avoided.addAll(isolated);
     NodeId mostUpToDate = peers.mostUpToDate(avoided, tick, config.timing().electionTicks());
-    return isFarBehind(mostUpToDate) ? NodeId.NOBODY : mostUpToDate;
+    return isFarBehind(mostUpToDate) || peers.hasNothing(mostUpToDate)
+        ? NodeId.NOBODY
+        : mostUpToDate;
   }
 
   /**
@@ -184,7 +186,8 @@ public final class LeadershipTransfer {
         && !slow.avoided().contains(node)
         && peers.isActive(node, tick, config.timing().electionTicks())
         && isPossible(tick)
-        && !isFarBehind(node);
+        && !isFarBehind(node)
+        && !peers.hasNothing(node);
   }
 
   private boolean isFarBehind(NodeId node) {

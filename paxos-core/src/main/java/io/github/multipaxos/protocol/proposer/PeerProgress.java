@@ -30,6 +30,9 @@ final class PeerProgress {
     private long guardedRound;
     private long chosenThrough;
     private long behind;
+
+    /** Whether it reports none of the chosen slots, as it does during a restore (rule E15). */
+    private boolean hasNothing;
   }
 
   PeerProgress(Membership membership, NodeId self, long tick) {
@@ -100,7 +103,8 @@ final class PeerProgress {
     MemberProgress peer = peers.get(from);
     if (peer != null && round >= peer.round) { // answers may arrive out of order
       peer.round = round;
-      peer.chosenThrough = Math.max(peer.chosenThrough, chosenThrough);
+      peer.hasNothing = chosenThrough == 0 && ownThrough > 0;
+      peer.chosenThrough = peer.hasNothing ? 0 : Math.max(peer.chosenThrough, chosenThrough);
       peer.behind = Math.max(0, ownThrough - chosenThrough);
     }
   }
@@ -109,6 +113,12 @@ final class PeerProgress {
   long behind(NodeId node) {
     MemberProgress peer = peers.get(node);
     return peer == null ? 0 : peer.behind;
+  }
+
+  /** Returns whether the latest answer of a member has reported none of the chosen slots. */
+  boolean hasNothing(NodeId node) {
+    MemberProgress peer = peers.get(node);
+    return peer != null && peer.hasNothing;
   }
 
   /**

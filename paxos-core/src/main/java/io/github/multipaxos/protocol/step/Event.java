@@ -267,6 +267,16 @@ public sealed interface Event {
    */
   record Restarted() implements Event {}
 
+  /** Says how far this node is with a snapshot (rule E15). It holds until the next report. */
+  enum Restore implements Event {
+    /** The state machine has yet to read the snapshot. */
+    READING,
+    /** The state machine applies what was chosen during a long restore. */
+    REPLAYING,
+    /** The node has no restore to finish. */
+    DONE
+  }
+
   /**
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.
    *

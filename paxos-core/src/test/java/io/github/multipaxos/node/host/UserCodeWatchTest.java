@@ -53,6 +53,21 @@ class UserCodeWatchTest {
   }
 
   @Test
+  void reportsARestoreOnlyWhenItStopsReading() {
+    userCode.restores().begin();
+    userCode.stateMachine().begin();
+    for (int i = 0; i < 30; i++) {
+      look(200);
+      userCode.restores().progress();
+    }
+    assertThat(said).isEmpty();
+
+    look(301);
+    assertThat(said)
+        .containsExactly("the restore has read nothing of its snapshot for 30.0 seconds");
+  }
+
+  @Test
   void namesACallbackThatHangs() {
     userCode.iterations().begin();
     look(20);

@@ -10,12 +10,14 @@ import io.github.multipaxos.host.platform.HostClock;
 import io.github.multipaxos.host.platform.Platform;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NodeSlot;
 import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -100,6 +102,12 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
 
   public NodeSlot<?, ?> slot() {
     return Objects.requireNonNull(slot);
+  }
+
+  /** Returns the members that are reached only through another; none before the start has ended. */
+  public List<NodeId> relayed() {
+    NodeSlot<?, ?> placed = slot;
+    return placed == null ? List.of() : placed.relayed();
   }
 
   /** Returns how the latest replica was started. */

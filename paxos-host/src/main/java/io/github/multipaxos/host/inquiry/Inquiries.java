@@ -229,7 +229,7 @@ public final class Inquiries {
     if (fleet == null || clock.nanos() - startedNanos > LINKING_NANOS) {
       return Optional.empty();
     }
-    return hosted.slot().relayed().stream()
+    return hosted.relayed().stream()
         .findFirst()
         .map(
             it ->

@@ -14,7 +14,7 @@ import io.github.multipaxos.transport.netty.shared.SharedPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
 public final class ThreadedPlatform implements Platform {
 
   private static final int STARTERS = 8;
+  private static final long RECOUNT_MILLIS = 200;
 
   private final HostOptions options;
   private final String name;
@@ -88,9 +89,16 @@ public final class ThreadedPlatform implements Platform {
           }
         };
     Executor apart = task -> startThread("start", task);
-    CompletableFuture<?>[] threads = new CompletableFuture<?>[Math.min(STARTERS, tasks.size())];
-    Arrays.setAll(threads, it -> CompletableFuture.runAsync(work, apart));
-    CompletableFuture.allOf(threads).join();
+    List<CompletableFuture<?>> starters = new ArrayList<>();
+    CompletableFuture<?> all;
+    do { // A long restore must not keep the next groups from voting (rule E15).
+      while (starters.size() < Math.min(STARTERS + threads.restoring(), tasks.size())) {
+        starters.add(CompletableFuture.runAsync(work, apart));
+      }
+      all = CompletableFuture.allOf(starters.toArray(CompletableFuture<?>[]::new));
+      all.copy().completeOnTimeout(null, RECOUNT_MILLIS, TimeUnit.MILLISECONDS).join();
+    } while (!left.isEmpty());
+    all.join();
   }
 
   @Override

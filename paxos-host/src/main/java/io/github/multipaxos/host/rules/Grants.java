@@ -29,6 +29,10 @@ public final class Grants {
   public static final String NOT_PLAIN = "the group has learners, witnesses or quorums of its own";
 
   private static final long ARRIVAL_NANOS = Duration.ofMinutes(2).toNanos();
+
+  /** The longest that a member may hold up another while it restores a snapshot and replays. */
+  private static final long RESTORE_NANOS = Duration.ofHours(2).toNanos();
+
   private static final long SHRINK_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
@@ -47,6 +51,10 @@ public final class Grants {
   private long observedEpoch;
   private final Map<NodeId, Long> silentSince = new HashMap<>();
   private final Map<NodeId, Long> delaysSince = new HashMap<>();
+
+  /** As {@link #delaysSince}, but without the members that only wait for their state machines. */
+  private final Map<NodeId, Long> fetchesSince = new HashMap<>();
+
   private final Map<Integer, Pause> pauses = new HashMap<>();
   private final List<Grant> requested = new ArrayList<>();
   private final SortedMap<Long, NodeId> chosen = new TreeMap<>();
@@ -71,6 +79,9 @@ public final class Grants {
     boolean isAnyWaiting = joining.stream().anyMatch(it -> hasCaughtUp(status, it));
     delaysSince.keySet().retainAll(joining);
     joining.forEach(it -> track(delaysSince, it, isAnyWaiting && !hasCaughtUp(status, it), now));
+    fetchesSince.keySet().retainAll(joining);
+    joining.forEach(
+        it -> track(fetchesSince, it, delaysSince.containsKey(it) && !isApplying(status, it), now));
     chosen.values().retainAll(joining);
 
     // Another leader may have given the same id to another ticket.
@@ -99,6 +110,12 @@ public final class Grants {
     } else {
       since.remove(id);
     }
+  }
+
+  /** A joining member answers no heartbeat while its state machine is behind its log (rule M8). */
+  private static boolean isApplying(NodeStatus status, NodeId id) {
+    PeerStatus peer = status.peers().get(id);
+    return peer != null && peer.isConnected() && peer.behind().isEmpty();
   }
 
   private static boolean hasCaughtUp(NodeStatus status, NodeId id) {
@@ -196,7 +213,8 @@ public final class Grants {
             .anyMatch(it -> !it.equals(joining) && !silentSince.containsKey(it));
     long patience = isPredecessorBack ? 0 : host > size ? SHRINK_NANOS : ARRIVAL_NANOS;
     return lasts(silentSince, joining, patience, now)
-        || lasts(delaysSince, joining, ARRIVAL_NANOS, now);
+        || lasts(delaysSince, joining, RESTORE_NANOS, now)
+        || lasts(fetchesSince, joining, ARRIVAL_NANOS, now);
   }
 
   private Optional<Change> shrink(ClusterConfiguration members, int size, long now) {

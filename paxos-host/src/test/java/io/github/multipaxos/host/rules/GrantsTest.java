@@ -38,6 +38,7 @@ class GrantsTest {
 
   private final Grants grants = new Grants(ofSeconds(1));
   private final Set<Integer> silent = new HashSet<>();
+  private final Set<Integer> restoring = new HashSet<>();
   private final Set<Integer> behind = new HashSet<>();
   private ClusterConfiguration members =
       ClusterConfiguration.first(List.of(LEADER, NodeId.of(2), NodeId.of(3)));
@@ -68,6 +69,7 @@ class GrantsTest {
     SortedMap<NodeId, PeerStatus> peers = new TreeMap<>();
     for (NodeId id : members.members().tailMap(NodeId.of(2)).keySet()) {
       OptionalLong lag = OptionalLong.of(behind.contains(id.value()) ? 1_000_000 : 0);
+      lag = restoring.contains(id.value()) ? OptionalLong.empty() : lag;
       boolean isConnected = !silent.contains(id.value());
       peers.put(id, new PeerStatus("", isConnected, Optional.empty(), lag, Traffic.NONE));
     }
@@ -173,6 +175,17 @@ class GrantsTest {
     behind.remove(5);
 
     assertWithdrawsAfterTwoMinutes(4);
+  }
+
+  @Test
+  void givesAReplicaThatRestoresTwoHours() {
+    restoring.add(4);
+    choose(1, 4, 5);
+    pass(Duration.ofMinutes(119));
+    assertThat(grants.remove(members, 5, now)).isEmpty();
+
+    pass(Duration.ofMinutes(1));
+    assertThat(grants.remove(members, 5, now).orElseThrow().what()).startsWith("withdraws [4]");
   }
 
   private void assertWithdrawsAfterTwoMinutes(int id) {

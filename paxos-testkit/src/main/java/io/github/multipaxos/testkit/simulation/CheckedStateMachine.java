@@ -32,6 +32,7 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
   private final Reference<C, R> reference;
   private final Function<? super StateMachine<C, R>, Object> digest;
   private int places;
+  private boolean failsRestore;
 
   /** Wraps a new state machine of the application for a process of that node. */
   CheckedStateMachine(World<C, R> world, NodeId node) {
@@ -153,6 +154,9 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
   @Override
   public void restore(InputStream in) throws IOException {
     places = new DataInputStream(in).readInt();
+    if (failsRestore) {
+      throw new IOException("the simulator fails this restore");
+    }
     in.skipNBytes(snapshotPadding);
     machine.restore(in);
     if (places % Reference.DIGEST_PLACES == 0) {
@@ -235,6 +239,11 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
         at.slot(),
         reference.placeAfter(at.slot()));
     return places;
+  }
+
+  /** Makes the next restore throw after it has begun. */
+  void failRestore() {
+    failsRestore = true;
   }
 
   StateMachine<C, R> machine() {

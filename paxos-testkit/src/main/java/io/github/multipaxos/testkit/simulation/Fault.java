@@ -42,7 +42,7 @@ public enum Fault {
   SLOW_DISK,
   /** A disk does not respond for up to a minute. */
   DISK_STALL,
-  /** A write or a sync fails, and the node must stop. */
+  /** A write, a sync or a slow restore fails, and the node must stop. */
   DISK_FAILURE,
   /** A bit of a snapshot flips while its node is down; on a minority of the nodes only. */
   SNAPSHOT_ROT,
@@ -50,7 +50,7 @@ public enum Fault {
   CLOCK_RATE,
   /** Wall clocks jump, by up to years. */
   WALL_JUMP,
-  /** The state machine is slow to apply. */
+  /** The state machine is slow to apply, and takes seconds to restore a snapshot. */
   SLOW_APPLY,
   /** Leaders are asked to transfer leadership. */
   LEADERSHIP_TRANSFER,

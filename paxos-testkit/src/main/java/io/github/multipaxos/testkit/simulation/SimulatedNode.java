@@ -48,6 +48,7 @@ final class SimulatedNode<C, R> {
   private final SimulatedClock clock;
   private final DurableMemory memory;
   private final DiskReplacement<C, R> diskReplacement;
+  private final RestoreFaults restores;
   private final long applyNanos;
   private @Nullable SimulatedProcess<C, R> process;
   private Runnable afterInstalling = () -> {};
@@ -81,6 +82,7 @@ final class SimulatedNode<C, R> {
     this.clock = new SimulatedClock(world.timeline(), rate, random.nextLong() >> random.below(40));
     this.memory = new DurableMemory(id, world.global(), world.steps());
     this.diskReplacement = new DiskReplacement<>(world, this, random);
+    this.restores = new RestoreFaults(world, id);
     this.applyNanos =
         (long) (random.fraction() * 100 * MILLIS * world.faults().degree(Fault.SLOW_APPLY));
   }
@@ -115,6 +117,10 @@ final class SimulatedNode<C, R> {
 
   SimulatedClock clock() {
     return clock;
+  }
+
+  RestoreFaults restores() {
+    return restores;
   }
 
   DurableMemory memory() {
@@ -356,6 +362,11 @@ final class SimulatedNode<C, R> {
     return world.timeline().nanos() >= readsFailUntilNanos;
   }
 
+  /** Lets the process stop, because its restore is made to fail. */
+  void expectFailure() {
+    mayFail = true;
+  }
+
   /** Makes the next write or sync of the disk fail. */
   void failDisk() {
     mayFail = true;
@@ -415,6 +426,7 @@ final class SimulatedNode<C, R> {
   /** Ends all faults of this machine permanently, and starts its process. */
   void disableFaults() {
     isFaultFree = true;
+    restores.disable();
     diskReplacement.mount();
     pausedUntilNanos = 0;
     slowUntilNanos = 0;

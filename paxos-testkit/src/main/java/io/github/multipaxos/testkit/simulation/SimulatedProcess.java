@@ -35,6 +35,7 @@ final class SimulatedProcess<C, R> {
   private static final long ANNOUNCE_NANOS = 200_000;
   private static final long WATCHDOG_NANOS = 500_000_000;
   private static final long RETRY_NANOS = 1_000_000;
+  private static final long RESTORE_POLL_NANOS = 20_000_000;
   private static final int APPLY_ITERATIONS = 64;
   private static final ClusterId CLUSTER = new ClusterId("simulated");
 
@@ -46,6 +47,7 @@ final class SimulatedProcess<C, R> {
   private final DelayCheck delays;
   private final TransferCheck transfers;
   private final FoundingCheck founding;
+  private final RestoreCheck restores;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
@@ -54,6 +56,7 @@ final class SimulatedProcess<C, R> {
   private boolean isIterating;
   private boolean isIterationPlanned;
   private boolean isApplyPlanned;
+  private boolean isInstalling;
   private long busyUntilNanos;
   private Role role = Role.FOLLOWER;
   private Ballot ballot = Ballot.NONE;
@@ -71,16 +74,64 @@ final class SimulatedProcess<C, R> {
     this.delays = new DelayCheck(machine.id(), world.config());
     this.founding = new FoundingCheck(machine.id(), world.config(), world.coverage());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
+    this.restores = new RestoreCheck(machine.id(), world.coverage());
     this.transport =
         new WatchedTransport(
             machine.id(),
             world.network().transport(machine.id()),
             machine.memory(),
             world,
+            restores,
             this::wake);
     this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
+    if (!node.awaitsRestore()) {
+      onStarted();
+    } else if (!delaysRestore(this::endSlowStart)) {
+      try {
+        node.restore();
+      } catch (IOException e) {
+        isOver = true;
+        throw e;
+      }
+      onStarted();
+    }
+  }
+
+  /** Draws whether a restore takes time. If so, runs a task when that has passed. */
+  private boolean delaysRestore(Runnable then) {
+    machine.restores().begin();
+    boolean isSlow = machine.restores().isUnderWay();
+    if (isSlow) {
+      awaitRestore(then);
+    }
+    return isSlow;
+  }
+
+  private void awaitRestore(Runnable then) {
+    if (machine.restores().isUnderWay()) {
+      after(RESTORE_POLL_NANOS, () -> awaitRestore(then));
+      return;
+    }
+    if (machine.restores().fails()) {
+      world.coverage().mark("restore failed");
+      machine.expectFailure();
+      stateMachine.failRestore();
+    }
+    then.run();
+  }
+
+  private void endSlowStart() {
+    try {
+      node.restore();
+      onStarted();
+    } catch (IOException e) {
+      machine.onHalted(Stop.other(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void onStarted() {
     planApply();
     if (!machine.isWitness()) {
       world.feeds().watch(machine.id(), this);
@@ -291,6 +342,7 @@ final class SimulatedProcess<C, R> {
   private void iterate() {
     isIterating = true;
     world.steps().beginIteration(machine.id());
+    restores.beforeStep(node);
     check(node::runOnce);
     world.steps().endIteration();
     isIterating = false;
@@ -324,6 +376,7 @@ final class SimulatedProcess<C, R> {
         () -> {
           check(node::failOverdue);
           transfers.check();
+          restores.checkReadiness(node);
           machine.requireBoundedDisk();
           watch();
         });
@@ -342,7 +395,13 @@ final class SimulatedProcess<C, R> {
   }
 
   private void apply() {
+    if (machine.restores().isUnderWay() && isInstalling) {
+      return;
+    }
     for (int i = 0; i < APPLY_ITERATIONS && !isOver; i++) {
+      if (delaysInstall()) {
+        return;
+      }
       if (!applyOne()) {
         if (!isOver && !node.isUpToDate()) {
           isApplyPlanned = true;
@@ -357,6 +416,22 @@ final class SimulatedProcess<C, R> {
       }
     }
     planApply();
+  }
+
+  /** Holds the apply thread for the time that the restore of a fetched snapshot takes. */
+  private boolean delaysInstall() {
+    boolean wasInstalling = isInstalling;
+    isInstalling = node.isRestoring();
+    if (isInstalling && !wasInstalling && delaysRestore(this::endSlowInstall)) {
+      isApplyPlanned = true;
+      return true;
+    }
+    return false;
+  }
+
+  private void endSlowInstall() {
+    isApplyPlanned = false;
+    apply();
   }
 
   private boolean applyOne() {
@@ -413,6 +488,7 @@ final class SimulatedProcess<C, R> {
     machine.memory().requirePromised(core.promised());
     machine.requireBoundedMemory(core.heldBytes());
     founding.onStep(events, effects);
+    restores.onStep(effects);
     for (Event event : events) {
       if (event instanceof Event.PeerGone gone) {
         boolean isUp =

@@ -20,6 +20,7 @@ final class WatchedTransport extends ForwardingTransport {
   private final DurableMemory memory;
   private final World<?, ?> world;
   private final Runnable wake;
+  private final RestoreCheck restores;
   private final Set<NodeId> open = new TreeSet<>();
   private final Set<NodeId> hidden = new TreeSet<>(); // open, but reported as closed
 
@@ -29,12 +30,18 @@ final class WatchedTransport extends ForwardingTransport {
    * @param wake is called when a message was received
    */
   WatchedTransport(
-      NodeId node, Transport transport, DurableMemory memory, World<?, ?> world, Runnable wake) {
+      NodeId node,
+      Transport transport,
+      DurableMemory memory,
+      World<?, ?> world,
+      RestoreCheck restores,
+      Runnable wake) {
     super(transport);
     this.node = node;
     this.memory = memory;
     this.world = world;
     this.wake = wake;
+    this.restores = restores;
   }
 
   @Override
@@ -79,6 +86,7 @@ final class WatchedTransport extends ForwardingTransport {
   private void check(Message message) {
     world.votingRights().requireMaySay(node, message);
     memory.requireDurable(message);
+    restores.onSend(message);
     if (FlatLists.areIn(message)) {
       world.epochs().requireFlatBatches(node, message);
     }

@@ -59,6 +59,7 @@ final class WorkloadRun<C, R> implements Servers<StateMachine<C, R>, C, R> {
     return reachable.stream()
         .filter(node -> !node.isWitness())
         .flatMap(node -> node.process().stream())
+        .filter(process -> !process.node().awaitsRestore()) // its start has not returned
         .<Server<StateMachine<C, R>, C, R>>map(process -> new Running<>(process, clients))
         .toList();
   }

@@ -87,6 +87,14 @@ public final class DrivenCluster<C, R> {
     launch(id, equipped(id, id > founders ? builder.joins() : builder));
   }
 
+  /** Restarts a founder, whose restore lasts until the test calls {@code stepped().restore()}. */
+  public void startRestoring(int id) {
+    PaxosNode.Builder<C, R> builder = equipped(id, builders.apply(id));
+    DrivenNode process = driver.place(builder);
+    process.deferRestore();
+    launch(id, builder, process);
+  }
+
   /** Starts a node as a first member with this list, whether it is one or not. */
   public void startAsFirstOf(int id, Members members) {
     launch(id, equipped(id, builders.apply(id)).members(members));
@@ -102,7 +110,10 @@ public final class DrivenCluster<C, R> {
   }
 
   private void launch(int id, PaxosNode.Builder<C, R> builder) {
-    DrivenNode process = driver.place(builder);
+    launch(id, builder, driver.place(builder));
+  }
+
+  private void launch(int id, PaxosNode.Builder<C, R> builder, DrivenNode process) {
     try {
       started.put(id, new Started<>(builder.start(), process));
     } catch (IOException e) {

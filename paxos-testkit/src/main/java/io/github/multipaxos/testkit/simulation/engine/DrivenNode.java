@@ -44,6 +44,7 @@ public final class DrivenNode {
   private Runnable onHalt = () -> {};
   private Predicate<Throwable> isThrown = any -> true;
   private boolean holdsStateMachine;
+  private boolean defersRestore;
   private boolean isPaused;
   private boolean isThrottled;
   private int throttles; // counts the changes, so that the timers of an earlier throttle do nothing
@@ -207,6 +208,11 @@ public final class DrivenNode {
   public void holdStateMachine(boolean isHeld) {
     holdsStateMachine = isHeld;
     wake();
+  }
+
+  /** Lets the start return before the snapshot is restored. Called before the start. */
+  void deferRestore() {
+    defersRestore = true;
   }
 
   // Its work
@@ -392,6 +398,11 @@ public final class DrivenNode {
     @Override
     public Executor background(Lane lane) {
       return background;
+    }
+
+    @Override
+    public boolean defersRestore() {
+      return defersRestore;
     }
 
     @Override

@@ -1,0 +1,228 @@
+package io.github.multipaxos.testkit.node;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests rule E15 in virtual time. Node 1 leads at first, and every node has a snapshot. */
+class RestoringVoterTest {
+
+  private final DrivenCluster<Long, Long> cluster =
+      new DrivenCluster<>(3, id -> PaxosNode.builder(new Sum(), Codec.longs()));
+  private long written;
+  private int commandVersion = 1;
+
+  private final class Sum implements StateMachine<Long, Long> {
+    private final int version = commandVersion;
+    private long sum;
+
+    @Override
+    public Long apply(Long command, Moment at) {
+      sum += command;
+      return sum;
+    }
+
+    @Override
+    public int newestCommandVersion() {
+      return version;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      long copy = sum;
+      return out -> new DataOutputStream(out).writeLong(copy);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      sum = new DataInputStream(in).readLong();
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    cluster.startAll().driver().elect(1);
+    write(1);
+    cluster.advance(ofSeconds(1));
+    IntStream.rangeClosed(1, 3).forEach(this::snapshot);
+  }
+
+  private void snapshot(int id) {
+    cluster.driver().await(cluster.node(id).snapshot());
+  }
+
+  /** Proposes a command, which must be answered without a noticeable delay. */
+  private void write(int id) {
+    CompletableFuture<Long> sum = cluster.node(id).propose(1L);
+    cluster.driver().runUntil(sum::isDone, ofMillis(100));
+    assertThat(sum).isCompletedWithValue(++written);
+  }
+
+  private void writeForSeconds(int id, int seconds) {
+    for (int i = 0; i < 4 * seconds; i++) {
+      write(id);
+      cluster.advance(ofMillis(250));
+    }
+  }
+
+  private void restart(int id) {
+    cluster.kill(id);
+    cluster.startRestoring(id);
+    cluster.advance(ofSeconds(2));
+  }
+
+  private void finish(int id) throws IOException {
+    cluster.process(id).stepped().restore();
+    cluster.driver().await(cluster.node(id).whenReady());
+  }
+
+  private void compactWithoutThird() {
+    cluster.kill(3);
+    for (int i = 0; i < 3; i++) {
+      writeForSeconds(1, 1);
+      snapshot(1);
+      snapshot(2);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void writesGoOnForTenMinutesWithOnlyARestoringFollower() throws IOException {
+    restart(3);
+    cluster.kill(2);
+    writeForSeconds(1, 600);
+    assertThat(cluster.node(3).details().health().isReady()).isFalse();
+    assertThat(cluster.node(3).details().health().isLive()).isTrue();
+
+    finish(3);
+    cluster.driver().await(cluster.node(1).transferLeadership(NodeId.of(3)));
+    write(3);
+  }
+
+  @Test
+  void theFirstOfThreeToFinishIsElectedByTheOthers() throws IOException {
+    IntStream.rangeClosed(1, 3).forEach(this::restart);
+    cluster.advance(ofSeconds(10));
+    assertThat(cluster.node(2).status().leader()).isEmpty();
+
+    finish(2);
+    assertThat(cluster.leader()).isEqualTo(2);
+    write(2);
+  }
+
+  @Test
+  void aTransferToItFailsAndDelaysNoWrite() {
+    restart(3);
+    CompletableFuture<Void> transfer = cluster.node(1).transferLeadership(NodeId.of(3));
+    writeForSeconds(1, 5);
+
+    assertThatThrownBy(transfer::join).hasCauseInstanceOf(RejectedException.class);
+    assertThat(cluster.leader()).isEqualTo(1);
+  }
+
+  @Test
+  void aLeaderHandsOverToTheOtherFollower() {
+    restart(2);
+    cluster.process(1).stepped().handOverLeadership();
+    cluster.advance(ofMillis(300));
+
+    assertThat(cluster.leader()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("full")
+  void aPreferredMemberLeadsOnlyAfterItsReplay() throws IOException {
+    restart(3);
+    cluster.driver().await(cluster.node(1).changeMembers(it -> it.priority(3, 1)));
+    for (int i = 0; i < 5000; i++) {
+      write(1);
+    }
+    cluster.process(3).holdStateMachine(true);
+    cluster.process(3).stepped().restore();
+    writeForSeconds(1, 10);
+    assertThat(cluster.leader()).isEqualTo(1);
+
+    cluster.process(3).holdStateMachine(false);
+    cluster.advance(ofSeconds(10));
+    assertThat(cluster.leader()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("full")
+  void anUpgradeWaitsForTheRestore() throws IOException {
+    commandVersion = 2;
+    IntStream.rangeClosed(1, 3).forEach(this::restart);
+    finish(1);
+    finish(2);
+    cluster.advance(ofMinutes(6));
+    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
+
+    finish(3);
+    cluster.advance(ofMinutes(6));
+    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(2);
+  }
+
+  @Test
+  void aNewerSnapshotWaitsForTheRestore() throws IOException {
+    long own = cluster.node(3).status().snapshotSlot();
+    compactWithoutThird();
+    restart(3);
+    cluster.kill(2);
+    writeForSeconds(1, 5);
+    assertThat(cluster.node(3).status().snapshotSlot()).isEqualTo(own);
+
+    finish(3);
+    write(3);
+    assertThat(cluster.node(3).status().snapshotSlot()).isGreaterThan(own);
+  }
+
+  @Test
+  void votesButDoesNotLeadWhileItRestoresAFetchedSnapshot() {
+    compactWithoutThird();
+    cluster.start(3);
+    cluster.process(3).holdStateMachine(true);
+    cluster.driver().await(cluster.process(3).stepped()::isRestoring);
+    cluster.kill(2);
+    writeForSeconds(1, 3);
+
+    restart(1);
+    cluster.advance(ofSeconds(10));
+    assertThat(cluster.node(3).status().leader()).isEmpty();
+
+    cluster.process(3).holdStateMachine(false);
+    cluster.driver().await(cluster.node(3).whenReady());
+    write(3);
+  }
+
+  @Test
+  void takesPartInAnErasureAfterTheRestore() throws IOException {
+    restart(3);
+    var unused = cluster.node(1).erase();
+    writeForSeconds(1, 20);
+    assertThat(cluster.node(1).details().erasing()).containsExactly(NodeId.of(3));
+
+    finish(3);
+    cluster.driver().await(() -> cluster.node(1).details().erasing().isEmpty());
+    write(3);
+  }
+}
