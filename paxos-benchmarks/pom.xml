@@ -22,6 +22,8 @@
     <tests.threads>2</tests.threads>
     <integrationTests.forks>2</integrationTests.forks>
     <program.main>io.github.multipaxos.benchmarks.Benchmarks</program.main>
+    <!-- RocksDB has 240 MB of native libraries. Only the profile peers packs them all. -->
+    <rocksdb.omitted>%regex[librocksdbjni-(?!linux64[.]so).*]</rocksdb.omitted>
   </properties>
 
   <dependencies>
@@ -116,6 +118,16 @@
     <plugins>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <filters combine.children="append">
+            <filter>
+              <artifact>org.rocksdb:rocksdbjni</artifact>
+              <excludes>
+                <exclude>${rocksdb.omitted}</exclude>
+              </excludes>
+            </filter>
+          </filters>
+        </configuration>
         <executions>
           <execution>
             <id>benchmarks</id>
@@ -141,6 +153,7 @@
         <enforcer.skip>true</enforcer.skip>
         <!-- Otherwise a later build without the adapters finds a stale list of them. -->
         <build.directory.name>target/peers</build.directory.name>
+        <rocksdb.omitted>nothing</rocksdb.omitted>
         <aeron.version>1.51.0</aeron.version>
         <curator.version>5.9.0</curator.version>
         <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A system with the jars of another build of the library, and the same driver. */
-final class Baseline extends Paxos {
+public final class Baseline extends Paxos {
 
   static final String NAME = "baseline";
 
   static final String PLAIN = "paxos";
-  static final String TABLES = "paxos-replica";
+  public static final String TABLES = "paxos-replica";
 
   private static final int DEPTH = 3; // MODULE/target/JAR
 
@@ -32,7 +32,7 @@ final class Baseline extends Paxos {
    *
    * @throws IllegalArgumentException if one is missing or ambiguous
    */
-  Baseline(Path directory, String of) {
+  public Baseline(Path directory, String of) {
     this.of = of;
     dependencies = directory.resolve("paxos-examples/target/kv-server.jar").toAbsolutePath();
     Stream<String> above =
@@ -77,7 +77,7 @@ final class Baseline extends Paxos {
   }
 
   /** Returns the class path of its processes, on which its jars hide the classes of this build. */
-  String classPath() {
+  public String classPath() {
     return String.join(
         File.pathSeparator, jars, System.getProperty("java.class.path"), dependencies.toString());
   }

@@ -7,7 +7,10 @@ import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** The measurements on three processes. The first leads, and proposes the commands. */
@@ -20,7 +23,7 @@ final class ClusterParts {
   private final Report report;
   private final Progress progress;
   private final long turnMillis;
-  private final List<ReplicaProcess> processes = new ArrayList<>();
+  private final Map<Integer, ReplicaProcess> processes = new HashMap<>();
 
   ClusterParts(Site site, Report report, Progress progress, double turnSeconds) {
     this.site = site;
@@ -29,30 +32,33 @@ final class ClusterParts {
     this.turnMillis = Math.round(turnSeconds * 1000);
   }
 
-  private static Line request(String verb, String cluster) {
+  static Line request(String verb, String cluster) {
     return Line.of(verb).with("cluster", cluster);
   }
 
   /** Sends a request to a member, whose process is started when it is first needed. */
-  private Line call(int id, Line request) throws IOException, InterruptedException {
-    if (id > processes.size()) {
-      ReplicaProcess process =
-          site.start("member-" + id, MemberProcess.class, site.directory(), id);
-      process.bePatient();
-      process.awaitReady();
-      processes.add(process);
+  Line call(int id, Line request) throws IOException, InterruptedException {
+    ReplicaProcess process = processes.get(id);
+    if (process == null) {
+      process =
+          StorePart.ready(site.start("member-" + id, MemberProcess.class, site.directory(), id));
+      processes.put(id, process);
     }
-    return processes.get(id - 1).call(request, "figures");
+    return process.call(request, "figures");
   }
 
-  private void callAll(Line request) throws IOException, InterruptedException {
+  void kill(int id) {
+    Objects.requireNonNull(processes.remove(id)).kill();
+  }
+
+  void callAll(Line request) throws IOException, InterruptedException {
     for (int id = 1; id <= 3; id++) {
       call(id, request);
     }
   }
 
   /** Starts and fills a cluster, and returns the request that has opened its members. */
-  private Line open(String cluster, int rows) throws IOException, InterruptedException {
+  Line open(String cluster, int rows) throws IOException, InterruptedException {
     String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
     Line open = request("open", cluster).with("members", members);
     callAll(open);
@@ -67,7 +73,7 @@ final class ClusterParts {
     return open;
   }
 
-  private static String freeAddress() {
+  static String freeAddress() {
     return "127.0.0.1:" + Loopback.freePort();
   }
 
@@ -82,7 +88,7 @@ final class ClusterParts {
   }
 
   /** Runs a load, beside which other commands add {@code extraAmount} unless that is 0. */
-  private Line run(String cluster, int rows, int window, long extraAmount)
+  Line run(String cluster, int rows, int window, long extraAmount)
       throws IOException, InterruptedException {
     callAll(request("yield", cluster));
     begin(cluster, rows, window, extraAmount);
@@ -136,10 +142,10 @@ final class ClusterParts {
   void service(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
     String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
     for (int id = 1; id <= 3; id++) {
-      processes.add(
-          site.start("member-" + id, ServiceProcess.class, site.directory(), id, members));
+      processes.put(
+          id, site.start("member-" + id, ServiceProcess.class, site.directory(), id, members));
     }
-    for (ReplicaProcess process : processes) {
+    for (ReplicaProcess process : processes.values()) {
       process.bePatient();
       process.awaitReady();
     }
@@ -229,7 +235,7 @@ final class ClusterParts {
     return lines.stream().mapToDouble(it -> figure(it, name)).max().orElseThrow();
   }
 
-  private static double figure(Line line, String name) {
+  static double figure(Line line, String name) {
     return (double) line.number(name);
   }
 }

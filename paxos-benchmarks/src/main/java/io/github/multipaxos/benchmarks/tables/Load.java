@@ -20,6 +20,7 @@ final class Load {
   private final AtomicLong succeeded = new AtomicLong();
   private final AtomicLong thrown = new AtomicLong();
   private final AtomicLong errors = new AtomicLong();
+  private final AtomicLong unknown = new AtomicLong();
   private final AtomicLong outstanding = new AtomicLong();
   private final long startNanos = System.nanoTime();
   private volatile boolean isStopped;
@@ -55,6 +56,9 @@ final class Load {
       next();
     } else {
       errors.incrementAndGet();
+      if (isUnknown(failure)) {
+        unknown.incrementAndGet();
+      }
       CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS).execute(this::next);
     }
   }
@@ -71,10 +75,14 @@ final class Load {
     }
   }
 
-  private void onExtra(@Nullable Throwable failure) {
+  private static boolean isUnknown(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause != null) {
-      (cause instanceof OutcomeUnknownException ? thrown : errors).incrementAndGet();
+    return cause instanceof OutcomeUnknownException;
+  }
+
+  private void onExtra(@Nullable Throwable failure) {
+    if (failure != null) {
+      (isUnknown(failure) ? thrown : errors).incrementAndGet();
     }
     outstanding.decrementAndGet();
   }
@@ -90,6 +98,9 @@ final class Load {
     while (outstanding.get() > 0) {
       Thread.sleep(1);
     }
-    return rates.with("errors", errors.get());
+    return rates
+        .with("errors", errors.get())
+        .with("succeeded", succeeded.get())
+        .with("unknown", unknown.get());
   }
 }

@@ -5,9 +5,12 @@ import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.testkit.process.Line;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** The state machines that are measured in a cluster. All take the same commands. */
@@ -55,6 +58,54 @@ final class Machines {
     @Override
     public Long apply(Add add, Moment at) {
       return add(state().balances(), add);
+    }
+  }
+
+  /** Rows of about 1 KiB that cannot be compressed. Each counts its updates. */
+  static final class Blobs extends TableMachine<Blobs.State, Add, Long> {
+    @SuppressWarnings("ArrayRecordComponent") // Rows are never compared with equals.
+    record Blob(long updates, byte[] noise) {}
+
+    record State(Table<Long, Blob> blobs) {}
+
+    private final Runnable onApply;
+
+    Blobs(Runnable onApply) {
+      this.onApply = onApply;
+    }
+
+    private static byte[] noise(long id) {
+      byte[] noise = new byte[1000];
+      new SplittableRandom(id).nextBytes(noise);
+      return noise;
+    }
+
+    @Override
+    public Long apply(Add add, Moment at) {
+      onApply.run();
+      for (long id = add.first(); id < (long) add.first() + add.count(); id++) {
+        Blob old = state().blobs().get(id);
+        state()
+            .blobs()
+            .put(
+                id,
+                old == null ? new Blob(0, noise(id)) : new Blob(old.updates() + 1, old.noise()));
+      }
+      return add.amount();
+    }
+
+    /** Reads every row. */
+    static Line audit(Table<Long, Blob> blobs) {
+      long intact = 0;
+      long updates = 0;
+      long hash = 0;
+      for (Map.Entry<Long, Blob> row : blobs.entrySet()) {
+        Blob blob = row.getValue();
+        intact += Arrays.equals(blob.noise(), noise(row.getKey())) ? 1 : 0;
+        updates += blob.updates();
+        hash = 31 * hash + blob.updates();
+      }
+      return Line.of("figures").with("intact", intact).with("updates", updates).with("hash", hash);
     }
   }
 

@@ -1,7 +1,12 @@
 package io.github.multipaxos.benchmarks.tables;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.benchmarks.child.GcPauses;
+import io.github.multipaxos.benchmarks.child.ResourceUsage;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -9,13 +14,21 @@ import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A process with one member of each of several clusters, which share its compiled code. */
 final class MemberProcess implements Answers {
@@ -27,11 +40,14 @@ final class MemberProcess implements Answers {
 
   private final Path directory;
   private final int id;
-  private final Map<String, Member> members = new HashMap<>();
+  private final Map<String, Member> members = new ConcurrentHashMap<>();
   private final Gaps gaps = new Gaps();
   private final Elections elections = new Elections();
   private GcPauses pauses = GcPauses.watch();
   private @Nullable Load load;
+
+  /** The work in the background, whose result the request "await" returns. */
+  private Future<Line> pending = CompletableFuture.completedFuture(Line.of("figures"));
 
   private MemberProcess(Path directory, int id) {
     this.directory = directory;
@@ -45,11 +61,64 @@ final class MemberProcess implements Answers {
   }
 
   @Override
-  public Line answer(Line request) throws IOException, InterruptedException {
-    if (request.verb().equals("open")) {
-      members.put(request.text("cluster"), open(request));
-      return Line.of("figures");
+  public Line answer(Line request) throws IOException, InterruptedException, ExecutionException {
+    switch (request.verb()) {
+      case "open" -> members.put(request.text("cluster"), open(request));
+      case "reopen" -> reopen(request);
+      case "await" -> {
+        return pending.get();
+      }
+      case "memory" -> {
+        return Line.of("figures").with("peak", ResourceUsage.now().peakBytes());
+      }
+      default -> {
+        return answerAsMember(request);
+      }
     }
+    return Line.of("figures");
+  }
+
+  private void inBackground(Callable<Line> work) {
+    FutureTask<Line> task = new FutureTask<>(work);
+    pending = task;
+    new Thread(task, "benchmark-background").start();
+  }
+
+  /** Returns when the member votes. Only its log tells that, because a start blocks for longer. */
+  private void reopen(Line request) throws InterruptedException {
+    CountDownLatch votes = new CountDownLatch(1);
+    AppenderBase<ILoggingEvent> watcher =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (event.getFormattedMessage().contains("votes while it restores")) {
+              votes.countDown();
+            }
+          }
+        };
+    watcher.start();
+    Logger log = (Logger) LoggerFactory.getLogger("io.github.multipaxos.node");
+    log.setLevel(Level.INFO);
+    log.addAppender(watcher);
+    inBackground(
+        () -> {
+          try {
+            return answer(new Line("open", request.values()));
+          } finally {
+            votes.countDown();
+          }
+        });
+    votes.await();
+  }
+
+  private static Line audit(Replica<?, ?, ?> replica) {
+    return Machines.Blobs.audit(
+        replica
+            .read(Consistency.LINEARIZABLE, it -> ((Machines.Blobs.State) it).blobs(), PATIENCE)
+            .join());
+  }
+
+  private Line answerAsMember(Line request) throws InterruptedException {
     Member member = Objects.requireNonNull(members.get(request.text("cluster")));
     Replica<?, Machines.Add, Long> replica = member.replica();
     switch (request.verb()) {
@@ -62,6 +131,10 @@ final class MemberProcess implements Answers {
       case "fill" -> fill(replica, request.count("from"), request.count("to"));
       case "catch-up" -> catchUp(replica);
       case "snapshot" -> replica.node().snapshot().join();
+      case "begin-snapshot" ->
+          pending = replica.node().snapshot().thenApply(it -> Line.of("figures"));
+      case "begin-audit" -> inBackground(() -> audit(replica));
+      case "close" -> member.host().close();
       case "add" -> member.host().changeMembers(it -> it.add(4, request.text("address"))).join();
       case "begin" -> {
         load = new Load(replica, request.count("rows"));
@@ -92,11 +165,15 @@ final class MemberProcess implements Answers {
         PaxosHost.builder()
             .members(request.text("members"))
             .data(directory.resolve(cluster + "-" + id));
+    if (cluster.equals("disk")) {
+      builder.settings(Settings.of(Map.of("tables.store", "disk")));
+    }
     PaxosHost host =
         (id > 3 ? builder.joinsAs(id, request.text("address")) : builder.self(id)).start();
     RecordMachine<?, Machines.Add, Long> machine =
         switch (cluster) {
           case "map" -> new Machines.InMap();
+          case "disk" -> new Machines.Blobs(gaps::onApply);
           case "jobs" -> new Machines.Jobs(gaps::onApply);
           default -> new Machines.InTable();
         };

@@ -2,6 +2,8 @@ package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.benchmarks.report.Spread;
 import io.github.multipaxos.benchmarks.report.Table;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,26 @@ final class Report {
   private record Pair(double value, double reference) {}
 
   private final Map<List<String>, List<Pair>> figures = new LinkedHashMap<>();
+  private final PrintWriter out;
+
+  /** Creates a report that is not printed. */
+  Report() {
+    this(new PrintWriter(Writer.nullWriter()));
+  }
+
+  Report(PrintWriter out) {
+    this.out = out;
+  }
+
+  /** Prints the figures so far, and forgets them. */
+  void print() {
+    if (!figures.isEmpty()) {
+      lines().forEach(out::println);
+      out.println();
+      out.flush();
+      figures.clear();
+    }
+  }
 
   void add(String figure, double value) {
     add(figure, value, "", 0);

@@ -1,17 +1,21 @@
 package io.github.multipaxos.benchmarks.tables;
 
 import io.github.multipaxos.benchmarks.line.ProcessOptions;
+import io.github.multipaxos.benchmarks.replicate.Baseline;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Measures the speed and the size of tables, each against a reference in the same run. */
@@ -28,33 +32,40 @@ import picocli.CommandLine.Spec;
           + " failing commands a second.",
       "service: call against exec, with and without a key; writes beside scans; an outbox.",
       "jobs: pauses and elections with a timer for each job, while snapshots are taken and a"
-          + " member joins. By default it starts four processes of up to 4 GiB."
+          + " member joins. By default it starts four processes of up to 4 GiB.",
+      "disk: transactions, a restore and a snapshot on disk against the heap, and against a tenth"
+          + " of the rows.",
+      "disk-cluster: members with tables on disk under load, with snapshots, kills and a join."
+          + " They have -Xmx256m unless --jvm is given. It needs Linux, and by default 30 GiB of disk."
     },
     footerHeading = "%nExit codes: 0 success, 1 the measurement failed, 2 invalid options.%n")
 public final class TablesCommand implements Callable<Integer> {
 
   private static final List<String> PARTS =
-      List.of("rows", "index", "codec", "growth", "propose", "service", "jobs");
+      List.of(
+          "rows", "index", "codec", "growth", "propose", "service", "jobs", "disk", "disk-cluster");
 
   @Option(
       names = "--parts",
       split = ",",
       paramLabel = "PART",
-      description = "The parts to run. Default: all.")
-  private List<String> parts = new ArrayList<>(PARTS);
+      description = "The parts to run. Default: all but disk and disk-cluster.")
+  private List<String> parts = new ArrayList<>(PARTS.subList(0, PARTS.indexOf("disk")));
 
   @Option(
       names = "--rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a small table, in rows, index and propose. Default: ${DEFAULT-VALUE}.")
+          "The rows of a small table, in rows, index, propose and disk-cluster."
+              + " Default: ${DEFAULT-VALUE}.")
   private int rows = 10_000;
 
   @Option(
       names = "--large-rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a large table, in rows, index, growth and service. Default: ${DEFAULT-VALUE}.")
+          "The rows of a large table, in rows, index, growth, service and disk."
+              + " Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
   @Option(
@@ -68,22 +79,23 @@ public final class TablesCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       description =
           "The transactions in a turn of rows. A turn of codec has five times as many round trips."
-              + " Default: ${DEFAULT-VALUE}.")
+              + " A turn of disk has a quarter. Default: ${DEFAULT-VALUE}.")
   private int operations = 200_000;
 
   @Option(
       names = "--seconds",
       paramLabel = "TIME",
       description =
-          "The duration of one load in propose and service. In jobs, the load runs alone for five times as"
-              + " long. Default: ${DEFAULT-VALUE}.")
+          "The duration of one load in propose, service and disk-cluster. In jobs, the load runs"
+              + " alone for five times as long. Default: ${DEFAULT-VALUE}.")
   private double seconds = 1.5;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The seconds of warm-up in propose, service and jobs. Default: ${DEFAULT-VALUE}.")
+          "The seconds of warm-up in propose, service, jobs and disk-cluster."
+              + " Default: ${DEFAULT-VALUE}.")
   private int warmupSeconds = 90;
 
   @Option(
@@ -91,6 +103,18 @@ public final class TablesCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       description = "The number of turns. Default: ${DEFAULT-VALUE}.")
   private int repeat = 5;
+
+  @Option(
+      names = "--state",
+      paramLabel = "MIB",
+      description = "The size of the rows in disk-cluster. Default: ${DEFAULT-VALUE}.")
+  private int stateMebibytes = 2048;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIR",
+      description = "A built checkout whose heap is the reference in disk. Default: this build.")
+  private @Nullable Path baseline;
 
   @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx4g -XX:+UseG1GC");
 
@@ -111,23 +135,42 @@ public final class TablesCommand implements Callable<Integer> {
         seconds >= 0.05 && seconds <= 600, "--seconds must be 0.05 to 600, was " + seconds);
     processes.requireRange("--warmup", warmupSeconds, 0, 600);
     processes.requireRange("--repeat", repeat, 1, 1000);
+    processes.requireRange("--state", stateMebibytes, 1, 1_000_000);
+    List<String> heapOptions = new ArrayList<>(processes.jvm());
+    heapOptions.addAll(List.of("-cp", heapClassPath()));
     PrintWriter out = spec.commandLine().getOut();
     try (Progress progress =
         Progress.of(parts.size(), "parts", spec.commandLine().getErr()::println)) {
       for (String part : parts) {
         progress.beginStep();
         progress.report(part);
-        measure(part, progress).lines().forEach(out::println);
-        out.println();
-        out.flush();
+        Report report = new Report(out);
+        try {
+          measure(part, report, progress, heapOptions);
+        } finally {
+          report.print();
+        }
       }
     }
     return 0;
   }
 
-  private Report measure(String part, Progress progress) throws IOException, InterruptedException {
-    Report report = new Report();
-    try (Site site = Site.in(processes.directory(), processes.jvm())) {
+  private String heapClassPath() {
+    try {
+      return baseline == null
+          ? System.getProperty("java.class.path")
+          : new Baseline(baseline, Baseline.TABLES).classPath();
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private void measure(String part, Report report, Progress progress, List<String> heapOptions)
+      throws IOException, InterruptedException {
+    boolean isSmall = part.equals("disk-cluster") && !processes.hasJvm();
+    String heap = baseline == null ? "heap" : "baseline's heap";
+    try (Site site =
+        Site.in(processes.directory(), isSmall ? List.of("-Xmx256m") : processes.jvm())) {
       LocalParts local = new LocalParts(site, report, progress, repeat, operations);
       ClusterParts cluster = new ClusterParts(site, report, progress, seconds);
       switch (part) {
@@ -137,9 +180,14 @@ public final class TablesCommand implements Callable<Integer> {
         case "growth" -> local.growth(largeRows);
         case "propose" -> cluster.propose(rows, warmupSeconds, repeat);
         case "service" -> cluster.service(largeRows, warmupSeconds, repeat);
+        case "disk" ->
+            new StorePart(site, report, progress, repeat, heapOptions, heap)
+                .run(largeRows, operations / 4);
+        case "disk-cluster" ->
+            new DiskClusterPart(site, report, progress, cluster, 1024 * stateMebibytes)
+                .run(rows, warmupSeconds, repeat);
         default -> cluster.jobs(jobs, warmupSeconds);
       }
     }
-    return report;
   }
 }

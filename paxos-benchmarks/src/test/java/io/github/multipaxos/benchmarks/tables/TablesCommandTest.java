@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.benchmarks.Benchmarks;
@@ -8,10 +9,14 @@ import io.github.multipaxos.benchmarks.paxos.Order;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Line;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,9 +77,59 @@ class TablesCommandTest {
     assertThat(err.toString()).contains("--parts must be among");
   }
 
+  @Test
+  void refusesABaselineThatIsNotBuilt(@TempDir Path directory) {
+    assertThat(run("tables", "--parts=disk", "--baseline=" + directory)).isEqualTo(2);
+    assertThat(err.toString()).contains("--baseline needs one");
+  }
+
+  @Test
+  void noticesLostRowsAndLostOrRepeatedCommands() throws IOException {
+    Line good = Line.of("figures").with("intact", 10).with("updates", 5);
+    DiskClusterPart.requireNothingLost(Set.of(good), 10, 5, 1);
+
+    for (Set<Line> bad :
+        List.of(
+            Set.of(good.with("intact", 9)),
+            Set.of(good.with("updates", 4)),
+            Set.of(good.with("updates", 7)),
+            Set.of(good, good.with("updates", 6)))) {
+      assertThatIOException().isThrownBy(() -> DiskClusterPart.requireNothingLost(bad, 10, 5, 1));
+    }
+  }
+
   @Tag("full")
   @Test
-  void runsEveryPart(@TempDir Path directory) {
+  void runsThePartsOnDisk(@TempDir Path directory) {
+    int code =
+        run(
+            "tables",
+            "--parts=disk,disk-cluster",
+            "--rows=100",
+            "--large-rows=1000",
+            "--state=2",
+            "--operations=100",
+            "--seconds=0.1",
+            "--warmup=0",
+            "--repeat=1",
+            "--jvm=" + String.join(" ", Jvm.smallOptions(256)),
+            "--directory=" + directory);
+
+    assertThat(code).as(err.toString()).isZero();
+    assertThat(out.toString())
+        .contains(
+            "timers, 500 rows: warm transaction",
+            "100 on disk",
+            "cold page cache",
+            "until it votes",
+            "member 4: peak memory",
+            "none of them lost");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Tag("full")
+  @Test
+  void runsEveryDefaultPart(@TempDir Path directory) {
     int code =
         run(
             "tables",
