@@ -20,6 +20,7 @@ import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.watch.Update;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -274,7 +275,8 @@ class TransactionsTest {
   @Test
   @Tag("full")
   void aMillionTimersThatAreDueTogetherFireInSmallStepsUnderOneLeader() {
-    try (var cluster = new Replicas(3, id -> new Ledger())) {
+    try (var cluster =
+        new Replicas(3, id -> id == 2 ? new Ledger() : withUsualBatches(new Ledger()))) {
       for (int first = 100; first < 1_000_100; first += 10_000) {
         cluster.propose(new Ring(first, 10_000, 600_000));
       }
@@ -321,5 +323,10 @@ class TransactionsTest {
 
     assertThatThrownBy(() -> served.apply(new Add("ann", 5), new Moment(2, 1)))
         .isInstanceOf(OutOfMemoryError.class);
+  }
+
+  private static Ledger withUsualBatches(Ledger ledger) {
+    Transactions.of(ledger).store().backing().moveToTemporaryFiles(Backing.BATCH_BYTES);
+    return ledger;
   }
 }

@@ -16,7 +16,9 @@ public final class Stores {
 
   /** The batches are so small that most reads meet both changes and stored rows. */
   public static <S> Store<S> place(Store<S> store) {
-    store.backing().moveToTemporaryFiles(150);
+    if (!store.backing().isOnDisk()) {
+      store.backing().moveToTemporaryFiles(150);
+    }
     if (store.backing().isOnDisk()) {
       Runtime.getRuntime().addShutdownHook(new Thread(store.backing()::close));
     }

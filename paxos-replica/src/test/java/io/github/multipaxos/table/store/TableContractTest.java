@@ -32,6 +32,14 @@ class TableContractTest {
 
   private int created;
 
+  /** A test of an iterator asks for hundreds of tables, of which a sample is on disk. */
+  private Table<String, String> nextTable() {
+    int number = created++;
+    return number < tables.size() || number % 31 == 0
+        ? tables.get(number % tables.size())
+        : new Store<>(SCHEMA).state().texts();
+  }
+
   @Test
   void aTableIsANavigableMap() {
     TestResult result = new TestResult();
@@ -40,7 +48,7 @@ class TableContractTest {
             new TestStringSortedMapGenerator() {
               @Override
               protected SortedMap<String, String> create(Map.Entry<String, String>[] entries) {
-                Table<String, String> table = tables.get(created++ % tables.size());
+                Table<String, String> table = nextTable();
                 table.clear();
                 for (Map.Entry<String, String> entry : entries) {
                   table.put(entry.getKey(), entry.getValue());
@@ -49,6 +57,7 @@ class TableContractTest {
               }
             })
         .named("Table")
+        .withSetUp(() -> created = 0)
         .withFeatures(
             CollectionSize.ANY,
             MapFeature.GENERAL_PURPOSE,
