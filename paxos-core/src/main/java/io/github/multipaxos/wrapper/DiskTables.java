@@ -10,7 +10,7 @@ public interface DiskTables extends AutoCloseable {
    */
   void maintain();
 
-  /** Estimates the size of a snapshot of the present rows, rather too high than too low. */
+  /** Returns the size that the present rows have in a snapshot. */
   long snapshotBytes();
 
   /** Begins to erase all rows that have been removed or replaced so far (rule ST10). */

@@ -2,8 +2,8 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.StoredBytes;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,25 +18,33 @@ final class ComparedRows<V> {
   /** As many as a leader keeps hashes for followers that lag. */
   private static final int MAX_VERSIONS = 512;
 
-  /** On disk, each version may keep a batch of changes in the heap. */
+  /**
+   * On disk, each version may keep a batch of changes in the heap. Further slots are noted without
+   * rows.
+   */
   private static final int MAX_DISK_VERSIONS = 32;
 
-  private final NavigableMap<Long, Table<Long, V>> versions = new TreeMap<>();
+  private final NavigableMap<Long, Optional<Table<Long, V>>> versions = new TreeMap<>();
 
   synchronized void keep(long slot, Table<Long, V> rows) {
-    versions.put(slot, rows);
-    if (versions.size() > (StoredBytes.isOnDisk(rows) ? MAX_DISK_VERSIONS : MAX_VERSIONS)) {
+    if (StoredBytes.isOnDisk(rows)
+        && versions.values().stream().filter(Optional::isPresent).count() >= MAX_DISK_VERSIONS) {
+      versions.putIfAbsent(slot, Optional.empty());
+    } else {
+      versions.put(slot, Optional.of(rows));
+    }
+    if (versions.size() > MAX_VERSIONS) {
       versions.pollFirstEntry();
     }
   }
 
   synchronized @Nullable Table<Long, V> rowsAt(long slot) {
-    Map.Entry<Long, Table<Long, V>> found = versions.floorEntry(slot);
+    var found = versions.floorEntry(slot);
     if (found == null) {
       return null;
     }
     forgetThrough(found.getKey() - 1);
-    return found.getValue();
+    return found.getValue().orElse(null);
   }
 
   synchronized void forgetThrough(long slot) {
@@ -44,6 +52,6 @@ final class ComparedRows<V> {
   }
 
   synchronized void onRemoved(long lastKey) {
-    versions.replaceAll((slot, rows) -> rows.tailMap(lastKey, false));
+    versions.replaceAll((slot, rows) -> rows.map(it -> it.tailMap(lastKey, false)));
   }
 }

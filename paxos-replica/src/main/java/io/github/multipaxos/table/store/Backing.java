@@ -149,8 +149,9 @@ public final class Backing implements DiskTables {
 
   @Override
   public void maintain() {
-    access.checkIntact();
-    Objects.requireNonNull(disk).check();
+    synchronized (journal) {
+      Objects.requireNonNull(disk).check(live());
+    }
   }
 
   @Override

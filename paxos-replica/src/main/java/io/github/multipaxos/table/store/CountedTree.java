@@ -18,6 +18,7 @@ final class CountedTree {
     private final int oldSize = size;
     private final long oldBytes = heapBytes;
     private final long oldSum = sum;
+    private final long oldEncoded = encodedBytes;
     private final Tree.@Nullable Position changed;
     private final @Nullable Tree replaced;
 
@@ -36,6 +37,7 @@ final class CountedTree {
       size = oldSize;
       heapBytes = oldBytes;
       sum = oldSum;
+      encodedBytes = oldEncoded;
       firstKey = null;
     }
   }
@@ -45,6 +47,7 @@ final class CountedTree {
   private int size;
   private long heapBytes;
   private long sum;
+  private long encodedBytes;
 
   /** Null until it is asked for. */
   private @Nullable Object firstKey;
@@ -107,12 +110,22 @@ final class CountedTree {
     sum += number;
   }
 
+  /** Likewise accounts for the size in a snapshot. */
+  void addEncoded(long bytes) {
+    encodedBytes += bytes;
+  }
+
+  long encodedBytes() {
+    return encodedBytes;
+  }
+
   void clear(Journal journal) {
     journal.add(new Before(null, tree));
     tree = tree.empty();
     size = 0;
     heapBytes = 0;
     sum = 0;
+    encodedBytes = 0;
     firstKey = null;
   }
 
@@ -130,6 +143,7 @@ final class CountedTree {
   CountedTree showing(Tree view) {
     CountedTree fork = new CountedTree(keys, view);
     fork.size = size;
+    fork.encodedBytes = encodedBytes;
     fork.add(heapBytes, sum);
     return fork;
   }

@@ -108,11 +108,14 @@ final class Rows implements StoredRows, Place {
     private final TimerOrder.@Nullable Filler times = timers == null ? null : timers.new Filler();
     private final List<IndexRows.Filler> entries =
         indexes.stream().map(it -> it.new Filler()).toList();
+    private long encodedBytes;
 
     @Override
     public void add(Object given, byte[] value) {
       Object key = keys().checked(given);
-      long hash = RowHash.add(RowHash.add(seed, format.encodeNewKey(key)), value);
+      byte[] keyBytes = format.encodeNewKey(key);
+      encodedBytes += keyBytes.length + value.length;
+      long hash = RowHash.add(RowHash.add(seed, keyBytes), value);
       rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       if (times != null) {
         times.add(key, (Long) format.decodeValue(value));
@@ -124,11 +127,13 @@ final class Rows implements StoredRows, Place {
 
     @Override
     public Rows build(Function<Object, RuntimeException> twice) {
+      CountedTree loaded = rows.finish(twice);
+      loaded.addEncoded(encodedBytes);
       return new Rows(
           format,
           seed,
           access,
-          rows.finish(twice),
+          loaded,
           times == null ? null : times.finish(),
           entries.stream().map(IndexRows.Filler::finish).toList());
     }
@@ -255,9 +260,9 @@ final class Rows implements StoredRows, Place {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
   }
 
-  /** Estimates the size in a snapshot, where a key takes less than in the heap. */
+  /** Returns the size of the rows in a snapshot. */
   long snapshotBytes() {
-    return byKey.heapBytes() - (long) ROW_BYTES * size();
+    return byKey.encodedBytes();
   }
 
   Tree.Position find(Object key) {
@@ -275,14 +280,19 @@ final class Rows implements StoredRows, Place {
     byte[] old = at.found();
     boolean isUpdate = old != null && value != null;
     long ofKey = at.keyHash();
-    if (ofKey == 0) {
-      ofKey = RowHash.add(seed, old == null ? format.encodeNewKey(key) : format.encodeKey(key));
+    long keyBytes = 0;
+    if (ofKey == 0 || !isUpdate) {
+      byte[] encoded = old == null ? format.encodeNewKey(key) : format.encodeKey(key);
+      keyBytes = encoded.length;
+      ofKey = RowHash.add(seed, encoded);
       if (isUpdate) {
         at.keepKeyHash(ofKey);
       }
     }
     long overhead = isUpdate ? 0 : ROW_BYTES + keys().heapBytes(key);
     byKey.set(at, value, journal);
+    byKey.addEncoded(
+        (value == null ? 0 : keyBytes + value.length) - (old == null ? 0 : keyBytes + old.length));
     if (old != null) {
       byKey.add(-overhead - old.length, -RowHash.add(ofKey, old));
       if (timers != null) {

@@ -49,7 +49,7 @@ public interface TreeStore {
   void write(List<Tree> live);
 
   /** Ends idle versions, and throws if work in the background has failed. Called between slots. */
-  void check();
+  void check(List<Tree> live);
 
   /** Begins to erase what was removed before the last {@link #write} (rule ST10). */
   void beginPurge();

@@ -16,7 +16,7 @@ public final class Stores {
 
   /** The batches are so small that most reads meet both changes and stored rows. */
   public static <S> Store<S> place(Store<S> store) {
-    if (!store.backing().isOnDisk()) {
+    if (!store.backing().isOnDisk() && store.digest() == 0) {
       store.backing().moveToTemporaryFiles(150);
     }
     if (store.backing().isOnDisk()) {

@@ -51,6 +51,11 @@ final class Budget {
     }
   }
 
+  /** Returns whether the write buffers, which are pinned in the cache, have half of their share. */
+  boolean isShort() {
+    return cache.getPinnedUsage() > bytes / 4;
+  }
+
   private static long totalMemory() {
     try {
       return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
@@ -21,8 +22,11 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.SstFileWriter;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -73,6 +77,7 @@ final class Database {
           .setStatsPersistPeriodSec(0)
           .setMaxBgErrorResumeCount(0)
           .setAvoidFlushDuringShutdown(true)
+          .setMaxOpenFiles(1000)
           .setAllowFAllocate(false)
           .setBytesPerSync(1 << 20) // One large sync would delay those of the replicated log.
           .setMaxCompactionBytes(256 << 20) // A compaction needs so much free space.
@@ -82,7 +87,7 @@ final class Database {
           .setArenaBlockSize(256 << 10)
           .setMaxWriteBufferNumber(3)
           .setMemtableMaxRangeDeletions(256) // Each one slows down the reads.
-          .setMemtablePrefixBloomSizeRatio(0.02)
+          .setMemtablePrefixBloomSizeRatio(0.005) // An idle group keeps this part of its buffer.
           .setMemtableWholeKeyFiltering(true)
           .setCompressionType(
               compresses ? CompressionType.LZ4_COMPRESSION : CompressionType.NO_COMPRESSION)
@@ -154,11 +159,30 @@ final class Database {
 
   /** Rewrites all files, without the rows and tombstones that no snapshot needs. It takes long. */
   void compact() throws RocksDBException {
+    compact(null, null);
+  }
+
+  /** Does that for the files of one tree, unless they have less than so many bytes of it. */
+  void compact(long tree, long minBytes) throws RocksDBException {
+    byte[] from = StoredRow.startOf(tree);
+    byte[] to = StoredRow.startOf(tree + 1);
+    try (Slice lower = new Slice(from);
+        Slice upper = new Slice(to)) {
+      if (rocks
+              .getApproximateSizes(
+                  List.of(new Range(lower, upper)), SizeApproximationFlag.INCLUDE_FILES)[0]
+          >= minBytes) {
+        compact(from, to); // To delete whole files could delete a tombstone, and leave its rows.
+      }
+    }
+  }
+
+  private void compact(byte @Nullable [] from, byte @Nullable [] to) throws RocksDBException {
     try (CompactRangeOptions how = new CompactRangeOptions()) {
-      how.setBottommostLevelCompaction(
-          CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+      // The optimized mode would skip the output of a compaction that began under an old snapshot.
+      how.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
       how.setExclusiveManualCompaction(false);
-      rocks.compactRange(rocks.getDefaultColumnFamily(), null, null, how);
+      rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, how);
     }
   }
 

@@ -188,6 +188,10 @@ final class DiskTree implements Tree {
     base = next;
     changes = changes.empty();
     changedBytes = 0;
+  }
+
+  /** Learns an empty range that a query has found, so that the next versions have it. */
+  void repeatSlowScan() {
     SlowScan slow = shape.lastSlow.get();
     if (slow != null) {
       scan(slow.range, slow.isDescending).advance();

@@ -2,6 +2,8 @@ package io.github.multipaxos.table.rocksdb;
 
 import io.github.multipaxos.table.tree.TreeStore;
 import java.io.IOException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -51,6 +53,15 @@ final class Gate {
         users--;
       }
     }
+  }
+
+  /** Makes a long call on a new thread. A failure is recorded, so nobody need ask for it. */
+  Future<Boolean> passInBackground(Call<Boolean> call) {
+    FutureTask<Boolean> task = new FutureTask<>(() -> pass(call));
+    Thread thread = new Thread(task, "paxos-tables-compaction");
+    thread.setDaemon(true);
+    thread.start();
+    return task;
   }
 
   /** Admits nobody else, and waits for the present users. */

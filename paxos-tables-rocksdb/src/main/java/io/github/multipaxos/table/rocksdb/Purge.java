@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class Purge {
   private final Gate gate;
   private final long sequence;
   private final long beganNanos;
-  private @Nullable FutureTask<Boolean> compaction;
+  private @Nullable Future<Boolean> compaction;
   private volatile boolean isDone;
 
   Purge(Database db, Bases bases, Gate gate, long now) {
@@ -40,11 +40,7 @@ final class Purge {
     if (compaction == null
         && (now - beganNanos >= GRACE.toNanos() || !bases.hasAnyBefore(sequence))) {
       bases.endBefore(sequence);
-      compaction =
-          new FutureTask<>(() -> gate.pass(this::compact), true); // The gate records a failure.
-      Thread thread = new Thread(compaction, "paxos-tables-purge");
-      thread.setDaemon(true);
-      thread.start();
+      compaction = gate.passInBackground(this::compact);
     }
     return isDone;
   }

@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -25,8 +28,11 @@ import org.rocksdb.WriteBatch;
  * ST9).
  */
 final class RocksTrees implements TreeStore {
-  /** After so long without a batch, a group gives its write buffer back to the others. */
+  /** After so long without a batch, a group gives its write buffer back if others need it. */
   private static final Duration IDLE = Duration.ofSeconds(30);
+
+  /** A smaller tree than so many batches of a restore is left to the ordinary compactions. */
+  private static final int SWEPT_LOADS = 16;
 
   /** Uses the database. */
   interface Work {
@@ -53,6 +59,7 @@ final class RocksTrees implements TreeStore {
   private boolean isCleared;
   private @Nullable Long unflushedNanos;
   private @Nullable Purge purge;
+  private Future<Boolean> sweep = CompletableFuture.completedFuture(true);
   private volatile long diskBytes;
 
   RocksTrees(Path directory, Tuning tuning, Failures failures) {
@@ -167,7 +174,7 @@ final class RocksTrees implements TreeStore {
       gone.removeAll(stored);
       for (long tree : gone) {
         open.abandon(tree);
-        batch.deleteRange(startOf(tree), startOf(tree + 1));
+        batch.deleteRange(StoredRow.startOf(tree), StoredRow.startOf(tree + 1));
       }
       open.write(batch);
     }
@@ -180,14 +187,11 @@ final class RocksTrees implements TreeStore {
     unflushedNanos = tuning.nanos().getAsLong();
   }
 
-  private static byte[] startOf(long tree) {
-    return StoredRow.keyOf(tree, KeyRange.ALL.from());
-  }
-
   @Override
-  public void check() {
+  public void check(List<Tree> live) {
     if (db != null) {
       use(this::maintain);
+      live.forEach(it -> ((DiskTree) it).repeatSlowScan());
     }
   }
 
@@ -198,16 +202,32 @@ final class RocksTrees implements TreeStore {
     }
     long now = tuning.nanos().getAsLong();
     bases.endIdle(now);
-    while (!dropped.isEmpty() && !bases.hasAnyBefore(dropped.element().sequence)) {
-      long tree = dropped.remove().tree; // The call below takes no notice of snapshots.
-      open.rocks.deleteFilesInRanges(
-          open.rocks.getDefaultColumnFamily(), List.of(startOf(tree), startOf(tree + 1)), false);
+    if (sweep.isDone()) {
+      sweep(open);
     }
-    if (unflushedNanos != null && now - unflushedNanos >= IDLE.toNanos()) {
+    if (unflushedNanos != null && now - unflushedNanos >= IDLE.toNanos() && budget.isShort()) {
       unflushedNanos = null;
       open.flush(/* waits= */ false);
     }
     diskBytes = open.rocks.getLongProperty("rocksdb.total-sst-files-size");
+  }
+
+  /** Frees the files of the dropped trees that no version can read. */
+  private void sweep(Database open) {
+    List<Long> trees = new ArrayList<>();
+    while (!dropped.isEmpty() && !bases.hasAnyBefore(dropped.element().sequence)) {
+      trees.add(dropped.remove().tree);
+    }
+    if (!trees.isEmpty()) {
+      sweep =
+          gate.passInBackground(
+              () -> {
+                for (long tree : trees) {
+                  open.compact(tree, SWEPT_LOADS * tuning.loadBytes());
+                }
+                return true;
+              });
+    }
   }
 
   @Override

@@ -14,6 +14,10 @@ record StoredRow(byte[] sortBytes, byte[] content) {
     return ByteBuffer.allocate(Long.BYTES + sortBytes.length).putLong(tree).put(sortBytes).array();
   }
 
+  static byte[] startOf(long tree) {
+    return keyOf(tree, new byte[0]);
+  }
+
   static byte[] sortBytesIn(byte[] key) {
     return Arrays.copyOfRange(key, Long.BYTES, key.length);
   }

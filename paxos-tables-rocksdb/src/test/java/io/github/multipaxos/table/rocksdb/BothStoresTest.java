@@ -141,6 +141,9 @@ class BothStoresTest {
             .isEqualTo(transact(heap, ofHeap, next));
         if (round % 100 == 0) {
           assertThat(bytesOf(disk.store.snapshot())).isEqualTo(bytesOf(heap.snapshot()));
+          assertThat(bytesOf(heap.snapshot()).length - disk.store.backing().snapshotBytes())
+              .as("the bytes besides the rows")
+              .isBetween(0L, 40L);
           assertThat(disk.store.indexUnlike(heap)).isEmpty();
           switch (round / 100 % 4) {
             case 0 -> disk.trees.use(Database::compact);

@@ -70,10 +70,7 @@ class VersionsTest {
   void theFilesOfAClearedTableGoWithItsLastVersion() throws IOException {
     disk.restart();
     disk.rest(Duration.ofMinutes(10));
-    disk.trees.use(Database::compact);
-    disk.restart();
-    disk.rest(Duration.ofMinutes(10));
-    long before = disk.trees.diskBytes();
+    assertThat(disk.trees.diskBytes()).isGreaterThan(30_000);
     Table<Key, String> kept = disk.store.version().rows();
     disk.transact(disk.rows::clear);
     disk.rest(Duration.ofMinutes(1));
@@ -81,7 +78,13 @@ class VersionsTest {
 
     disk.rest(Duration.ofMinutes(10));
 
-    assertThat(disk.trees.diskBytes()).isLessThan(before - 30_000);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              disk.rest(Duration.ZERO);
+              return disk.trees.diskBytes() < 10_000;
+            });
   }
 
   @Test
@@ -156,6 +159,20 @@ class VersionsTest {
     assertThat(traces).noneMatch(allFiles()::contains);
     assertThatThrownBy(kept::lastEntry).isInstanceOf(EndedVersionException.class);
     assertThat(disk.rows.startingWith("")).hasSize(clears ? 0 : 1000);
+  }
+
+  @Test
+  void laterVersionsKnowTheEmptyRangeThatAQueryHasFound() {
+    disk.transact(disk.rows.headMap(key(900))::clear);
+    Table<Key, String> query = disk.store.version().rows();
+    disk.rows.put(key(999), "-changed");
+    assertThat(query.firstKey()).isEqualTo(key(900));
+    disk.rest(Duration.ZERO);
+    long before = disk.calls.get();
+
+    assertThat(disk.store.version().rows().firstKey()).isEqualTo(key(900));
+
+    assertThat(disk.calls).hasValue(before + 1);
   }
 
   @Test
