@@ -2,11 +2,15 @@ package io.github.multipaxos.system.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
+import io.github.multipaxos.table.store.Backing;
+import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Adapters;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +25,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Repeats the frozen {@code TableHistory}, and expects the answers, digests and snapshot bytes of
- * commit 414d053a. It names no class of the store: the simulator's adapter makes the transactions.
+ * commit 414d053a. The simulator's adapter makes the transactions.
  */
 class TableHistoryTest {
 
@@ -87,6 +92,35 @@ class TableHistoryTest {
     assertBytes(round, served.snapshot());
     assertAnswers(round + 1);
     assertBytes(round + 1, served.snapshot());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 4096})
+  @Tag("full")
+  void repeatsTheWholeHistoryOnDisk(long batchBytes) throws Exception {
+    Backing disk = moveToDisk(batchBytes);
+    try (disk) {
+      repeatsTheWholeHistory();
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void continuesFromAStoredSnapshotOnDisk() throws Exception {
+    Backing disk = moveToDisk(512);
+    try (disk) {
+      continuesFromAStoredSnapshot(2);
+    }
+  }
+
+  private Backing moveToDisk(long batchBytes) throws NoSuchMethodException {
+    Object transactions =
+        invokeMethod(TableMachine.class.getDeclaredMethod("transactions"), history);
+    Store<?> store =
+        (Store<?>) invokeMethod(transactions.getClass().getDeclaredMethod("store"), transactions);
+    store.backing().moveToTemporaryFiles(batchBytes);
+    assertThat(store.backing().isOnDisk()).isTrue();
+    return store.backing();
   }
 
   private void assertAnswers(int round) throws ReflectiveOperationException {

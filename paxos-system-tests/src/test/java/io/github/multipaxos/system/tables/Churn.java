@@ -11,10 +11,12 @@ import io.github.multipaxos.system.tables.Depot.Request;
 import io.github.multipaxos.system.tables.Depot.Result;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
@@ -62,12 +64,20 @@ class Churn extends TableMachine<Churn.State, Request, Result> {
 
   /** Runs a task while commands are in flight, none of which may fail. */
   static void underLoad(DepotCluster cluster, Callable<?> task) throws Exception {
+    underLoad(cluster, Duration.ZERO, task);
+  }
+
+  /** Pauses after each eight commands, because a member on disk lags at the heap's full speed. */
+  static void underLoad(DepotCluster cluster, Duration pause, Callable<?> task) throws Exception {
     var client = cluster.client();
     AtomicBoolean isDone = new AtomicBoolean();
     CompletableFuture<?> load =
         CompletableFuture.runAsync(
             () -> {
-              for (long seed = 0; !isDone.get() || seed < 2000; seed += 8) {
+              for (long seed = 0;
+                  !isDone.get() || seed < (pause.isZero() ? 2000 : 200);
+                  seed += 8) {
+                LockSupport.parkNanos(isDone.get() ? 0 : pause.toNanos());
                 for (var each :
                     LongStream.range(seed, seed + 8)
                         .mapToObj(it -> client.exec(Op.COUNT.of(it)))

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -40,18 +41,32 @@ final class DepotCluster implements AutoCloseable {
     Class<?> program = Depot.class;
     boolean isEarlier;
     Child process;
-    private final String status = "127.0.0.1:" + Loopback.freePort();
+    final Path data;
+    final String status = "127.0.0.1:" + Loopback.freePort();
 
-    private Member(int id, String all) {
+    private Member(int id, String place) {
+      data = directory.resolve("data-" + id);
       settings.addAll(
           List.of(
               "id=" + id,
-              "members=" + all,
-              "data=" + directory.resolve("data-" + id),
+              place,
+              "data=" + data,
               "serve.listen=" + address,
               "status.listen=" + status,
               "status.changes=true",
               "segment-bytes=1MiB"));
+    }
+
+    /** Chooses {@code heap} or {@code disk} for the next start. */
+    void store(String store) {
+      settings.addAll(List.of("tables.store=" + store, "tables.memory=16MiB"));
+    }
+
+    /** Returns the files in which RocksDB has rows. */
+    List<Path> tableFiles() throws IOException {
+      try (var files = Files.list(data.resolve("tables/db"))) {
+        return files.filter(it -> it.toString().endsWith(".sst")).toList();
+      }
     }
 
     private void kill() {
@@ -136,7 +151,8 @@ final class DepotCluster implements AutoCloseable {
   DepotCluster(Path directory) {
     this.directory = directory;
     String all = Loopback.members(3).toString();
-    members = Stream.of(1, 2, 3).map(id -> new Member(id, all)).toList();
+    members =
+        new ArrayList<>(Stream.of(1, 2, 3).map(id -> new Member(id, "members=" + all)).toList());
   }
 
   static void await(Callable<Boolean> condition) {
@@ -168,6 +184,23 @@ final class DepotCluster implements AutoCloseable {
       assertThat(child.awaitExit()).as(child::output).isZero();
       return child.output();
     }
+  }
+
+  /** Adds a voter with the program of the first, and waits until it is ready. */
+  void join(String store) throws IOException {
+    int id = members.size() + 1;
+    String address = "127.0.0.1:" + Loopback.freePort();
+    Member joining = new Member(id, "join-as=" + address);
+    members.add(joining);
+    joining.program = member(1).program;
+    joining.store(store);
+    joining.launch();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .untilAsserted(joining::status);
+    member(1).post("/members", "add " + id + " " + address);
+    joining.awaitOutput("READY");
   }
 
   Member member(int id) {
@@ -219,7 +252,8 @@ final class DepotCluster implements AutoCloseable {
 
   /** Erases, which succeeds only if every member has applied the whole log. */
   void erase() throws IOException {
-    assertThat(member(1).post("/erase", "")).contains("the members [1, 2, 3] have erased");
+    List<Integer> ids = IntStream.rangeClosed(1, members.size()).boxed().toList();
+    assertThat(member(1).post("/erase", "")).contains("the members " + ids + " have erased");
   }
 
   void assertAllRun() {

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules SV6, SV8 and SV10 on three processes that are killed. */
+/**
+ * Rules SV6, SV8, SV10 and ST10 on three processes that are killed. Two have their tables on disk.
+ */
 @Tag("full")
 class RepeatedKeysIT {
 
@@ -44,6 +46,14 @@ class RepeatedKeysIT {
     return calls.stream().map(CompletableFuture::join).toList();
   }
 
+  /** Keeps more results than stay in the heap, so that the earlier changes reach the database. */
+  private static void pad(PaxosClient<?, ?, ?> client, int round) {
+    IntStream.range(0, 150)
+        .mapToObj(it -> client.call("pad " + round + "/" + it, DAY, new Place("x".repeat(4000))))
+        .toList()
+        .forEach(it -> client.call(new Forget(it.join().id())).join());
+  }
+
   /** Kills a leader amid the calls of its client, which two other clients then repeat at once. */
   private static List<Order> orderAndKill(DepotCluster cluster, int id) throws IOException {
     List<String> items = IntStream.range(0, 200).mapToObj(it -> id + "/" + it).toList();
@@ -58,6 +68,7 @@ class RepeatedKeysIT {
 
       var repeats = place(second, items);
       List<Order> orders = join(place(third, items));
+      pad(second, id);
       cluster.member(id).restart();
 
       assertThat(orders).isEqualTo(join(repeats)).isEqualTo(join(calls));
@@ -97,6 +108,8 @@ class RepeatedKeysIT {
     List<Order> orders = new ArrayList<>();
     try (var cluster = new DepotCluster(directory)) {
       cluster.members.forEach(it -> it.program = TypedShop.class);
+      cluster.member(1).store("disk");
+      cluster.member(2).store("disk");
       cluster.restart();
       for (int id = 1; id <= 3; id++) {
         orders.addAll(orderAndKill(cluster, id));
@@ -117,6 +130,8 @@ class RepeatedKeysIT {
       try (var client = connect(cluster, 2)) { // Its session keeps the result as well.
         assertThat(place(client, secrets).get(0).join().item()).isEqualTo(SECRET);
         assertThat(outcome(place(client, secrets).get(1))).contains(SECRET);
+        assertThat(cluster.member(1).tableFiles())
+            .anySatisfy(it -> assertThat(it).content(ISO_8859_1).contains(SECRET));
         cluster.erase();
         cluster.members.forEach(it -> it.process.close());
         assertThat(filesWithTheSecret()).isEmpty();
