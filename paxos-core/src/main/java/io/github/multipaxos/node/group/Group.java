@@ -339,7 +339,6 @@ public final class Group<C, R> {
     }
   }
 
-  /** Asks a leader to propose a note, which may get lost. Called by the protocol thread. */
   private @Nullable TableUpkeep startUpkeep(Fullness fullness) throws IOException {
     DiskTables tables = settings.diskTables().orElse(null);
     if (tables == null) {
@@ -355,6 +354,7 @@ public final class Group<C, R> {
     return upkeep;
   }
 
+  /** Asks a leader to propose a note, which may get lost. Called by the protocol thread. */
   private void sendNote(ClusterNote note, Ballot leader) {
     toLeader(note.forward(leader, host.identity(), ++notes));
   }

@@ -47,7 +47,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   }
 
   /** Builds the same index for restored rows. */
-  final class Filler {
+  final class Indexing {
     private final CountedTree.Filler found = entries.new Filler();
     private final CountedTree.Filler failed = unindexed.new Filler();
 

@@ -97,17 +97,17 @@ final class Rows implements StoredRows, Place {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // each component has one format
-  public Filler loader() {
+  public Loading loader() {
     return REPLACED.get().stream().filter(it -> it.format == format).findAny().orElse(this)
-    .new Filler();
+    .new Loading();
   }
 
   /** Fills all trees in one pass, so that the bytes read show how far a restore is. */
-  final class Filler implements Loader {
+  final class Loading implements Loader {
     private final CountedTree.Filler rows = byKey.new Filler();
-    private final TimerOrder.@Nullable Filler times = timers == null ? null : timers.new Filler();
-    private final List<IndexRows.Filler> entries =
-        indexes.stream().map(it -> it.new Filler()).toList();
+    private final TimerOrder.@Nullable Timing times = timers == null ? null : timers.new Timing();
+    private final List<IndexRows.Indexing> entries =
+        indexes.stream().map(it -> it.new Indexing()).toList();
     private long encodedBytes;
 
     @Override
@@ -135,7 +135,7 @@ final class Rows implements StoredRows, Place {
           access,
           loaded,
           times == null ? null : times.finish(),
-          entries.stream().map(IndexRows.Filler::finish).toList());
+          entries.stream().map(IndexRows.Indexing::finish).toList());
     }
   }
 

@@ -211,7 +211,7 @@ final class Slot implements Place {
           index + " is declared twice; give each index of a table its own name");
     }
     declared.add(index);
-    Rows.Filler indexed = backing.empty(format, declared).loader();
+    Rows.Loading indexed = backing.empty(format, declared).loader();
     for (Tree.Cursor row = rows.tree().scan(KeyRange.ALL, false); row.advance(); ) {
       indexed.add(row.key(), row.value());
     }

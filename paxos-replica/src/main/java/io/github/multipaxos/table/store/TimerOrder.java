@@ -56,7 +56,7 @@ record TimerOrder(CountedTree entries) {
   }
 
   /** Builds the order of restored deadlines. */
-  final class Filler {
+  final class Timing {
     private final CountedTree.Filler all = entries.new Filler();
 
     void add(Object key, long atMillis) {

@@ -98,8 +98,9 @@ final class Base {
   }
 
   /** Returns the value of a row, or null if there is none. */
+  @SuppressWarnings("NullAway") // a null is passed through
   byte @Nullable [] get(long tree, byte[] sortBytes) {
-    return this.<byte @Nullable []>read(
+    return read(
         () -> {
           byte[] content = pin.db.get(pin.options, StoredRow.keyOf(tree, sortBytes));
           return content == null ? null : new StoredRow(sortBytes, content).value();

@@ -97,6 +97,7 @@ final class SnapshotBytes {
     return copy;
   }
 
+  @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing else
   synchronized InputStream stream() {
     if (file == null) {
       return new ByteArrayInputStream(bytes, 0, (int) size);
