@@ -11,6 +11,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.table.rocksdb.RocksFactory;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class ExportedApi {
             PaxosHost.class,
             PaxosClient.class,
             Replica.class,
+            RocksFactory.class,
             Coordination.class,
             AtomicCommit.class,
             Simulation.class,
@@ -51,7 +53,7 @@ public final class ExportedApi {
   }
 
   /** Returns the jar or the directory from which a class was loaded. */
-  static Path locationOf(Class<?> type) {
+  public static Path locationOf(Class<?> type) {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 

@@ -66,6 +66,7 @@ class ShippedJarsIT {
                 "operations",
                 "client",
                 "replica",
+                "tables-rocksdb",
                 "coordination",
                 "commit")
             .map(it -> "paxos-" + it + "/target/paxos-" + it + "-VERSION.jar");

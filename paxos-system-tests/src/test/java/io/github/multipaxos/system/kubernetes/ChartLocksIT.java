@@ -1,5 +1,6 @@
 package io.github.multipaxos.system.kubernetes;
 
+import static io.github.multipaxos.system.kubernetes.ControlPlane.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.kubernetes.Programs.Result;
@@ -17,7 +18,9 @@ class ChartLocksIT extends Procedures {
   void keepsItsSeatsAndLocksWhileItChanges() {
     install(SEATS);
 
-    change(new SeatsClient(), "image=seats:next");
+    change(new SeatsClient(), "image=seats:disk,env.PAXOS_TABLES_STORE=disk");
+
+    Waits.until("tables on disk", () -> text(release.status(4), "/state/store").equals("disk"));
   }
 
   @Test

@@ -1,6 +1,10 @@
 package io.github.multipaxos.system.kubernetes;
 
+import static io.github.multipaxos.system.compatibility.ExportedApi.locationOf;
+
+import io.github.multipaxos.table.rocksdb.RocksFactory;
 import io.github.multipaxos.testkit.process.Jvm;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.json.JSONArray;
+import org.rocksdb.RocksDB;
 
 /** What the images contain, as files of this build. */
 final class Images {
@@ -31,6 +36,13 @@ final class Images {
   static List<String> entrypoint(String image) throws IOException {
     if (image.startsWith("seats:")) {
       String classPath = Files.readString(Path.of(System.getProperty(SEATS))).strip();
+      if (image.equals("seats:disk")) { // the release that has added paxos-tables-rocksdb
+        classPath +=
+            File.pathSeparator
+                + locationOf(RocksFactory.class)
+                + File.pathSeparator
+                + locationOf(RocksDB.class);
+      }
       return List.of("java", "-cp", classPath, "io.github.multipaxos.seats.SeatsApplication");
     }
     return words(new JSONArray(instructions("ENTRYPOINT").get(0)));

@@ -9,6 +9,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.table.rocksdb.RocksFactory;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -27,12 +28,14 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
 
 /**
@@ -207,6 +210,8 @@ class ModularApplicationIT {
           SslHandler.class,
           Epoll.class);
 
+  private final List<Class<?>> libraries = new ArrayList<>(LIBRARIES);
+
   @TempDir private Path directory;
 
   @Test
@@ -232,6 +237,32 @@ class ModularApplicationIT {
 
     assertThat(compileAndRun(module.formatted(""), TABLES)).contains(opens);
     assertThat(compileAndRun(module.formatted(opens), TABLES))
+        .contains("code APPLY_FAILED", "{Key[shelf=a, place=1]=5}", "last 5");
+  }
+
+  @Test
+  @Tag("full")
+  void findsTheStoreOnDiskOrSaysWhatToAdd() throws Exception {
+    String module =
+        "module app { requires io.github.multipaxos.replica; opens app to io.github.multipaxos.codec; }";
+    String source =
+        TABLES
+            .replace("\"id\", 1,", "\"id\", 1, \"tables.store\", \"disk\",")
+            .replace(
+                "state().last().set(add);",
+                """
+            state().last().set(add);
+            for (int i = 0; i < 10_000; i++) { // enough to open the database
+              state().counts().put(new Key("b".repeat(100), i), 0L);
+            }
+            """);
+
+    assertThat(compileAndRun(module, source))
+        .contains(
+            "tables.store=disk needs the dependency io.github.multipaxos:paxos-tables-rocksdb")
+        .doesNotContain("last 5");
+    libraries.addAll(List.of(RocksFactory.class, RocksDB.class));
+    assertThat(compileAndRun(module, source))
         .contains("code APPLY_FAILED", "{Key[shelf=a, place=1]=5}", "last 5");
   }
 
@@ -267,8 +298,8 @@ class ModularApplicationIT {
     return Files.writeString(file, text);
   }
 
-  private static String modulePath() {
-    return LIBRARIES.stream()
+  private String modulePath() {
+    return libraries.stream()
         .map(ModularApplicationIT::placeOf)
         .distinct()
         .collect(Collectors.joining(File.pathSeparator));

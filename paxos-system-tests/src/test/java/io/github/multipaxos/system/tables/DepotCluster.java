@@ -14,6 +14,7 @@ import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -197,7 +198,7 @@ final class DepotCluster implements AutoCloseable {
     joining.launch();
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
-        .ignoreExceptions()
+        .ignoreException(ConnectException.class)
         .untilAsserted(joining::status);
     member(1).post("/members", "add " + id + " " + address);
     joining.awaitOutput("READY");

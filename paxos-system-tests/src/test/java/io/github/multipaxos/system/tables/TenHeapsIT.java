@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TenHeapsIT {
 
   private static final int HEAP_MIB = 24;
-  private static final long STATE_BYTES = 10L * HEAP_MIB << 20;
+  private static final long STATE_BYTES = (10L * HEAP_MIB) << 20;
   private static final int ROWS = 63_000;
 
   /** Continues from a backup, as a test of an application does. */
