@@ -28,6 +28,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +142,29 @@ class TableMachineTest {
 
               replica.propose(new Close("ann")).join();
               await().atMost(LONG).until(() -> replica.read(State::balances).join().isEmpty());
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, paxos.enabled=true", "false, paxos.main=none"})
+  @Tag("full")
+  void keepsItsTablesOnDisk(boolean isProxied, String layout) {
+    member(isProxied)
+        .withPropertyValues(
+            layout, "paxos.cluster=bank", "paxos.tables.store=disk", "paxos.tables.memory=16MiB")
+        .run(
+            context -> {
+              var replica = context.getBean(User.class).replica();
+              replica.propose(new Add("ann", 2)).join();
+              IntStream.range(0, 1000)
+                  .mapToObj(it -> replica.propose(new Add("x".repeat(500) + it, 1)))
+                  .toList()
+                  .forEach(CompletableFuture::join);
+
+              await()
+                  .atMost(LONG)
+                  .until(() -> replica.node().details().statistics().diskBytes() > 0);
+              assertThat(replica.propose(new Add("ann", 3)).join()).isEqualTo(5);
             });
   }
 
