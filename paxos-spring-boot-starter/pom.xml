@@ -208,6 +208,11 @@
       <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-tables-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -12,7 +12,7 @@ import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.index.Indexed;
-import io.github.multipaxos.table.rocksdb.Disk.Key;
+import io.github.multipaxos.table.rocksdb.Disk.RowKey;
 import io.github.multipaxos.table.rocksdb.Disk.State;
 import io.github.multipaxos.table.store.Store;
 import java.io.ByteArrayInputStream;
@@ -42,12 +42,12 @@ class BothStoresTest {
 
   @TempDir private Path directory;
 
-  private static Key any(Random random) {
-    return new Key(GROUPS.get(random.nextInt(GROUPS.size())), 3 * random.nextInt(-5, 100));
+  private static RowKey any(Random random) {
+    return new RowKey(GROUPS.get(random.nextInt(GROUPS.size())), 3 * random.nextInt(-5, 100));
   }
 
-  private static Table<Key, String> range(State state, Random random) {
-    Table<Key, String> rows = random.nextBoolean() ? state.rows() : state.rows().descendingMap();
+  private static Table<RowKey, String> range(State state, Random random) {
+    Table<RowKey, String> rows = random.nextBoolean() ? state.rows() : state.rows().descendingMap();
     return switch (random.nextInt(4)) {
       case 0 -> rows;
       case 1 -> rows.tailMap(any(random), random.nextBoolean());
@@ -89,7 +89,8 @@ class BothStoresTest {
               store.nextTimer() != null
                   && state.timers().cancel((Integer) store.nextTimer().key()));
       case 7 -> {
-        Stream<Key> keys = range(state, random).keySet().stream(); // It sees the following change.
+        Stream<RowKey> keys =
+            range(state, random).keySet().stream(); // It sees the following change.
         change(store, random, answers);
         answers.add(keys.limit(3).toList());
       }
@@ -171,14 +172,14 @@ class BothStoresTest {
   }
 
   static final class Earlier {
-    record State(Map<Key, String> rows) {}
+    record State(Map<RowKey, String> rows) {}
   }
 
   @Test
   void aRestoreTakesRowsInAnyOrderAndRejectsEqualKeys() throws IOException {
-    Map<Key, String> rows = new LinkedHashMap<>();
+    Map<RowKey, String> rows = new LinkedHashMap<>();
     IntStream.range(0, 400)
-        .forEach(it -> rows.put(new Key("group" + (it < 200 ? it + 100 : 900 - it), 0), "x"));
+        .forEach(it -> rows.put(new RowKey("group" + (it < 200 ? it + 100 : 900 - it), 0), "x"));
     byte[] bytes = bytesOf(CborState.of(Earlier.State.class).capture(new Earlier.State(rows)));
     try (Disk disk = new Disk(directory, 0, 64)) {
       for (List<String> pair :
@@ -215,8 +216,8 @@ class BothStoresTest {
       disk.trees.use(db -> db.rocks.setPerfLevel(PerfLevel.ENABLE_COUNT));
       disk.trees.use(db -> db.rocks.getPerfContext().reset());
       for (int i = 0; i < 300; i++) {
-        Key second = key(10_000 + i);
-        Table<Key, String> queue = disk.rows.startingWith("");
+        RowKey second = key(10_000 + i);
+        Table<RowKey, String> queue = disk.rows.startingWith("");
         assertThat(queue.keySet().stream().limit(2).toList()).containsExactly(key(0), second);
         assertThat(queue.values().stream().findFirst()).isPresent();
         assertThat(queue.isEmpty() || queue.entrySet().isEmpty()).isFalse();

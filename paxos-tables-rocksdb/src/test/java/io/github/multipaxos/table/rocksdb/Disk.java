@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 
 /** A store on disk with tiny batches, a clock that stands still, and calls that can fail. */
 final class Disk implements AutoCloseable {
-  record Key(String group, int number) {}
+  record RowKey(String group, int number) {}
 
-  record State(Table<Key, String> rows, Deadlines<Integer> timers, Cell<Long> total) {}
+  record State(Table<RowKey, String> rows, Deadlines<Integer> timers, Cell<Long> total) {}
 
   static final Schema<State> SCHEMA = Store.schemaOf(State.class);
 
@@ -35,7 +35,7 @@ final class Disk implements AutoCloseable {
           .uniqueWhen(version -> version > 1);
 
   final Store<State> store = inHeap();
-  final Table<Key, String> rows = store.state().rows();
+  final Table<RowKey, String> rows = store.state().rows();
   final Path directory;
   final AtomicLong nanos = new AtomicLong();
   final AtomicLong calls = new AtomicLong();
@@ -75,8 +75,8 @@ final class Disk implements AutoCloseable {
     }
   }
 
-  static Key key(int number) {
-    return new Key("", number);
+  static RowKey key(int number) {
+    return new RowKey("", number);
   }
 
   static byte[] bytesOf(Snapshot snapshot) throws IOException {

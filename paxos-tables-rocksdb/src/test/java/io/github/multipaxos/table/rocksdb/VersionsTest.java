@@ -3,12 +3,11 @@ package io.github.multipaxos.table.rocksdb;
 import static io.github.multipaxos.table.rocksdb.Disk.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.rocksdb.Disk.Key;
+import io.github.multipaxos.table.rocksdb.Disk.RowKey;
 import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoreFailure;
 import io.github.multipaxos.table.store.StoredBytes;
@@ -47,8 +46,8 @@ class VersionsTest {
 
   @Test
   void aSupersededVersionEndsAfterTenMinutesWithoutARead() {
-    Table<Key, String> kept = disk.store.version().rows();
-    Table<Key, String> copied = StoredBytes.head(kept, 2, 1000);
+    Table<RowKey, String> kept = disk.store.version().rows();
+    Table<RowKey, String> copied = StoredBytes.head(kept, 2, 1000);
     disk.rest(Duration.ofHours(1));
     disk.transact(disk.rows::clear);
     for (int i = 0; i < 3; i++) {
@@ -62,7 +61,10 @@ class VersionsTest {
         .hasMessageContaining("read the table again");
     assertThat(copied).containsOnlyKeys(key(0), key(1));
     disk.store.checkIntact();
-    assertThatThrownBy(() -> disk.transact(() -> catchThrowable(kept::firstKey)))
+    assertThatThrownBy(
+            () ->
+                disk.transact(
+                    () -> assertThatThrownBy(kept::firstKey).hasMessageContaining("in a field")))
         .isInstanceOf(StoreFailure.class);
   }
 
@@ -71,7 +73,7 @@ class VersionsTest {
     disk.restart();
     disk.rest(Duration.ofMinutes(10));
     assertThat(disk.trees.diskBytes()).isGreaterThan(30_000);
-    Table<Key, String> kept = disk.store.version().rows();
+    Table<RowKey, String> kept = disk.store.version().rows();
     disk.transact(disk.rows::clear);
     disk.rest(Duration.ofMinutes(1));
     assertThat(kept.values().stream().toList()).hasSize(1000);
@@ -109,7 +111,7 @@ class VersionsTest {
 
   @Test
   void closingEndsTheScansThatAreUnderWay() throws Exception {
-    Table<Key, String> kept = disk.store.version().rows().startingWith("");
+    Table<RowKey, String> kept = disk.store.version().rows().startingWith("");
     CountDownLatch running = new CountDownLatch(20);
     Callable<Void> scan =
         () -> {
@@ -143,9 +145,9 @@ class VersionsTest {
   @ValueSource(booleans = {true, false})
   void anErasureLeavesNeitherTheValueNorAnyEncodingOfTheKey(boolean clears) throws IOException {
     String[] traces = {"Secret", "Joanna", "Kpboob"};
-    disk.rows.put(new Key("Joanna", 1), "Secret");
+    disk.rows.put(new RowKey("Joanna", 1), "Secret");
     disk.restart();
-    Table<Key, String> kept = disk.store.version().rows();
+    Table<RowKey, String> kept = disk.store.version().rows();
     disk.transact(clears ? disk.rows::clear : disk.rows::pollLastEntry);
     disk.store.backing().beginPurge();
     disk.rest(Duration.ofSeconds(59));
@@ -164,7 +166,7 @@ class VersionsTest {
   @Test
   void laterVersionsKnowTheEmptyRangeThatAQueryHasFound() {
     disk.transact(disk.rows.headMap(key(900))::clear);
-    Table<Key, String> query = disk.store.version().rows();
+    Table<RowKey, String> query = disk.store.version().rows();
     disk.rows.put(key(999), "-changed");
     assertThat(query.firstKey()).isEqualTo(key(900));
     disk.rest(Duration.ZERO);
