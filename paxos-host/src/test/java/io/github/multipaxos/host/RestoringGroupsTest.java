@@ -104,4 +104,25 @@ class RestoringGroupsTest {
       assertThat(events).isEmpty();
     }
   }
+
+  @Test
+  @Tag("full")
+  void aStartThrowsIfItsHostClosesDuringTheRestore() throws Exception {
+    try (TestHosts hosts = new TestHosts(root, 2)) {
+      hosts.found("main");
+      hosts.plus(2, "main", 1);
+      hosts.node(2, "main").snapshot().join();
+      PaxosHost host = hosts.start(2, "");
+      var node = PaxosNode.builder(new Held(), Codec.longs());
+      host.group("main").accept(node);
+      var start = new FutureTask<>(node::start);
+      new Thread(start).start();
+      hosts.until(() -> restores.get() == 1);
+
+      host.close();
+      latch.completeExceptionally(new IllegalStateException("cut short"));
+
+      assertThatThrownBy(start::get).hasMessageContaining("stopped while it restored");
+    }
+  }
 }

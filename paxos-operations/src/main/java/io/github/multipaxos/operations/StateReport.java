@@ -61,7 +61,7 @@ final class StateReport {
         ? ""
         : "store: "
             + state.store()
-            + (state.diskBytes() == 0 ? "" : ", " + number(state.diskBytes()) + " bytes")
+            + (state.diskBytes() == 0 ? "" : ", " + number(state.diskBytes()) + " bytes in files")
             + (state.lastRestore().isZero()
                 ? ""
                 : ", restored in " + number(state.lastRestore().toMillis()) + " ms")

@@ -59,7 +59,8 @@ public record TableLimits(
   /** Returns the size if tables on disk can work with it, and throws otherwise. */
   public static long checkedMemory(long bytes) {
     if (bytes < 16 << 20 || bytes > 1L << 40) {
-      throw new IllegalArgumentException("expected a size from 16MiB to 1024GiB, such as 256MiB");
+      throw new IllegalArgumentException(
+          "expected a size with a unit, from 16MiB to 1024GiB, such as 256MiB");
     }
     return bytes;
   }

@@ -88,7 +88,7 @@ public final class PendingLeadershipTransfer {
           RejectionReason.DEADLINE,
           "node "
               + kept.target()
-              + " does not answer, or did not become leader in time; check that it is running");
+              + " does not answer, or did not become leader in time; check that it is running and ready");
     }
   }
 
@@ -99,7 +99,9 @@ public final class PendingLeadershipTransfer {
         if (tick >= deadlineTick) {
           fail(
               RejectionReason.DEADLINE,
-              "node " + target + " did not become leader in time; check that it is running");
+              "node "
+                  + target
+                  + " did not become leader in time; check that it is running and ready");
         }
       }
     }

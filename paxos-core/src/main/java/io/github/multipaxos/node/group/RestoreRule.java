@@ -26,7 +26,7 @@ final class RestoreRule {
   private final Runnable handOver;
   private volatile Restore phase = Restore.DONE;
   private long beganTick;
-  private boolean hasHandedOver;
+  private long handOverTick;
 
   /** The latest answer to a heartbeat, if the leader has got it with a lower slot. */
   private @Nullable HeartbeatAck understated;
@@ -64,7 +64,6 @@ final class RestoreRule {
         return;
       }
       beganTick = tick;
-      hasHandedOver = false;
     }
     boolean isLong = tick - beganTick >= config.timing().electionTicks();
     Restore next =
@@ -73,8 +72,12 @@ final class RestoreRule {
             : isLong && hasBacklog() ? Restore.REPLAYING : Restore.DONE;
     if (next == Restore.DONE) {
       correctAnswer();
-    } else if (next == Restore.READING && isLong && !hasHandedOver && core.role() == Role.LEADER) {
-      hasHandedOver = true; // it has fetched the snapshot as a candidate (rule P5)
+    } else if (next == Restore.READING
+        && isLong
+        && tick >= handOverTick
+        && core.role() == Role.LEADER) {
+      // It has fetched the snapshot as a candidate (rule P5). The others may still restore too.
+      handOverTick = tick + 4L * config.timing().electionTicks();
       handOver.run();
     }
     if (next != phase) {

@@ -74,6 +74,11 @@ public final class ThreadedNode<C, R> extends RunningNode<C, R> {
       } else {
         tenancy.host().nodes().restore(threads);
       }
+      if (group.awaitsRestore()) {
+        throw new IOException(
+            "the node has stopped while it restored its snapshot: "
+                + host.resources().failStop().reason().orElse("its host was closed"));
+      }
     } catch (IOException | RuntimeException | Error e) {
       publisher.discard();
       var unused = giveWay(() -> {}); // the exception tells the application and the host

@@ -182,8 +182,11 @@ public final class Fullness implements Capacity {
           + ((missing >> 20) + 1)
           + " MiB of the room that it keeps for snapshots, so remove rows or enlarge the disk";
     }
-    return "; remove rows, or raise tables.max-bytes and the heap on one member after the other"
-        + (isOwn ? "" : ". If that member has its tables on disk, enlarge its disk");
+    String heap = tables != null && tables.disk() != null ? "" : " and the heap";
+    return "; remove rows, or raise tables.max-bytes"
+        + heap
+        + " on one member after the other"
+        + (isOwn ? "" : ". The status of that member says if its disk is the cause");
   }
 
   Optional<NodeWarning> warning() {

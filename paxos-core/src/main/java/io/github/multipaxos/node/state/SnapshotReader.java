@@ -169,7 +169,10 @@ final class SnapshotReader {
         : new StateMachineFailure(
             "a snapshot could not be restored, and the state machine's state is unknown; fix the"
                 + " cause, then restart the node: "
-                + e,
+                + e
+                + (e instanceof OutOfMemoryError
+                    ? ". The stored data is intact; raise -Xmx, or for tables set tables.store=disk"
+                    : ""),
             e);
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.storage;
 
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.TableFiles;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.state.Fullness;
@@ -68,6 +69,9 @@ public final class TableUpkeep {
             "tables.store=disk needs the directory of a FileLog, but this node has another log; set tables.store=heap");
       }
       tables.moveToDisk(home, limits.memoryBytes());
+      AsyncLogger.of("io.github.multipaxos.node")
+          .info(
+              "keeps its tables on disk directory={} memory_bytes={}", home, limits.memoryBytes());
     }
   }
 

@@ -23,6 +23,7 @@ import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class Leadership implements ProposerState {
       Ballot ballot,
       long firstSlot,
       CurrentEpoch epoch,
+      BooleanSupplier isRestoring,
       long tick) {
     this.states = states;
     this.ownDisk = new SlowDiskDetector(config);
@@ -73,7 +75,7 @@ public final class Leadership implements ProposerState {
     this.rounds = new ReadRounds(outbox);
     this.lease = new Lease(config.timing().lease(), peers);
     this.transfer = new LeadershipTransfer(config, outbox, ballot, peers);
-    this.change = new MembershipChange(config, outbox, epoch, peers, states, tick);
+    this.change = new MembershipChange(config, outbox, epoch, isRestoring, peers, states, tick);
     this.members = config.membership().all();
   }
 

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,7 @@ final class MembershipChange {
       ProtocolConfig config,
       Outbox outbox,
       CurrentEpoch epoch,
+      BooleanSupplier isRestoring,
       PeerProgress peers,
       DivergenceDetector states,
       long tick) {
@@ -70,7 +72,7 @@ final class MembershipChange {
     this.outbox = outbox;
     this.epoch = epoch;
     this.peers = peers;
-    this.upgrade = new VersionUpgrade(config, outbox, epoch, peers);
+    this.upgrade = new VersionUpgrade(config, outbox, epoch, isRestoring, peers);
     this.behindTick = tick;
   }
 

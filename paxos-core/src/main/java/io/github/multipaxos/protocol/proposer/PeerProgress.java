@@ -103,7 +103,7 @@ final class PeerProgress {
     MemberProgress peer = peers.get(from);
     if (peer != null && round >= peer.round) { // answers may arrive out of order
       peer.round = round;
-      peer.hasNothing = chosenThrough == 0 && ownThrough > 0;
+      peer.hasNothing = chosenThrough == 0 && ownThrough > 1; // slot 1 has only the first barrier
       peer.chosenThrough = peer.hasNothing ? 0 : Math.max(peer.chosenThrough, chosenThrough);
       peer.behind = Math.max(0, ownThrough - chosenThrough);
     }

@@ -241,7 +241,14 @@ public final class Proposer {
     }
     Leadership leadership =
         new Leadership(
-            config, outbox, states, preparation.ballot(), chosenThrough + 1, epoch, tick);
+            config,
+            outbox,
+            states,
+            preparation.ballot(),
+            chosenThrough + 1,
+            epoch,
+            votingRight::isRestoring,
+            tick);
     state = leadership;
     onLeaderKnown();
     clocks.lead();

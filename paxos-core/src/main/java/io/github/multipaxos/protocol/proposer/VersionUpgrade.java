@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when the leader upgrades the cluster to a newer feature level or command version. An
@@ -28,6 +29,7 @@ final class VersionUpgrade {
 
   private final ProtocolConfig config;
   private final CurrentEpoch epoch;
+  private final BooleanSupplier isRestoring;
   private final UpgradeDelays delays;
   private final SortedMap<NodeId, VersionReport> reports = new TreeMap<>();
   private final PeerProgress peers;
@@ -41,7 +43,13 @@ final class VersionUpgrade {
    */
   private record VersionReport(long round, long tick, Versions versions) {}
 
-  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, PeerProgress peers) {
+  VersionUpgrade(
+      ProtocolConfig config,
+      Outbox outbox,
+      CurrentEpoch epoch,
+      BooleanSupplier isRestoring,
+      PeerProgress peers) {
+    this.isRestoring = isRestoring;
     this.peers = peers;
     this.config = config;
     this.epoch = epoch;
@@ -62,7 +70,7 @@ final class VersionUpgrade {
 
   private Versions supportedBy(NodeId member, long tick) {
     if (member.equals(config.self())) {
-      return config.upgrades().supported();
+      return isRestoring.getAsBoolean() ? used() : config.upgrades().supported(); // rule E15
     }
     VersionReport report = reports.get(member);
     boolean isRecent =

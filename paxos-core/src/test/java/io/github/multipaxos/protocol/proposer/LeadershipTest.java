@@ -53,6 +53,7 @@ class LeadershipTest {
         BALLOT,
         1,
         Samples.epoch(1, 3),
+        () -> false,
         0);
   }
 
@@ -126,6 +127,7 @@ class LeadershipTest {
             BALLOT,
             3,
             Samples.epoch(1, 3),
+            () -> false,
             0);
 
     later.recover(new TreeMap<>(Map.of(1L, vote(ballot(1, 2), RED), 3L, vote(BALLOT, BLUE))), 0);

@@ -38,6 +38,10 @@ public final class RocksFactory implements TreeStore.Factory {
           isLoaded = true;
         }
         return;
+      } catch (NoClassDefFoundError e) {
+        throw new IOException(
+            "tables.store=disk needs org.rocksdb:rocksdbjni, on which paxos-tables-rocksdb depends; add its jar",
+            e);
       } catch (IOException | RuntimeException | LinkageError e) {
         problems.add(e.toString());
       }

@@ -7,17 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,5 +227,26 @@ class RestoringVoterTest {
     finish(3);
     cluster.driver().await(() -> cluster.node(1).details().erasing().isEmpty());
     write(3);
+  }
+
+  @Test
+  void aLeaderThatRestoresUpgradesNothingAndHandsOverOnceItCan() throws IOException {
+    compactWithoutThird();
+    commandVersion = 2;
+    restart(1);
+    restart(2);
+    cluster.start(3);
+    cluster.process(3).holdStateMachine(true);
+    cluster.advance(ofSeconds(20));
+    assertThat(cluster.node(3).status().role()).isEqualTo(Role.LEADER);
+
+    cluster.process(1).stepped().restore();
+    cluster.process(2).stepped().restore();
+    cluster.advance(Duration.ofMillis(300));
+    var unused = cluster.node(1).changeMembers(MembershipEdit::upgrade);
+    cluster.advance(ofSeconds(20));
+
+    assertThat(cluster.node(3).status().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(cluster.node(1).commandVersion()).isOne();
   }
 }
