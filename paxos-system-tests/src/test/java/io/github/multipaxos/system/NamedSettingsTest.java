@@ -62,6 +62,7 @@ class NamedSettingsTest {
       Set.of(
           "backlogBytes",
           "clientAddresses",
+          "diskBytes",
           "orTimeout",
           "serve.tls",
           "storedBytes",
