@@ -45,7 +45,8 @@ class Api:
         self.members = {}
 
     def index(self, kind):
-        script = self.files.get_file_from_path(f"api/{kind}-search-index.js").content_string
+        file = self.files.get_file_from_path(f"api/{kind}-search-index.js")
+        script = file.content_string if file else "[]"  # the Javadoc may not have been built
         return json.loads(script[script.index("[") : script.rindex("]") + 1])
 
     def page_of(self, package, type_name):

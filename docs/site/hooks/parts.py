@@ -1,5 +1,6 @@
 """Adds what Maven has built to the site: the Javadoc, the playground and Mermaid."""
 
+import os
 import re
 from pathlib import Path
 
@@ -15,6 +16,9 @@ PARTS = {
     "assets/mermaid": ("target/site-parts/mermaid", "mermaid.min.js"),
 }
 
+# Takes the place of a part that has never been built, so that the links to it still work.
+PLACEHOLDER = "<!doctype html><title>Not built</title><p>To build this part, run .ci/site without --pages."
+
 # The pages that get buttons below their first paragraph.
 BUTTONS = {
     "index.md": {
@@ -29,7 +33,11 @@ BUTTONS = {
 def on_files(files, config):
     for directory, (built, expected) in PARTS.items():
         if not (ROOT / built / expected).is_file():
-            raise PluginError(f"{built}/{expected} is missing; run .ci/site without --pages")
+            if os.environ.get("SITE_PAGES_ONLY") != "true":
+                raise PluginError(f"{built}/{expected} is missing; run .ci/site")
+            print(f"{directory} is left out; to build it, run .ci/site without --pages")
+            files.append(File.generated(config, f"{directory}/index.html", content=PLACEHOLDER))
+            continue
         for path in sorted((ROOT / built).rglob("*")):
             name = f"{directory}/{path.relative_to(ROOT / built).as_posix()}"
             # The licences of the Javadoc's scripts are files to keep, and not pages to render.
@@ -50,7 +58,8 @@ def adapt_javadoc(files):
             file.content_string += files.get_file_from_path("assets/javadoc.css").content_string
     # JDK 17 also links to an anchor that it does not write.
     constants = files.get_file_from_path("api/constant-values.html")
-    replace_in(constants, 'href="#io.github"', 'href="#"')
+    if constants:
+        replace_in(constants, 'href="#io.github"', 'href="#"')
 
 
 def replace_in(file, old, new):
