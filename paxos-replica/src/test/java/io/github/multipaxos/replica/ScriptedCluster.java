@@ -1,6 +1,5 @@
 package io.github.multipaxos.replica;
 
-import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.session.SessionCommand;
@@ -8,6 +7,7 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
