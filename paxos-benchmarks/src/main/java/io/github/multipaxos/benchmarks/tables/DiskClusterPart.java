@@ -9,6 +9,7 @@ import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.Line;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -81,6 +82,8 @@ final class DiskClusterPart {
         double heap = figure(cluster.run("table", heapRows, 16, 0), "rate");
         if (cache.equals("cold")) {
           evict();
+        } else {
+          preload();
         }
         double disk = count(cluster.run(DISK, rows, 16, 0));
         report.add(
@@ -92,6 +95,19 @@ final class DiskClusterPart {
     }
     cluster.callAll(request("close", "table"));
     report.print();
+  }
+
+  /** Reads the files of RocksDB, because a virtual machine may drop idle pages from its cache. */
+  private void preload() throws IOException {
+    for (Path file : FileTrees.readableIn(site.directory())) {
+      if (file.toString().endsWith(".sst")) {
+        try {
+          Files.copy(file, OutputStream.nullOutputStream());
+        } catch (NoSuchFileException e) {
+          // A compaction has deleted it.
+        }
+      }
+    }
   }
 
   /** Drops the files of RocksDB from the page cache. Only synced pages can be dropped. */
