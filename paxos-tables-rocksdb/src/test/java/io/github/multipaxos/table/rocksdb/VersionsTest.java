@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 
 /** Nothing needs closing, and an erasure leaves nothing (rules ST5, ST9 and ST10). */
 class VersionsTest {
@@ -161,6 +163,36 @@ class VersionsTest {
     assertThat(traces).noneMatch(allFiles()::contains);
     assertThatThrownBy(kept::lastEntry).isInstanceOf(EndedVersionException.class);
     assertThat(disk.rows.startingWith("")).hasSize(clears ? 0 : 1000);
+  }
+
+  /** If that file were simply deleted, nothing would hide or erase the rows below it. */
+  @Test
+  void aClearedTableIsErasedIfItsTombstoneHasAFileOfItsOwn() throws IOException {
+    disk.rows.put(key(0), "-Secret");
+    disk.trees.use(Database::compact);
+    Table<RowKey, String> kept = disk.store.version().rows();
+    disk.transact(disk.rows::clear);
+    disk.trees.use(
+        db -> {
+          db.rocks.setOptions(
+              MutableColumnFamilyOptions.builder().setDisableAutoCompactions(true).build());
+          db.flush(/* waits= */ true);
+          List<String> flushed =
+              db.rocks.getLiveFilesMetaData().stream()
+                  .filter(it -> it.level() == 0)
+                  .map(it -> it.fileName())
+                  .toList();
+          try (CompactionOptions how = new CompactionOptions()) {
+            db.rocks.compactFiles(how, flushed, db.rocks.numberLevels() - 2, 0, null);
+          }
+        });
+    assertThat(allFiles()).contains(kept.get(key(0)));
+    disk.rest(Duration.ofMinutes(10));
+
+    disk.store.backing().beginPurge();
+    await().atMost(Duration.ofMinutes(1)).until(disk.store.backing()::purge);
+
+    assertThat(List.of("Secret")).noneMatch(allFiles()::contains);
   }
 
   @Test
