@@ -121,11 +121,6 @@ final class StoredBackup implements StoredData {
   }
 
   @Override
-  public long snapshotBytes(long slot) {
-    return header.bytes();
-  }
-
-  @Override
   public <T, E extends Exception> T readSnapshot(long slot, SnapshotReader<T, E> reader)
       throws IOException, E {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {

@@ -145,9 +145,6 @@ public interface StoredData {
   /** Returns whether a store on disk belongs to the directory, or is in the backup. */
   boolean hasStore();
 
-  /** Returns the length of the content of a snapshot. */
-  long snapshotBytes(long slot);
-
   /**
    * Passes the content of a snapshot to a reader, in the {@linkplain
    * io.github.multipaxos.files.OpenedSnapshot whole form}, and verifies its checksum again.

@@ -187,11 +187,6 @@ final class StoredDirectory implements StoredData {
   }
 
   @Override
-  public long snapshotBytes(long slot) {
-    return snapshotOf(slot).bytes();
-  }
-
-  @Override
   public <T, E extends Exception> T readSnapshot(long slot, SnapshotReader<T, E> reader)
       throws IOException, E {
     SnapshotId snapshot = snapshotOf(slot);
