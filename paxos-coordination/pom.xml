@@ -44,12 +44,6 @@
       <artifactId>paxos-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- For the command that restores a backup. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

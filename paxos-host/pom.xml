@@ -33,11 +33,5 @@
       <artifactId>paxos-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- For the commands that restore and recover a group. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

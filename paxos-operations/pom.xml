@@ -99,6 +99,28 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of the commands on files use fixtures of the log and of the host. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../paxos-log/src/test/java</root>
+                <root>${project.basedir}/../paxos-host/src/test/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>**/operations/**/*.java</include>
+                <include>%regex[.*host.(RecoveredFleet|RestoredHost|TwoSurvivors)Test.java]</include>
+                <include>%regex[.*host.(Operator|TestHosts|Total|Virtual(Fleet|Hosts|Platform)).java]</include>
+                <include>%regex[.*fixture.(CheckedLog|ManualScheduler|SampleLog|TestRecords).java]</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
@@ -199,4 +221,57 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- mvn -Pmutants, from the root: puts bugs into copies of the product and looks for them.
+           The runner is the test kit's, but only this module has the code of all mutants and their tests. -->
+      <id>mutants</id>
+      <properties>
+        <mutants />
+        <seeds>2000</seeds>
+        <seconds>60</seconds>
+        <first>1</first>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.github.multipaxos</groupId>
+          <artifactId>paxos-replica</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <classpathScope>test</classpathScope>
+                  <inheritIo>true</inheritIo>
+                  <commandlineArgs>-Dmutants=${mutants} -Dseeds=${seeds}
+                    -Dseconds=${seconds} -Dfirst=${first}
+                    -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes${path.separator}${project.basedir}/../paxos-coordination/target/test-classes${path.separator}${project.basedir}/../paxos-host/target/test-classes"
+                    io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -45,63 +45,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- For "paxos restore", and for the runner of the mutants. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava-testlib</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- mvn -Pmutants, from the root: puts bugs into copies of the product and looks for them.
-           The runner is the test kit's, but only this module has the code of all mutants. -->
-      <id>mutants</id>
-      <properties>
-        <mutants />
-        <seeds>2000</seeds>
-        <seconds>60</seconds>
-        <first>1</first>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>org.ow2.asm</groupId>
-          <artifactId>asm</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>mutants</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <workingDirectory>${project.basedir}/..</workingDirectory>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <commandlineArgs>-Dmutants=${mutants} -Dseeds=${seeds}
-                    -Dseconds=${seconds} -Dfirst=${first}
-                    -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes${path.separator}${project.basedir}/../paxos-coordination/target/test-classes${path.separator}${project.basedir}/../paxos-host/target/test-classes"
-                    io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -60,6 +60,12 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
     </dependency>
+    <dependency>
+      <!-- A test restores a backup with the paxos command. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-operations</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

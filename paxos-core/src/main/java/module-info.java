@@ -21,6 +21,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.files to
       io.github.multipaxos.host,
       io.github.multipaxos.log,
+      io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.logging to
@@ -58,6 +59,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.codec,
       io.github.multipaxos.log,
+      io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.hash to
       io.github.multipaxos.testkit;

@@ -4,19 +4,29 @@ module io.github.multipaxos.log {
   requires transitive io.github.multipaxos.core;
   requires jdk.unsupported; // com.sun.nio.file: direct I/O
   requires org.slf4j;
-  requires static info.picocli; // the subcommands of paxos
   requires static org.jspecify;
 
   exports io.github.multipaxos.log;
   exports io.github.multipaxos.log.file to
       io.github.multipaxos.host,
+      io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.log.format to
+      io.github.multipaxos.operations;
+  exports io.github.multipaxos.log.identity to
+      io.github.multipaxos.operations;
+  exports io.github.multipaxos.log.inspect to
+      io.github.multipaxos.operations;
+  exports io.github.multipaxos.log.legacy to
+      io.github.multipaxos.operations;
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.shared to
       io.github.multipaxos.host,
       io.github.multipaxos.spring,
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.log.snapshot to
+      io.github.multipaxos.operations;
   exports io.github.multipaxos.log.tool to
       io.github.multipaxos.host,
       io.github.multipaxos.operations,

@@ -1,18 +1,13 @@
 package io.github.multipaxos.host;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.files.FileTrees;
-import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,8 +23,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Hosts on threads and sockets, with the default timers and unsynced logs. Each group is a {@link
@@ -178,19 +171,8 @@ class TestHosts implements AutoCloseable {
     }
   }
 
-  /** Runs a command on files. A word that begins with a slash is a path below the root. */
-  String paxos(int exitCode, String line) {
-    StringWriter output = new StringWriter();
-    CommandLine command =
-        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
-            .setOut(new PrintWriter(output, true))
-            .setErr(new PrintWriter(output, true));
-    String[] words =
-        Stream.of(line.split(" ", -1))
-            .map(it -> it.startsWith("/") ? root.resolve(it.substring(1)).toString() : it)
-            .toArray(String[]::new);
-    assertThat(FileCommands.execute(command, words)).as("%s", output).isEqualTo(exitCode);
-    return output.toString();
+  Path root() {
+    return root;
   }
 
   /** Stops a host, and deletes a directory below its data. */

@@ -31,7 +31,7 @@
  *   <dt>{@code legacy}
  *   <dd>decodes the formats of commit 21edcbc
  *   <dt>{@code tool}
- *   <dd>command line tools to inspect a log, and to recover, migrate or restore a cluster
+ *   <dd>reads stored data without a node; recovers, migrates or restores a cluster
  *   <dt>{@code memory}
  *   <dd>runs {@code FileLog} on a directory in memory that simulates crashes
  *   <dt>{@code shared}

@@ -12,7 +12,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.log.format.LogFormat;
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.seats.Change.Job;

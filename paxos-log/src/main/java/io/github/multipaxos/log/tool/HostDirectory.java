@@ -15,20 +15,20 @@ import java.util.regex.Pattern;
  * The root can also be what a recovery in place has set aside, {@code .retired/recovery-N}. Each
  * other group then has its files under that name in its own directory.
  */
-record HostDirectory(Path root) {
+public record HostDirectory(Path root) {
 
-  static final String MAIN = "main";
+  public static final String MAIN = "main";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
   private static final String NOTE = ".group";
   private static final int MAX_NAMED = 8;
 
-  static boolean isName(String group) {
+  public static boolean isName(String group) {
     return NAME.matcher(group).matches();
   }
 
   /** Returns the directory of a group, which need not exist. */
-  Path of(String group) {
+  public Path of(String group) {
     if (group.equals(MAIN)) {
       return root;
     }
@@ -54,7 +54,7 @@ record HostDirectory(Path root) {
   }
 
   /** Returns the groups but main that have a directory. */
-  List<String> others() throws IOException {
+  public List<String> others() throws IOException {
     Path groups = groups();
     if (!Files.isDirectory(groups)) {
       return List.of();
@@ -64,12 +64,12 @@ record HostDirectory(Path root) {
   }
 
   /** Returns the name of a group's directory. No two groups differ only in letter case. */
-  Optional<String> find(String group) throws IOException {
+  public Optional<String> find(String group) throws IOException {
     return others().stream().filter(group::equalsIgnoreCase).findFirst();
   }
 
   /** Returns the groups that the host has started, wherever their directories are. */
-  List<String> noted() throws IOException {
+  public List<String> noted() throws IOException {
     Path notes = root.resolve(LogFormat.HOST);
     return !Files.isDirectory(notes)
         ? List.of()
@@ -80,17 +80,17 @@ record HostDirectory(Path root) {
                 .toList();
   }
 
-  boolean hasMain() throws IOException {
+  public boolean hasMain() throws IOException {
     return DataDirectoryFiles.containsLog(new ReadOnlyDirectory(root));
   }
 
   /** Returns whether a host has used the directory. */
-  boolean isOfHost() throws IOException {
+  public boolean isOfHost() throws IOException {
     return Files.isDirectory(root.resolve(LogFormat.HOST)) || !others().isEmpty();
   }
 
   /** Returns the beginning of a message, which names the groups. */
-  String describe() throws IOException {
+  public String describe() throws IOException {
     List<String> names = others();
     return root
         + " is the directory of a host with "

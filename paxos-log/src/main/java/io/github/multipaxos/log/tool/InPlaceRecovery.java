@@ -28,7 +28,7 @@ import java.util.Map;
  *   <li>All exchanges are completed. The marker is deleted, and then the plan.
  * </ol>
  */
-final class InPlaceRecovery implements Closeable {
+public final class InPlaceRecovery implements Closeable {
 
   /** Begins the name under which a directory keeps an old log. */
   static final String PREFIX = LogFormat.RECOVERY;
@@ -43,7 +43,7 @@ final class InPlaceRecovery implements Closeable {
   private final Path marker;
 
   /** Writes the new log of one group. */
-  interface Writer {
+  public interface Writer {
     void writeTo(Path directory) throws IOException;
   }
 
@@ -60,7 +60,7 @@ final class InPlaceRecovery implements Closeable {
    *
    * @throws IOException if a process uses the directory
    */
-  static InPlaceRecovery lock(Path root) throws IOException {
+  public static InPlaceRecovery lock(Path root) throws IOException {
     InPlaceRecovery recovery = new InPlaceRecovery(root);
     try {
       for (Path directory : recovery.directories()) {
@@ -78,7 +78,7 @@ final class InPlaceRecovery implements Closeable {
   }
 
   /** Returns the directories whose locks {@link #lock} takes, if they have any data. */
-  List<Path> directories() throws IOException {
+  public List<Path> directories() throws IOException {
     List<Path> directories =
         new ArrayList<>(List.of(host.root().resolve(LogFormat.HOST), host.root()));
     host.others().forEach(it -> directories.add(host.of(it)));
@@ -88,7 +88,7 @@ final class InPlaceRecovery implements Closeable {
   /**
    * Throws if a recovery in place was interrupted, and has left a directory that does not start.
    */
-  static void requireNotInterrupted(Path root) throws IOException {
+  public static void requireNotInterrupted(Path root) throws IOException {
     InPlaceRecovery recovery = new InPlaceRecovery(root);
     for (Path file : List.of(recovery.planned, recovery.begun)) {
       if (Files.exists(file)) {
@@ -131,7 +131,7 @@ final class InPlaceRecovery implements Closeable {
    *
    * @param options those of this command; it completes only what the same options have begun
    */
-  void resume(String options) throws IOException {
+  public void resume(String options) throws IOException {
     Path file = Files.exists(begun) ? begun : planned;
     if (!Files.exists(file)) {
       return;
@@ -162,7 +162,7 @@ final class InPlaceRecovery implements Closeable {
    * @param isWholeHost whether to set aside the notes, and also the groups that get no new log
    * @param writers the writer of each group, where main stands for the directory itself
    */
-  void replace(String options, boolean isWholeHost, Map<String, Writer> writers)
+  public void replace(String options, boolean isWholeHost, Map<String, Writer> writers)
       throws IOException {
     List<String> groups = new ArrayList<>(writers.keySet());
     if (isWholeHost) {
@@ -275,12 +275,12 @@ final class InPlaceRecovery implements Closeable {
   }
 
   /** Returns where a recovery puts the old log of a directory, relative to that directory. */
-  static String retired(int number) {
+  public static String retired(int number) {
     return LogExchange.RETIRED + "/" + PREFIX + number;
   }
 
   /** Returns the number of the last recovery in place in any of these directories, or 0. */
-  static int lastNumberIn(List<Path> directories) throws IOException {
+  public static int lastNumberIn(List<Path> directories) throws IOException {
     int last = 0;
     for (Path directory : directories) {
       for (String name : namesIn(new LogExchange(directory).retired())) {

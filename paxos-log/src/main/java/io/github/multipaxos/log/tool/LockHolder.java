@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param process the id of the process that holds the lock, as it appears in the list; empty if
  *     there is none or it is unknown
  */
-record LockHolder(boolean isKnown, Optional<String> process) {
+public record LockHolder(boolean isKnown, Optional<String> process) {
 
   // 3: POSIX  ADVISORY  WRITE 4711 fd:01:1835020 0 EOF
   private static final Pattern LOCK =
@@ -26,7 +26,7 @@ record LockHolder(boolean isKnown, Optional<String> process) {
    * Looks up the process that has locked {@code lockFile} in {@code lockList}, normally {@code
    * /proc/locks}.
    */
-  static LockHolder of(Path lockFile, Path lockList) {
+  public static LockHolder of(Path lockFile, Path lockList) {
     try {
       String inode = String.valueOf(Files.getAttribute(lockFile, "unix:ino"));
       for (String line : Files.readAllLines(lockList)) {
@@ -43,7 +43,7 @@ record LockHolder(boolean isKnown, Optional<String> process) {
   }
 
   /** Returns whether a node may be writing to the log during the inspection. */
-  boolean mayBeInUse() {
+  public boolean mayBeInUse() {
     return !isKnown || process.isPresent();
   }
 }

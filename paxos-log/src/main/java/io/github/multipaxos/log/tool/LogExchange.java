@@ -22,13 +22,13 @@ import java.util.List;
  *
  * @param directory the data directory, whose lock the caller holds
  */
-record LogExchange(Path directory) {
+public record LogExchange(Path directory) {
 
   /** The hidden subdirectory that holds both logs while they are exchanged. */
-  static final String WORK = ".recovery";
+  public static final String WORK = ".recovery";
 
   /** The hidden subdirectory for old logs, which hosts use too. */
-  static final String RETIRED = LogFormat.RETIRED;
+  public static final String RETIRED = LogFormat.RETIRED;
 
   private static final String PLACEHOLDER = LogFormat.FACT + "recovery";
 
@@ -37,12 +37,12 @@ record LogExchange(Path directory) {
   }
 
   /** Returns where the new log is written. A group that is given up gets none. */
-  Path incoming() {
+  public Path incoming() {
     return work().resolve("new");
   }
 
   /** Returns where the old files are collected. It exists until all of them have left. */
-  Path outgoing() {
+  public Path outgoing() {
     return work().resolve("old");
   }
 
@@ -121,7 +121,7 @@ record LogExchange(Path directory) {
   }
 
   /** Moves files durably. */
-  static void move(List<String> names, Path from, Path to) throws IOException {
+  public static void move(List<String> names, Path from, Path to) throws IOException {
     for (String name : names) {
       Files.move(from.resolve(name), to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }

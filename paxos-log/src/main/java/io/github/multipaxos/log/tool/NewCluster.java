@@ -36,29 +36,29 @@ import java.util.function.Function;
  * @param node the id of its first member
  * @param target the directory to create
  */
-record NewCluster(ClusterId cluster, NodeId node, Path target) {
+public record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
   /** The name of the file that records where the new cluster's data was copied from. */
-  static final String ORIGIN = "origin.txt";
+  public static final String ORIGIN = "origin.txt";
 
   /** A holder learns of the end of its cluster only by its own clock. */
-  static final String OLD_CLIENTS =
+  public static final String OLD_CLIENTS =
       "stop the old members. Then stop their clients, or wait for the longest time to live of their"
           + " sessions plus the lock delay. Until then, a client may use a lock that the new cluster"
           + " grants to another";
 
   /** Makes {@code target} absolute. */
-  NewCluster {
+  public NewCluster {
     target = target.toAbsolutePath().normalize();
   }
 
   /** Returns the same cluster in another directory. */
-  NewCluster in(Path directory) {
+  public NewCluster in(Path directory) {
     return new NewCluster(cluster, node, directory);
   }
 
   /** Returns the new directory, cluster name, node id and precaution for JSON output. */
-  Map<String, Object> data() {
+  public Map<String, Object> data() {
     return Map.of(
         "directory",
         target.toString(),
@@ -71,7 +71,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /** Returns how to start the first member, with options that never found another cluster. */
-  String howToStart() {
+  public String howToStart() {
     return String.format(
         "start node %1$s of cluster %2$s with this directory and itself as the only member. Use"
             + " these settings at every start:%n%3$s"
@@ -82,14 +82,14 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /** Returns the lines of a settings file for the first member of a new cluster. */
-  static String settings(int id, String cluster, Path data) {
+  public static String settings(int id, String cluster, Path data) {
     return String.format(
         "  id=%1$s%n  cluster=%2$s%n  members=%1$s=HOST:PORT%n  data=%3$s%n  existing=true%n",
         id, cluster, data.toAbsolutePath().normalize());
   }
 
   /** Returns what only some readers of the next steps need, without a final line break. */
-  static String notes(String cluster) {
+  public static String notes(String cluster) {
     return String.format(
         "note: do not repeat this command for the other members: each directory that it writes is"
             + " a separate cluster%n"
@@ -126,7 +126,8 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * @param warnings receives periodic warnings while the disk is full
    * @throws IOException if the directory is not empty, or cannot be written
    */
-  void write(HistorySource history, String origin, Consumer<String> warnings) throws IOException {
+  public void write(HistorySource history, String origin, Consumer<String> warnings)
+      throws IOException {
     write(
         history,
         author() + origin,
@@ -181,7 +182,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * Ends the command when the new log fails. A full disk only causes warnings: the log waits until
    * space is available.
    */
-  record Failures(CompletableFuture<Void> durable, Consumer<String> warnings)
+  public record Failures(CompletableFuture<Void> durable, Consumer<String> warnings)
       implements FailureListener {
 
     @Override

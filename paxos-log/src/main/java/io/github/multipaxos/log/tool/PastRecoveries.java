@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
  * directories of its surviving members. Each recovery renames the cluster. No earlier name may be
  * used again, because old members that still use that name could then connect.
  */
-final class PastRecoveries {
+public final class PastRecoveries {
 
   /** Precedes each name in a report. Every release reads it, so it is part of the stored format. */
-  static final String OF_CLUSTER = " of cluster ";
+  public static final String OF_CLUSTER = " of cluster ";
 
   private static final Pattern NAME = Pattern.compile(OF_CLUSTER + "(\\S+)");
 
   private final List<String> records = new ArrayList<>();
 
   /** Reads the reports in these directories. @throws IOException if a report cannot be read */
-  static PastRecoveries in(List<Path> directories) throws IOException {
+  public static PastRecoveries in(List<Path> directories) throws IOException {
     PastRecoveries past = new PastRecoveries();
     for (Path directory : directories) {
       Path record = directory.resolve(NewCluster.ORIGIN);
@@ -35,14 +35,14 @@ final class PastRecoveries {
   }
 
   /** Returns whether the cluster has used the given name before, according to the reports. */
-  boolean haveUsed(ClusterId name) {
+  public boolean haveUsed(ClusterId name) {
     return records.stream()
         .flatMap(record -> NAME.matcher(record).results())
         .anyMatch(found -> found.group(1).equals(name.toString()));
   }
 
   /** Returns the text of all earlier reports, to be appended to the new one. */
-  String text() {
+  public String text() {
     StringBuilder text = new StringBuilder();
     records.forEach(record -> text.append("\nearlier recovery\n").append(record));
     return text.toString();

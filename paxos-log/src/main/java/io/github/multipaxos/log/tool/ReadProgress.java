@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** Reports the progress of an inspection. */
-final class ReadProgress {
+public final class ReadProgress {
 
   private ReadProgress() {}
 
   /** Returns a visitor that reports how much of the directory has been read, file by file. */
-  static LogVisitor of(Path directory, String done, Consumer<String> out) {
+  public static LogVisitor of(Path directory, String done, Consumer<String> out) {
     Progress read = Progress.ofBytes(done, bytesIn(directory), out);
     return new LogVisitor() {
       private long current; // the size of the segment that is being read

@@ -26,7 +26,7 @@ import java.util.function.LongPredicate;
  * @param history the history merged from the surviving members
  * @param progress receives periodic progress lines
  */
-record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
+public record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
     implements NewCluster.HistorySource {
 
   /**
@@ -34,7 +34,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
    *
    * @throws IOException if {@code target} is inside a surviving member's data directory
    */
-  static void requireOutside(Path target, List<Path> survivors) throws IOException {
+  public static void requireOutside(Path target, List<Path> survivors) throws IOException {
     for (Path survivor : survivors) {
       Path source = survivor.toRealPath();
       for (Path written : List.of(target, StagedDirectory.pathFor(target))) {

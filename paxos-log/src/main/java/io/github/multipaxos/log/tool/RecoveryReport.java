@@ -14,10 +14,13 @@ import java.util.Map;
  *
  * @param history the history merged from the surviving members
  */
-record RecoveryReport(SurvivingHistory history) {
+public record RecoveryReport(SurvivingHistory history) {
+
+  /** The option of the commands that the report recommends. */
+  public static final String KEEP_UNPROVED = "--keep-unproved";
 
   /** Returns the report as human-readable text. */
-  String text() {
+  public String text() {
     StringBuilder text = new StringBuilder();
     for (Survivor survivor : history.survivors()) {
       describe(survivor, text);
@@ -39,7 +42,7 @@ record RecoveryReport(SurvivingHistory history) {
       line(
           text,
           "not a proved prefix",
-          SurvivorsCommand.KEEP_UNPROVED
+          KEEP_UNPROVED
               + " keeps votes in slots where the missing voters may have chosen other commands");
     }
     if (history.leftOutThrough() > 0) {
@@ -53,7 +56,7 @@ record RecoveryReport(SurvivingHistory history) {
               + (through + 1)
               + " has a vote for the last known leader, which may have been acknowledged, or"
               + " replaced by another command; "
-              + SurvivorsCommand.KEEP_UNPROVED
+              + KEEP_UNPROVED
               + " keeps such votes");
     }
     line(
@@ -115,7 +118,7 @@ record RecoveryReport(SurvivingHistory history) {
   }
 
   /** Returns the report for JSON output. */
-  Map<String, Object> data() {
+  public Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("directories", history.survivors().stream().map(RecoveryReport::dataOf).toList());
     data.put("majority", history.isQuorum());

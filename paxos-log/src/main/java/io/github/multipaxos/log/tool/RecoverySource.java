@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Refuses a directory from which a recovery would take other data than the operator means. */
-final class RecoverySource {
+public final class RecoverySource {
 
   /** The subdirectories in which hosts and these commands keep logs that are not in use. */
   private static final Set<String> UNUSED =
@@ -22,7 +22,7 @@ final class RecoverySource {
   private RecoverySource() {}
 
   /** Throws if a directory is half written, or has a data directory inside that is not a group. */
-  static void check(Path root) throws IOException {
+  public static void check(Path root) throws IOException {
     if (!Files.isDirectory(root)) {
       return; // reading it reports that
     }

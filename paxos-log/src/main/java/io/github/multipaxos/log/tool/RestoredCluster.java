@@ -40,7 +40,7 @@ import java.util.zip.CheckedInputStream;
  * @param slot the slot of the first snapshot
  * @param progress receives periodic progress lines
  */
-record RestoredCluster(Path file, long slot, Consumer<String> progress)
+public record RestoredCluster(Path file, long slot, Consumer<String> progress)
     implements NewCluster.HistorySource {
 
   /**
@@ -51,7 +51,7 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
   private static final long SLOTS_TO_SKIP = 1L << 40;
 
   /** Returns the slot of the first snapshot of a cluster that is restored at {@code now}. */
-  static long slotAfter(Backup backup, Instant now) {
+  public static long slotAfter(Backup backup, Instant now) {
     long present = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return present > backup.slot() ? present : Math.addExact(backup.slot(), SLOTS_TO_SKIP);
   }
@@ -60,7 +60,7 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
    * Returns the id of the new cluster's first member. It is higher than every node id in the
    * backup.
    */
-  NodeId firstMember() throws IOException {
+  public NodeId firstMember() throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       Backup.readHeader(in);
       return NodeId.of(BackupContent.readFrom(in).highestId() + 1);

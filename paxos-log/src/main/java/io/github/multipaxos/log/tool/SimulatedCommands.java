@@ -37,6 +37,14 @@ public record SimulatedCommands(
     return write(history.firstMember(), history, target);
   }
 
+  /** Restores a backup with the threads and the clock of the command, for tests in real time. */
+  public static void restoreInRealTime(Path file, ClusterId cluster, Path target)
+      throws IOException {
+    long slot = RestoredCluster.slotAfter(Backup.verify(file), Instant.now());
+    RestoredCluster history = new RestoredCluster(file, slot, line -> {});
+    new NewCluster(cluster, history.firstMember(), target).write(history, "", line -> {});
+  }
+
   /** Recovers from one data directory, and returns the id of the first member. */
   public NodeId recover(Path directory) throws IOException {
     SurvivingHistory history =

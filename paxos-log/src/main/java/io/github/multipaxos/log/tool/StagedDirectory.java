@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * inside it, and the files are moved up, the identity file last. A node refuses a directory that
  * has other files but no identity, so it never starts with a part of the data.
  */
-final class StagedDirectory implements Closeable {
+public final class StagedDirectory implements Closeable {
 
   private static final String BESIDE = ".unfinished";
 
@@ -71,7 +71,7 @@ final class StagedDirectory implements Closeable {
     return staged;
   }
 
-  static void requireEmpty(Path target) throws IOException {
+  public static void requireEmpty(Path target) throws IOException {
     if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * <p>It ends before the first slot to which none of these applies. The missing members may have
  * chosen any decree there, and later decrees may depend on it.
  */
-final class SurvivingHistory {
+public final class SurvivingHistory {
 
   private final List<Survivor> survivors;
   private final Survivor base;
@@ -59,7 +59,7 @@ final class SurvivingHistory {
    * @throws IOException if they belong to different clusters, or if two directories belong to the
    *     same node
    */
-  SurvivingHistory(List<Survivor> survivors, boolean keepsUnproved) throws IOException {
+  public SurvivingHistory(List<Survivor> survivors, boolean keepsUnproved) throws IOException {
     this.survivors = List.copyOf(survivors);
     this.base =
         survivors.stream()
@@ -256,7 +256,7 @@ final class SurvivingHistory {
   }
 
   /** Returns the surviving member with the highest commit index. */
-  Survivor base() {
+  public Survivor base() {
     return base;
   }
 
@@ -266,7 +266,7 @@ final class SurvivingHistory {
   }
 
   /** Returns the last slot of the history. */
-  long throughSlot() {
+  public long throughSlot() {
     return adopted.isEmpty() ? base.state().chosenThrough() : adopted.lastKey();
   }
 
@@ -307,7 +307,7 @@ final class SurvivingHistory {
   }
 
   /** Returns whether the history has every command that the cluster can have acknowledged. */
-  boolean isComplete() {
+  public boolean isComplete() {
     return !hasUnproved && leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
   }
 
@@ -316,7 +316,7 @@ final class SurvivingHistory {
    *
    * @throws IOException if the history is lost from its first slot on
    */
-  void requireAnythingKept() throws IOException {
+  public void requireAnythingKept() throws IOException {
     if (throughSlot() == 0 && survivors.stream().anyMatch(Survivor::lacksRecords)) {
       throw new IOException(
           "nothing can be kept, because no intact snapshot or log has the first slot; name the"
@@ -329,7 +329,7 @@ final class SurvivingHistory {
    * survivor does not count if it cannot start or a peer rejects its data directory, and together
    * they must be able to replace the records that any of them has lost.
    */
-  boolean isQuorum() {
+  public boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();
     for (Survivor survivor : survivors) {
       if (!survivor.isEndLost() && !isRefused(survivor)) {
@@ -353,7 +353,7 @@ final class SurvivingHistory {
    * Returns the id of the new cluster's first member. It is higher than every id that the survivors
    * know.
    */
-  NodeId successor() {
+  public NodeId successor() {
     int highest = survivors.stream().mapToInt(Survivor::highestId).max().orElseThrow();
     return NodeId.of(Math.max(highest, members.lastId()) + 1);
   }
@@ -362,7 +362,7 @@ final class SurvivingHistory {
    * Returns the first configuration number (epoch) of the new cluster. It is higher than the epoch
    * of the last configuration and of every survivor's promise.
    */
-  long nextEpoch() {
+  public long nextEpoch() {
     return Math.max(lastBallot.epoch(), members.epoch()) + 1;
   }
 }

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * directory is replayed as at node startup, but never modified. It may be damaged: whatever is
  * intact is used.
  */
-final class Survivor implements LogVisitor {
+public final class Survivor implements LogVisitor {
 
   private static final Path LOCKS = Path.of("/proc/locks");
 
@@ -80,7 +80,7 @@ final class Survivor implements LogVisitor {
    *
    * @throws IOException if it is not a data directory
    */
-  static boolean isLegacy(Path directory) throws IOException {
+  public static boolean isLegacy(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new IOException(directory + " is not a directory");
     }
@@ -100,13 +100,13 @@ final class Survivor implements LogVisitor {
    * @throws IOException if it is in use, has an unknown format, or does not tell to which node and
    *     cluster it belongs
    */
-  static Survivor in(Path directory, Consumer<String> progress) throws IOException {
+  public static Survivor in(Path directory, Consumer<String> progress) throws IOException {
     requireUnused(directory);
     return inLocked(directory, progress);
   }
 
   /** Reads a data directory whose lock the caller holds. */
-  static Survivor inLocked(Path directory, Consumer<String> progress) throws IOException {
+  public static Survivor inLocked(Path directory, Consumer<String> progress) throws IOException {
     Survivor survivor =
         new Survivor(directory, new ReadOnlyDirectory(directory), isLegacy(directory));
     survivor.read(ReadProgress.of(directory, "read in " + directory, progress));
@@ -397,7 +397,7 @@ final class Survivor implements LogVisitor {
     return directory;
   }
 
-  Identity identity() {
+  public Identity identity() {
     return Objects.requireNonNull(identity);
   }
 
@@ -405,7 +405,7 @@ final class Survivor implements LogVisitor {
    * Returns the protocol state replayed from the directory: the promise, the votes and the commit
    * index.
    */
-  RecoveredState state() {
+  public RecoveredState state() {
     return state;
   }
 

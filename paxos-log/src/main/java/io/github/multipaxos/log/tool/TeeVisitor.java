@@ -15,7 +15,7 @@ import io.github.multipaxos.record.LogRecord;
  * @param first the visitor that is called first
  * @param second the visitor that is called second
  */
-record TeeVisitor(LogVisitor first, LogVisitor second) implements LogVisitor {
+public record TeeVisitor(LogVisitor first, LogVisitor second) implements LogVisitor {
 
   @Override
   public void identity(Identity identity) {

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 
 /** Formats counts and {@linkplain LogFinding findings} in the same way for all subcommands. */
-final class TextFormat {
+public final class TextFormat {
 
   private static final DateTimeFormatter MILLIS =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
@@ -17,27 +17,27 @@ final class TextFormat {
   private TextFormat() {}
 
   /** Returns a time in UTC, always with milliseconds, so that such texts sort by time. */
-  static String time(Instant time) {
+  public static String time(Instant time) {
     return MILLIS.format(time);
   }
 
-  static String count(long count, String noun) {
+  public static String count(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
-  static String slots(long firstSlot, long throughSlot) {
+  public static String slots(long firstSlot, long throughSlot) {
     return firstSlot == throughSlot
         ? "slot " + firstSlot
         : "slots " + firstSlot + " to " + throughSlot;
   }
 
   /** Returns a line with a name and its value, aligned with other such lines. */
-  static String field(String name, String value) {
+  public static String field(String name, String value) {
     return String.format("%-28s%s%n", name, value);
   }
 
   /** Returns the kind, location and description of a problem in the log, without the advice. */
-  static String finding(LogFinding finding) {
+  public static String finding(LogFinding finding) {
     String kind =
         switch (finding.kind()) {
           case DAMAGED -> "damaged";
@@ -55,7 +55,7 @@ final class TextFormat {
   }
 
   /** Returns the message for a data directory that commit 21edcbc wrote. */
-  static String needsMigration(Path directory) {
+  public static String needsMigration(Path directory) {
     return directory
         + " has the format of commit 21edcbc, which a node of this release does not open; "
         + Advice.MIGRATE;

@@ -1,13 +1,9 @@
 /**
- * The subcommands of {@code paxos} that work on files: {@code log} inspects a log; {@code recover},
- * {@code migrate} and {@code restore} create the first data directory of a new cluster.
+ * Reads data directories and backups without a running node, and writes the first data directory of
+ * a new cluster. Hosts, replays, the simulator and the command {@code paxos} use this package. The
+ * command lines are in {@code paxos-operations}.
  *
- * <p>The {@code log} subcommand writes nothing and takes no lock, so it is safe to use on a damaged
- * log and on the log of a running node. {@link io.github.multipaxos.log.inspect.LogInspection}
- * reads the log and finds the damage; this package formats the output.
- *
- * <p>Read {@code FileCommands} first. To print a new kind of log record, add it to {@code
- * RecordSummary}.
+ * <p>Read {@code StoredData} first for reading, and {@code NewCluster} for writing.
  */
 @NullMarked
 package io.github.multipaxos.log.tool;

@@ -1,11 +1,11 @@
 package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.Backup;
-import io.github.multipaxos.log.tool.BackupList;
-import io.github.multipaxos.log.tool.FileCommands;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.operations.command.GroupOption.Groups;
+import io.github.multipaxos.operations.command.file.BackupList;
+import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import java.io.File;
 import java.io.IOException;

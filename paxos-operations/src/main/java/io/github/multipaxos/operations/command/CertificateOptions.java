@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.log.tool.FileCommands;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import java.io.IOException;

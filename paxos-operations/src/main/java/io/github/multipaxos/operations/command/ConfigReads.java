@@ -5,7 +5,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.ConfigListener;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

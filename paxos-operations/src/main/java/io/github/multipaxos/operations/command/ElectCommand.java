@@ -6,7 +6,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Election;
 import io.github.multipaxos.coordination.Leader;
 import io.github.multipaxos.coordination.LockInfo;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.log.tool.FileCommands;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.io.IOException;

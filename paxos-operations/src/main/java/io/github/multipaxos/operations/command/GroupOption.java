@@ -1,8 +1,8 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.log.tool.FileCommands;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.operations.command.file.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -3,7 +3,7 @@ package io.github.multipaxos.operations.command;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

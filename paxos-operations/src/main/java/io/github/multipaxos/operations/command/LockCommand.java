@@ -5,7 +5,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.DistributedSemaphore;
 import io.github.multipaxos.coordination.LockInfo;
 import io.github.multipaxos.coordination.Permit;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.jvm.Signals;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.github.multipaxos.operations.command;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.LockInfo;
 import io.github.multipaxos.coordination.LockInfo.Claimant;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.github.multipaxos.operations.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.operations.data.KnownCodecs;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.jvm.NameCache;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import java.util.Map;
 import java.util.TreeMap;

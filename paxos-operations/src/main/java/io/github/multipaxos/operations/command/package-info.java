@@ -1,7 +1,7 @@
 /**
  * The command {@code paxos}, with which operators look at running nodes, change the members, and
  * take backups. It talks to the {@link io.github.multipaxos.operations.OperationsServer} of a node.
- * The subcommands that work on files are in {@code paxos-log}.
+ * The subcommands that work on files are in the package {@code file}.
  *
  * <p>Read {@code PaxosCommand} first, then {@code Endpoint}.
  */

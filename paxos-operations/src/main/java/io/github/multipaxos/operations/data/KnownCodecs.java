@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations.data;
 
 import io.github.multipaxos.codec.CborView;
-import io.github.multipaxos.log.tool.Decoders;
+import io.github.multipaxos.operations.command.file.Decoders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

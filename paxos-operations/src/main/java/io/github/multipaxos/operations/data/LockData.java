@@ -10,7 +10,7 @@ import io.github.multipaxos.codec.CborView;
 import io.github.multipaxos.coordination.proto.Claim;
 import io.github.multipaxos.coordination.proto.Entry;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.log.tool.Decoders.Decoder;
+import io.github.multipaxos.operations.command.file.Decoders.Decoder;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

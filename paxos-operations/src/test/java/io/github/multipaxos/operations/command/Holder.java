@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import io.github.multipaxos.operations.jvm.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

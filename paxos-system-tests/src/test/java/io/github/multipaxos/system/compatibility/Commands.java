@@ -1,7 +1,7 @@
 package io.github.multipaxos.system.compatibility;
 
-import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.operations.command.PaxosCommand;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.server.coordination.CoordinationServer;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.text.Secret;

@@ -22,7 +22,7 @@ import io.github.multipaxos.examples.kv.store.TimeCommand;
 import io.github.multipaxos.examples.kv.store.Update;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.register.WriteOnceRegister;
 import io.github.multipaxos.session.SessionCommand;

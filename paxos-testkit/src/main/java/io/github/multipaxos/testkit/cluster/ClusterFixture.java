@@ -4,7 +4,8 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.log.tool.SimulatedCommands;
+import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -33,7 +34,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /**
  * Runs members in the process of a test, on threads, with disks and a network in memory. A subclass
@@ -181,12 +181,7 @@ public abstract class ClusterFixture<T extends AutoCloseable> implements AutoClo
    */
   public final void restore(Path backup, Path data) throws IOException {
     running.keySet().forEach(this::kill);
-    int exitCode =
-        FileCommands.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()), String::valueOf)
-            .execute("restore", backup.toString(), "--to", data.toString(), "--cluster", "again");
-    if (exitCode != 0) {
-      throw new IOException("'paxos restore' has ended with " + exitCode);
-    }
+    SimulatedCommands.restoreInRealTime(backup, new ClusterId("again"), data);
     ports.put(4, port(1));
     running.put(4, launch(4, restoredMember(data)));
   }

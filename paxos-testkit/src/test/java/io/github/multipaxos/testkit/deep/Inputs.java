@@ -18,7 +18,11 @@ final class Inputs {
 
   /** The runner of the mutants has the tests of these modules on its class path. */
   private static final Set<String> HUNTERS =
-      Set.of("paxos-testkit", "paxos-coordination", "paxos-host", "paxos-replica");
+      Set.of("paxos-testkit", "paxos-coordination", "paxos-host", "paxos-operations");
+
+  /** The tests of paxos-operations are compiled with fixtures of these two modules. */
+  private static final Pattern LENT =
+      Pattern.compile("paxos-(log|host)/src/test/.*(?<!Test)\\.java");
 
   private final Checkout checkout;
   private final Set<String> modules;
@@ -26,6 +30,7 @@ final class Inputs {
   private final boolean isControl;
   private final boolean isSpec;
   private final boolean readsOtherFiles;
+  private final boolean borrowsFixtures;
   private final boolean readsEverything;
 
   Inputs(Checkout checkout, Piece piece) {
@@ -41,6 +46,7 @@ final class Inputs {
     isControl = isMutant && piece.item().startsWith("none, ");
     isSpec = piece.className().contains(".testkit.spec.");
     readsOtherFiles = !isMutant && !isSpec && sources.stream().anyMatch(checkout::leavesModule);
+    borrowsFixtures = piece.module().equals("paxos-operations");
     // A class has no known sources if its module takes it from another directory.
     readsEverything = sources.isEmpty() || piece.className().contains(".architecture.");
   }
@@ -55,7 +61,7 @@ final class Inputs {
       // A run without a mutant has the tests that any of the patches names.
       return isControl || !checkout.hasKnownUsers(file);
     }
-    if (readsOtherFiles) {
+    if (readsOtherFiles || (borrowsFixtures && LENT.matcher(file).matches())) {
       return true;
     }
     if (file.startsWith(PATCHES)) {

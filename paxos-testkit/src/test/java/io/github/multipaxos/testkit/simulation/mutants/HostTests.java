@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs tests of paxos-host by name, because that module is built after this one. They are in
- * virtual time and their process ends after them, so they need nothing of JUnit but a directory and
- * their setup.
+ * Runs tests of hosts by name, because their modules are built after this one. They are in virtual
+ * time and their process ends after them, so they need nothing of JUnit but a directory and their
+ * setup.
  */
 final class HostTests {
 

@@ -68,7 +68,7 @@ record Mutant(
         header.getOrDefault("Profile", ""));
   }
 
-  /** Returns whether a test of paxos-host must notice it, which has no seeds. */
+  /** Returns whether a test of hosts must notice it, which has no seeds. */
   boolean namesTest() {
     return profile.equals(HostTests.PROFILE);
   }

@@ -44,12 +44,13 @@ class MutantTest {
 
   @Test
   void namesTestsThatAreThere() throws IOException {
-    Path tests = ROOT.resolve("paxos-host/src/test/java/io/github/multipaxos/host");
     for (Mutant mutant : mutants().filter(Mutant::namesTest).toList()) {
       String[] name = mutant.expected().split("#", 2);
-      assertThat(Files.readString(tests.resolve(name[0].replace('.', '/') + ".java")))
-          .as(mutant.name())
-          .contains("void " + name[1] + "()");
+      String file =
+          "src/test/java/io/github/multipaxos/host/" + name[0].replace('.', '/') + ".java";
+      Path ofHost = ROOT.resolve("paxos-host").resolve(file);
+      Path test = Files.exists(ofHost) ? ofHost : ROOT.resolve("paxos-operations").resolve(file);
+      assertThat(Files.readString(test)).as(mutant.name()).contains("void " + name[1] + "()");
     }
   }
 

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
  * those to run, with commas between, or {@code required} for those that must be caught (all);
  * {@code seeds}, how many each may take (2000); {@code seconds}, how long (60), unless it must be
- * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination
- * and paxos-host.
+ * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination,
+ * paxos-host and paxos-operations.
  */
 final class Mutants {
 

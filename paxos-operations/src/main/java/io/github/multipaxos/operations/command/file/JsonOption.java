@@ -1,0 +1,73 @@
+package io.github.multipaxos.operations.command.file;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The option {@code --json} of the subcommands that work on files. */
+final class JsonOption {
+
+  /** The command prints UTF-8 in place of ASCII. */
+  private static final boolean IS_OUTPUT_UNICODE =
+      List.of(UTF_8, US_ASCII).contains(Charset.defaultCharset());
+
+  private final Function<Object, String> writer;
+
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean isGiven;
+
+  /**
+   * Creates the option.
+   *
+   * @param writer writes maps, lists, strings, numbers and booleans as JSON
+   */
+  JsonOption(Function<Object, String> writer) {
+    this.writer = writer;
+  }
+
+  boolean isGiven() {
+    return isGiven;
+  }
+
+  /**
+   * Returns users' data as one line of JSON, with or without the option. It is in ASCII if the
+   * output has an encoding that could not represent all characters.
+   */
+  String text(Object value) {
+    String line = writer.apply(value);
+    if (IS_OUTPUT_UNICODE) {
+      return line;
+    }
+    StringBuilder ascii = new StringBuilder();
+    for (int i = 0; i < line.length(); i++) {
+      char next = line.charAt(i);
+      ascii.append(next <= '~' ? String.valueOf(next) : "\\u" + HexFormat.of().toHexDigits(next));
+    }
+    return ascii.toString();
+  }
+
+  /** Prints an object as one line of JSON if {@code --json} is set. */
+  void print(PrintWriter out, Map<String, Object> object) {
+    if (isGiven) {
+      out.println(writer.apply(object));
+    }
+  }
+
+  /**
+   * Prints human-readable text unless {@code --json} is set. Flushes the output, because the next
+   * step may be slow.
+   */
+  void printText(PrintWriter out, String text) {
+    if (!isGiven) {
+      out.print(text);
+      out.flush();
+    }
+  }
+}

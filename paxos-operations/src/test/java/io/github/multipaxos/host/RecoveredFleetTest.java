@@ -1,0 +1,87 @@
+package io.github.multipaxos.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The hosts that join a recovered fleet first get a snapshot of its predecessor, with the id of
+ * that cluster. That is no second history (rule F10).
+ */
+class RecoveredFleetTest {
+
+  @TempDir private Path root;
+
+  private VirtualFleet fleet;
+  private long predecessor;
+
+  @BeforeEach
+  void recover() throws IOException {
+    try (VirtualFleet old = new VirtualFleet(root, 3, "main").startAll()) {
+      old.plus(3, "main", 5);
+      old.pass(Duration.ofSeconds(5));
+      old.join(old.node(3, "main").snapshot());
+      predecessor = old.node(3, "main").status().members().clusterId();
+      old.stop(1, 2, 3);
+      old.lose(1, "");
+      old.lose(2, "");
+      Operator.paxos(
+          old, 0, "recover /host-3 --all --in-place --host 3 --accept-data-loss --cluster shop-2");
+    }
+
+    fleet = new VirtualFleet(root, 3, "main");
+    fleet.expectAnotherCluster();
+    fleet.settings.add("cluster=shop-2");
+    // With slow lines, a round of inquiries falls between the snapshot and the log after it.
+    Duration far = Duration.ofMillis(400);
+    fleet.driver.delays().roundTrip(1, 3, far).roundTrip(2, 3, far).roundTrip(1, 2, far);
+  }
+
+  @AfterEach
+  void close() {
+    fleet.close();
+  }
+
+  @Test
+  void joiningHostsDivideNobody() throws IOException {
+    assertJoinUndivided();
+
+    fleet.lose(1, "");
+    assertJoinUndivided();
+    assertThat(fleet.plus(1, "main", 1)).isEqualTo(6);
+  }
+
+  @Test
+  @Tag("full")
+  void aHostThatWasWithdrawnWhileItCaughtUpJoinsAgain() throws IOException {
+    fleet.startAll().complete();
+    fleet.lose(1, "");
+    fleet.startAll();
+    fleet.until(() -> fleet.node(1, "main").status().members().clusterId() == predecessor);
+    NodeId withdrawn = fleet.node(1, "main").status().identity().node();
+    fleet.crash(1);
+    fleet.until(() -> !fleet.node(3, "main").status().members().members().containsKey(withdrawn));
+
+    fleet.startAll().complete();
+
+    assertThat(fleet.plus(1, "main", 1)).isEqualTo(6);
+  }
+
+  private void assertJoinUndivided() throws IOException {
+    fleet.startAll();
+    for (int second = 0; second < 30; second++) {
+      fleet.driver.advance(Duration.ofSeconds(1));
+      assertThat(fleet.pods())
+          .allSatisfy(it -> assertThat(fleet.reasons(it)).doesNotContain("two histories"));
+    }
+    assertThat(fleet.voters(3, "main")).hasSize(3);
+  }
+}
