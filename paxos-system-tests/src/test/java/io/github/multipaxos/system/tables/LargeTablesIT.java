@@ -10,6 +10,7 @@ import io.github.multipaxos.system.tables.Depot.Result;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.index.Indexed;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,9 +43,11 @@ class LargeTablesIT {
     }
   }
 
+  /** The load pauses, because a member with the index is slower than those that set the pace. */
   private static void deploy(DepotCluster cluster, Class<?> release) throws Exception {
     Churn.underLoad(
         cluster,
+        Duration.ofMillis(300),
         () -> {
           for (var member : cluster.members) {
             member.program = release;
