@@ -163,12 +163,11 @@ class BothStoresTest {
     compare(batchBytes, batchBytes, 800);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   @Tag("full")
-  void soDoLongerOnes() throws IOException {
-    for (int seed = 1; seed <= 12; seed++) {
-      compare(seed, 16L << seed, 2000);
-    }
+  void soDoLongerOnes(int seed) throws IOException {
+    compare(seed, 16L << seed, 2000);
   }
 
   static final class Earlier {
