@@ -93,7 +93,8 @@ class HostUpgradeIT {
     // A host of this release replaces host 3. The logs are compacted, so it needs snapshots.
     takeSnapshots();
     takeSnapshots();
-    HostProcess joined = start(4, CURRENT);
+    // Without the setting, it would found a new group at the newest level if it led (rule M12).
+    HostProcess joined = start(4, CURRENT, "upgrade-delay=0s");
     ask(2, "replace 3 4 " + newcomer, Reply::isOk);
     hosts.remove(3).close();
     workload.add(joined, groups);
