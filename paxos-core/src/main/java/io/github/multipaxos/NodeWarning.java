@@ -161,6 +161,15 @@ public final class NodeWarning {
   public static final String TIMERS_OVERDUE = "TIMERS_OVERDUE";
 
   /**
+   * A migration of a {@code TableMachine} does not get on: its function throws for a row, a step
+   * was skipped, the tables are full, or a voter has lagged for a minute. The cluster serves as
+   * usual, and no row is lost.
+   *
+   * @since 0.1.0
+   */
+  public static final String MIGRATION_STALLED = "MIGRATION_STALLED";
+
+  /**
    * The replicas beside a witness have different states, and no majority of them agrees. The node
    * is not ready, and {@linkplain ErrorCodes#STATE_DISPUTED rejects} requests.
    *

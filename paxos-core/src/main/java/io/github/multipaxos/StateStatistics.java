@@ -14,7 +14,12 @@ public final class StateStatistics {
 
   private static final StateStatistics EMPTY =
       new StateStatistics(
-          List.of(), List.of(), List.of(), 0, new Store("", 0, Duration.ZERO, Duration.ZERO, 0));
+          List.of(),
+          List.of(),
+          List.of(),
+          0,
+          new Store("", 0, Duration.ZERO, Duration.ZERO, 0),
+          List.of());
 
   private record Store(
       String name,
@@ -28,13 +33,16 @@ public final class StateStatistics {
   private final List<Failures> failures;
   private final long snapshotBytes;
   private final Store store;
+  private final List<MigrationProgress> migrations;
 
   private StateStatistics(
       List<TableSize> tables,
       List<TableSize> indexes,
       List<Failures> failures,
       long snapshotBytes,
-      Store store) {
+      Store store,
+      List<MigrationProgress> migrations) {
+    this.migrations = List.copyOf(migrations);
     this.store = store;
     this.tables = List.copyOf(tables);
     this.indexes = List.copyOf(indexes);
@@ -49,7 +57,7 @@ public final class StateStatistics {
 
   /** Returns a copy with other {@link #tables}. */
   public StateStatistics withTables(List<TableSize> tables) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /**
@@ -58,17 +66,17 @@ public final class StateStatistics {
    * @since 0.1.0
    */
   public StateStatistics withIndexes(List<TableSize> indexes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /** Returns a copy with other {@link #failures}. */
   public StateStatistics withFailures(List<Failures> failures) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /** Returns a copy with other {@link #snapshotBytes}. */
   public StateStatistics withSnapshotBytes(long snapshotBytes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store);
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
   }
 
   /**
@@ -98,6 +106,25 @@ public final class StateStatistics {
     return failures;
   }
 
+  /**
+   * Returns a copy with other {@link #migrations}.
+   *
+   * @since 0.1.0
+   */
+  public StateStatistics withMigrations(List<MigrationProgress> migrations) {
+    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+  }
+
+  /**
+   * Returns the migrations of a {@code TableMachine} in the order in which they run, also the
+   * finished ones whose code has been deleted.
+   *
+   * @since 0.1.0
+   */
+  public List<MigrationProgress> migrations() {
+    return migrations;
+  }
+
   /** Returns the size of this replica's newest snapshot; 0 if it has none. */
   public long snapshotBytes() {
     return snapshotBytes;
@@ -120,7 +147,8 @@ public final class StateStatistics {
             diskBytes,
             Objects.requireNonNull(lastRestore, "lastRestore"),
             this.store.diskStalls,
-            this.store.pendingCompactionBytes));
+            this.store.pendingCompactionBytes),
+        migrations);
   }
 
   /**
@@ -139,7 +167,8 @@ public final class StateStatistics {
             store.diskBytes,
             store.lastRestore,
             Objects.requireNonNull(diskStalls, "diskStalls"),
-            pendingCompactionBytes));
+            pendingCompactionBytes),
+        migrations);
   }
 
   /**

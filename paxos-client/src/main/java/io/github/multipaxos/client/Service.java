@@ -2,6 +2,7 @@ package io.github.multipaxos.client;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -149,6 +150,9 @@ public final class Service<C, R, E> {
     if (request instanceof Removal) {
       throw RefusedException.denied(
           "only the leader removes the rows of an outbox; call deliver(…) on the members");
+    }
+    if (Keyed.inner(request) instanceof MigrationStep) {
+      throw RefusedException.denied("only the leader proposes the steps of a migration");
     }
     String problem = request instanceof Keyed keyed ? keyed.problem() : null;
     if (problem != null) {

@@ -8,6 +8,7 @@ import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowFormat.Kind;
@@ -92,7 +93,7 @@ final class TableTypes {
 
   static Schema<Object> schema(
       Type type,
-      @Nullable Class<?> hidden,
+      List<Class<?>> hidden,
       Function<RowFormat, StoredRows> empty,
       Converter<?>[] converters) {
     Class<?> raw = Declared.erased(type);
@@ -108,14 +109,11 @@ final class TableTypes {
     rules.isBegun = false; // the finished state is only looked up
     RecordType record = (RecordType) resolver.resolve(Declared.of(type), raw.getSimpleName());
     List<RecordField> fields = record.components();
-    List<RecordField> further =
-        hidden == null
-            ? List.of()
-            : ((RecordType)
-                    TypeResolver.ofTables(new TableTypes(hidden, empty), new Converter<?>[0])
-                        .resolve(hidden, hidden.getSimpleName()))
-                .components();
-    StoredType whole = new VariantType((VariantType) stored, record.asArrayWith(further));
+    List<List<RecordField>> further = hidden.stream().map(it -> componentsOf(it, empty)).toList();
+    StoredType whole =
+        new VariantType(
+            (VariantType) stored,
+            record.asArrayWith(further.stream().flatMap(List::stream).toList()));
     Map<Class<?>, Keys> indexed = new ConcurrentHashMap<>();
     Constructor<?> constructor = TypeResolver.constructor(raw);
     return new Schema<>(
@@ -132,14 +130,30 @@ final class TableTypes {
                         place,
                         TypeResolver.ofTables(new TableTypes(raw, empty), converters),
                         List.of())),
-        further.stream().map(TableTypes::partFor).toList(),
+        further.stream().map(it -> it.stream().map(TableTypes::partFor).toList()).toList(),
         CborState.ofTables(raw, whole, converters),
-        (snapshots, table, index) -> {
-          TypeResolver own = TypeResolver.ofTables(new TableTypes(raw, empty), converters);
-          Keys order = keys(Declared.of(index.type()), index.name(), own, List.of());
-          StoredType value = own.resolve(index.type(), index.name());
-          return new CborState<>(snapshots, TypeNames.ofIndex(table, index.name(), value, order));
+        new Schema.FurtherNames() {
+          @Override
+          public CborState<Object[]> add(
+              CborState<Object[]> snapshots, String table, IndexRule index) {
+            TypeResolver own = TypeResolver.ofTables(new TableTypes(raw, empty), converters);
+            Keys order = keys(Declared.of(index.type()), index.name(), own, List.of());
+            StoredType value = own.resolve(index.type(), index.name());
+            return add(snapshots, TypeNames.ofIndex(table, index.name(), value, order));
+          }
+
+          @Override
+          public CborState<Object[]> add(CborState<Object[]> snapshots, Set<String> facts) {
+            return new CborState<>(snapshots, facts);
+          }
         });
+  }
+
+  private static List<RecordField> componentsOf(
+      Class<?> hidden, Function<RowFormat, StoredRows> empty) {
+    TypeResolver resolver =
+        TypeResolver.ofTables(new TableTypes(hidden, empty), new Converter<?>[0]);
+    return ((RecordType) resolver.resolve(hidden, hidden.getSimpleName())).components();
   }
 
   private static Schema.Part partFor(RecordField field) {

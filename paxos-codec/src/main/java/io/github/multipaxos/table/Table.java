@@ -78,6 +78,23 @@ public interface Table<K, V> extends NavigableMap<K, V> {
     throw withoutIndexes();
   }
 
+  /**
+   * Returns whether a key is in the new form of the migration that the state machine has declared
+   * for this table and a command version. A command must write the new form exactly where this is
+   * true.
+   *
+   * <p>It is false for every key until the migration begins. From then on it is true for the keys
+   * that the migration has passed, and for those beyond the last key that the table had at that
+   * moment, whether or not they have a row. It never becomes false again.
+   *
+   * @throws IllegalArgumentException if no such migration is declared, or this is a view of an
+   *     index
+   * @since 0.1.0
+   */
+  default boolean hasMigrated(int version, K key) {
+    throw new UnsupportedOperationException("only a table of the state has migrations");
+  }
+
   private static UnsupportedOperationException withoutIndexes() {
     return new UnsupportedOperationException(
         "only a whole table of the state has indexes; use one index first, and then take a range of its rows or filter them. To search by two values, index a record of both");

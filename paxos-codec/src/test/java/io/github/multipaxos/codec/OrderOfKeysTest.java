@@ -62,7 +62,7 @@ class OrderOfKeysTest {
             new Class<?>[] {StoredRows.class},
             (proxy, method, arguments) -> Map.of());
     return TypeNames.of(
-        Schema.of(state, null, format -> (StoredRows) none).type().stored(),
+        Schema.of(state, List.of(), format -> (StoredRows) none).type().stored(),
         TypeNames.Subject.TABLES);
   }
 

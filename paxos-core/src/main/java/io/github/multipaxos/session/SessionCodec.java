@@ -7,6 +7,7 @@ import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionCommand.KeepAlive;
 import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -117,6 +118,10 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
   /** The session and the sequence number. The acknowledgement after them may change in a retry. */
   @Override
   public Optional<ByteBuffer> retryKey(ByteBuffer in) {
+    int start = in.position();
+    if (in.remaining() > 2 && in.get(start) == VERSION && in.get(start + 1) == PLAIN) {
+      return MigrationName.retryKey(in.slice(start + 2, in.remaining() - 2));
+    }
     return in.remaining() >= 2 + ID_BYTES + Long.BYTES && in.get() == VERSION && in.get() == EXEC
         ? Optional.of(in.slice(in.position(), ID_BYTES + Long.BYTES))
         : Optional.empty();

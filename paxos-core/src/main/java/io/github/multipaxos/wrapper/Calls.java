@@ -1,7 +1,9 @@
 package io.github.multipaxos.wrapper;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ public interface Calls {
 
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();
+
+    /** Returns for each migration that has begun whether it has finished. Called by any thread. */
+    SortedMap<MigrationName, Boolean> begunMigrations();
 
     /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
     void moveToDisk(Path home, long memoryBytes) throws IOException;
@@ -60,6 +65,9 @@ public interface Calls {
 
   /** Returns whether a timer that rule BD7 has moved may fire again in the same request. */
   boolean mayTimersRepeat();
+
+  /** Returns whether the cluster rejects the commands with a retry key. Called by any thread. */
+  boolean isSkipped(ByteBuffer retryKey);
 
   /** Returns the threads for typed queries. */
   QueryPool queries();

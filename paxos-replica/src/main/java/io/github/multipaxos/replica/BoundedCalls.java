@@ -6,6 +6,7 @@ import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Rerun;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,10 @@ final class BoundedCalls {
 
   boolean mayTimersRepeat() {
     return node.mayTimersRepeat();
+  }
+
+  boolean isSkipped(ByteBuffer retryKey) {
+    return node.isSkipped(retryKey);
   }
 
   /** Returns whether the next call is the second run of one that has interrupted its request. */
@@ -191,7 +196,7 @@ final class BoundedCalls {
    * codec wrap what they catch. Old logs decide which wrappers count: a checked exception is always
    * undone, and so is a {@link LinkageError} inside any exception.
    */
-  private static @Nullable Error errorOfProcess(Throwable thrown) {
+  static @Nullable Error errorOfProcess(Throwable thrown) {
     Error found = null;
     boolean isError = !(thrown instanceof Exception);
     Throwable cause = isError || thrown instanceof RuntimeException ? thrown : null;

@@ -4,6 +4,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.EncodesQueries;
@@ -191,6 +192,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       // The twins take no part in an erasure, so their stored results may differ.
       boolean isOfLibrary =
           step instanceof Removal
+              || step instanceof MigrationStep
               || (step instanceof Keyed && StoredResults.current().isRepeated());
       for (ServedMachine<S, C, R> each : List.of(other, used)) {
         events.clear();

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.function.Supplier;
  * <pre>
  * ["paxos:once", {"key": TEXT, "retentionMillis": NUMBER, "command": COMMAND}]
  * ["paxos:sent:TABLE", {"lastKey": NUMBER}]
+ * ["paxos:migrate:VERSION:TABLE", {"commandVersion": NUMBER, "rows": NUMBER}]
  * </pre>
  *
  * <p>These texts have a length of two bytes, and these numbers have eight.
@@ -45,26 +48,42 @@ final class CommandCodec implements Codec<Object> {
   private static final byte[] RETENTION = name("retentionMillis");
   private static final byte[] COMMAND = name("command");
   private static final byte[] LAST_KEY = name("lastKey");
+  private static final byte[] COMMAND_VERSION = name("commandVersion");
+  private static final byte[] ROWS = name("rows");
   private static final ByteBuffer LIBRARY = ByteBuffer.wrap("paxos:".getBytes(UTF_8));
 
   private final Codec<Object> own;
   private final boolean takesKeys;
   private final List<String> queries;
   private final Supplier<List<String>> outboxes;
+  private final Supplier<List<MigrationName>> migrations;
 
   private CommandCodec(
-      Codec<Object> own, boolean takesKeys, List<String> queries, Supplier<List<String>> outboxes) {
+      Codec<Object> own,
+      boolean takesKeys,
+      List<String> queries,
+      Supplier<List<String>> outboxes,
+      Supplier<List<MigrationName>> migrations) {
     this.queries = queries;
     this.own = own;
     this.takesKeys = takesKeys;
     this.outboxes = outboxes;
+    this.migrations = migrations;
   }
 
-  /** The outboxes are asked for late, because the machine's constructor may still be running. */
+  /**
+   * The outboxes and migrations are asked for late, because the machine's constructor may still be
+   * running.
+   */
   @SuppressWarnings("unchecked") // the application never sees an envelope
   static <C> Codec<C> around(
-      Codec<C> own, boolean takesKeys, List<String> queries, Supplier<List<String>> outboxes) {
-    return (Codec<C>) new CommandCodec((Codec<Object>) own, takesKeys, queries, outboxes);
+      Codec<C> own,
+      boolean takesKeys,
+      List<String> queries,
+      Supplier<List<String>> outboxes,
+      Supplier<List<MigrationName>> migrations) {
+    return (Codec<C>)
+        new CommandCodec((Codec<Object>) own, takesKeys, queries, outboxes, migrations);
   }
 
   private static byte[] name(String ascii) {
@@ -83,9 +102,23 @@ final class CommandCodec implements Codec<Object> {
     } else if (command instanceof Removal removal) {
       out = begin(SENT + removal.table(), 1, 0);
       putNumber(out.put(LAST_KEY), removal.lastKey());
+    } else if (command instanceof MigrationStep step) {
+      return encodeStep(step);
     } else {
       return own.encode(command);
     }
+    return bytesIn(out);
+  }
+
+  /** The number of rows comes last, because the retry key of a step is all that precedes it. */
+  static byte[] encodeStep(MigrationStep step) {
+    ByteBuffer out = begin(step.migration().variant(), 2, 0);
+    putNumber(out.put(COMMAND_VERSION), step.commandVersion());
+    putNumber(out.put(ROWS), step.rows());
+    return bytesIn(out);
+  }
+
+  private static byte[] bytesIn(ByteBuffer out) {
     byte[] bytes = new byte[out.position()];
     out.get(0, bytes);
     return bytes;
@@ -126,6 +159,12 @@ final class CommandCodec implements Codec<Object> {
           new Removal(
               variant.substring(SENT.length()),
               readNumber(skip(skip(in, (byte) (MAP + 1)), LAST_KEY)));
+    } else if (variant.startsWith(MigrationName.STEP)) {
+      Optional<MigrationName> migration = MigrationName.ofVariant(variant);
+      long version = readNumber(skip(skip(in, (byte) (MAP + 2)), COMMAND_VERSION));
+      long rows = readNumber(skip(in, ROWS));
+      require(migration.isPresent() && version == (int) version && rows == (int) rows);
+      command = new MigrationStep(migration.orElseThrow(), (int) version, (int) rows);
     } else if (variant.equals(ONCE) && takesKeys) {
       String key = readText(skip(skip(in, (byte) (MAP + 3)), KEY));
       long retentionMillis = readNumber(skip(in, RETENTION));
@@ -195,6 +234,14 @@ final class CommandCodec implements Codec<Object> {
               "variant " + root + " paxos:sent " + SENT + table,
               "record paxos:sent",
               "required paxos:sent java:Long lastKey"));
+    }
+    for (MigrationName migration : migrations.get()) {
+      names.addAll(
+          List.of(
+              "variant " + root + " paxos:migrate " + migration.variant(),
+              "record paxos:migrate",
+              "required paxos:migrate java:Long commandVersion",
+              "required paxos:migrate java:Long rows"));
     }
     return Collections.unmodifiableSet(names);
   }

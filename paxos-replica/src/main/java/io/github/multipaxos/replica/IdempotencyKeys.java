@@ -86,6 +86,10 @@ final class IdempotencyKeys {
     }
   }
 
+  static boolean areKeptIn(Store<?> store) {
+    return store.table(KEYS) != null;
+  }
+
   Lookup lookUp(Keyed request) {
     byte[] key = request.key().getBytes(StandardCharsets.UTF_8);
     String hash = Base64.getEncoder().withoutPadding().encodeToString(sha.digest(key));

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.QueryPool;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
@@ -27,6 +28,11 @@ record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) implements 
   @Override
   public void onLargeStack(Runnable task) {
     LargeStack.runToEnd(new Thread(null, task, "paxos-stack", stackBytes()));
+  }
+
+  @Override
+  public boolean isSkipped(ByteBuffer retryKey) {
+    return false;
   }
 
   @Override

@@ -49,7 +49,11 @@ record MachineTypes<S, C, R>(
     if (typed != null && tables != null && machine instanceof TableMachine<S, C, R> own) {
       commands =
           CommandCodec.around(
-              commands, hidden != null, typed.queries(), () -> own.outboxNames(tables));
+              commands,
+              hidden != null,
+              typed.queries(),
+              () -> own.outboxNames(tables),
+              () -> own.migrationNames(tables));
     }
     Results results =
         naming(

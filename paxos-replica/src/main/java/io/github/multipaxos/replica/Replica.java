@@ -74,6 +74,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private volatile @Nullable Settings unserved; // until serve(…) has used them
   private volatile Runnable closeStatus = () -> {};
   private volatile BooleanSupplier leads = () -> false; // the node asks for warnings as it starts
+  private volatile Optional<Migrator> migrator = Optional.empty();
   private boolean isClosed;
 
   @SuppressWarnings("unchecked") // what every endpoint runs; its clients throw the refusals
@@ -90,7 +91,11 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Supplier<List<NodeWarning>> warnings =
         () -> {
           List<String> due = leads.getAsBoolean() ? runner.outboxesWithRows() : List.of();
-          return Stream.concat(runner.warnings().stream(), outboxes.warnings(due).stream())
+          return Stream.of(
+                  runner.warnings().stream(),
+                  outboxes.warnings(due).stream(),
+                  migrator.flatMap(Migrator::warning).stream())
+              .flatMap(it -> it)
               .toList();
         };
     runner.limitResults(limits.maxResultBytes());
@@ -107,6 +112,15 @@ public final class Replica<S, C, R> implements AutoCloseable {
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
     trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
+    migrator = runner.migrator(node, step -> propose((C) step));
+    if (served.migratesByItself()) {
+      migrator.ifPresent(node::whileLeading); // The task ends with the node.
+    }
+  }
+
+  /** Returns what proposes the steps of the migrations, if the machine has any. */
+  Optional<Migrator> migrator() {
+    return migrator;
   }
 
   /**

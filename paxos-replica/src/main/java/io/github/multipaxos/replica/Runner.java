@@ -2,9 +2,13 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +51,12 @@ interface Runner<S, C> {
   /** Returns the names of the declared outboxes that have rows. Called by any thread. */
   default List<String> outboxesWithRows() {
     return List.of();
+  }
+
+  /** Returns what proposes the steps of the declared migrations, if there are any. */
+  default Optional<Migrator> migrator(
+      PaxosNode<?, ?> node, Function<MigrationStep, CompletableFuture<?>> propose) {
+    return Optional.empty();
   }
 
   /** Reports that a replica begins to run the machine, or has ceased to. */

@@ -35,6 +35,7 @@ class ServedMachine<S, C, R>
   private final CborState<S> type;
   private final Results results;
   private final Runner<S, C> runner;
+  private boolean isInTest;
 
   ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
@@ -79,12 +80,18 @@ class ServedMachine<S, C, R>
   /** Starts the replica of a test, which leaves no files if that fails. */
   final Replica<S, C, R> startInTest(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
+    isInTest = true;
     try {
       return new Replica<>(this, limits, place, null);
     } catch (IOException | RuntimeException | Error e) {
       closeFiles();
       throw e;
     }
+  }
+
+  /** Returns false in a test, which decides itself when the steps of migrations run. */
+  final boolean migratesByItself() {
+    return !isInTest;
   }
 
   /** Deletes the temporary files of a test. */

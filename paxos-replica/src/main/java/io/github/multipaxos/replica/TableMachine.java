@@ -14,6 +14,7 @@ import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Adapters;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -72,7 +73,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   private static final Map<String, String> RESERVED =
       Map.of(
           "snapshot[]", "the library saves the tables",
-          "restore[class java.io.InputStream]", "convert old rows with a command",
+          "restore[class java.io.InputStream]", "convert old rows with declareMigration()",
           "digest[]", "the library hashes the tables",
           "onTime[class io.github.multipaxos.Moment]", "pass a handler to onDue()",
           "nextDeadlineMillis[]", "the library knows the Deadlines of the state");
@@ -82,10 +83,13 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
         TableMachine.class, it -> ServedMachine.simulated((TableMachine<?, ?, ?>) it));
   }
 
+  private record Migrated<S>(int version, Function<? super S, ?> table) {}
+
   private final transient List<Transactions.OnDue<S>> handlers = new ArrayList<>();
   private final transient List<Consumer<Transactions<S>>> declarations = new ArrayList<>();
   private final transient List<Function<? super S, ?>> outboxes = new ArrayList<>();
   private final transient List<IntPredicate> uniqueness = new ArrayList<>();
+  private final transient List<Migrated<S>> migrations = new ArrayList<>();
   private transient @Nullable Transactions<S> transactions;
 
   /**
@@ -210,8 +214,78 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   }
 
   /**
-   * Returns the newest command version if an index is {@linkplain Index#uniqueWhen unique in only
-   * some versions}, and otherwise 1. A new cluster thus refuses the duplicates that a test refuses.
+   * Has every row of a table pass once through a function, while the cluster serves. Call it in the
+   * constructor.
+   *
+   * <pre>{@code
+   * declareMigration(2, State::jobs, (id, job, at) -> {
+   *   state().bodies().put(id, job.body());
+   *   state().jobs().put(id, job.withoutBody());
+   * });
+   * }</pre>
+   *
+   * <p>The migration begins when its command version is active. It then goes through the rows in
+   * the order of their keys, up to the last key that the table has at that moment. Commands run
+   * between its steps, and must write the new form of a row exactly where {@link Table#hasMigrated}
+   * is true. {@link TestCluster#finishMigrations(Runnable)} tests that.
+   *
+   * <p>The leader proposes steps of about 10 ms, rests equally long after each, and waits while a
+   * voter lags. A restart or a new leader continues after the last step. Migrations run one after
+   * the other, in the order of their versions and then of their declarations.
+   *
+   * <p>The stored replies of idempotency keys are not migrated, so a repeated command gets its
+   * result in the old form, or {@code RESULT_LOST}. No migration begins in a unit test that calls
+   * {@code apply} itself.
+   *
+   * @param version a command version that is not active yet in any of your clusters, from 2 on. A
+   *     table can have one migration in each version
+   * @throws IllegalStateException if a replica runs the machine already
+   * @since 0.1.0
+   */
+  @SuppressWarnings("unchecked") // the function gets only rows of this table
+  protected <K, V> void declareMigration(
+      int version, Function<? super S, ? extends Table<K, V>> table, Migration<K, V> function) {
+    Objects.requireNonNull(table, "declareMigration(…) needs a table, which is null");
+    Objects.requireNonNull(function, "declareMigration(…) needs a function, which is null");
+    if (version < 2) {
+      throw new IllegalArgumentException(
+          "a migration cannot have the command version "
+              + version
+              + "; the first release has version 1, so choose the next one");
+    } else if (transactions != null && transactions.isStarted()) {
+      throw new IllegalStateException(
+          "a restart would forget this migration; call declareMigration(…) in the constructor");
+    }
+    migrations.add(new Migrated<>(version, table));
+    declarations.add(
+        it ->
+            it.migrations()
+                .declare(
+                    version,
+                    table.apply(it.store().state()),
+                    (Migration<Object, Object>) function));
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The default is the highest version of the {@linkplain #declareMigration migrations}, or 1.
+   *
+   * @since 0.1.0
+   */
+  @Override
+  public int newestCommandVersion() {
+    int newest = super.newestCommandVersion();
+    for (Migrated<S> migration : migrations) {
+      newest = Math.max(newest, migration.version);
+    }
+    return newest;
+  }
+
+  /**
+   * Returns the newest command version if the machine has a {@linkplain #declareMigration
+   * migration}, or an index that is {@linkplain Index#uniqueWhen unique in only some versions}. A
+   * new cluster thus behaves as a test does.
    *
    * @since 0.1.0
    */
@@ -223,7 +297,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
         return newest;
       }
     }
-    return 1;
+    return migrations.isEmpty() ? super.foundingCommandVersion() : newest;
   }
 
   /** Returns the state, which is always the same object. Other threads use {@link Replica#read}. */
@@ -274,6 +348,17 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
     }
     Store<S> empty = new Store<>(schema);
     return outboxes.stream().flatMap(it -> empty.nameOf(it.apply(empty.state())).stream()).toList();
+  }
+
+  /** Returns the names of the migrations in the same way. */
+  final List<MigrationName> migrationNames(Schema<S> schema) {
+    if (migrations.isEmpty()) {
+      return List.of();
+    }
+    Store<S> empty = new Store<>(schema);
+    return migrations.stream()
+        .map(it -> empty.declareMigration(it.version, it.table.apply(empty.state())))
+        .toList();
   }
 
   private Transactions<S> transactions() {

@@ -2,11 +2,13 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.PooledQuery;
@@ -19,21 +21,27 @@ import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.DiskTables;
+import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.QueryPool;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +60,7 @@ final class TableRunner<S, C>
   private final LongSupplier digest;
   private final Results results;
   private final @Nullable IdempotencyKeys keys;
+  private final MigrationWatch migrationWatch;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
   private final RareWarning failedQueries = new RareWarning(Replica.class);
   private volatile boolean isClosed;
@@ -64,9 +73,10 @@ final class TableRunner<S, C>
   TableRunner(TableMachine<S, C, ?> machine, MachineTypes<S, C, ?> types, LongSupplier digest) {
     this.machine = machine;
     this.transactions = Transactions.of(machine);
+    this.migrationWatch = new MigrationWatch(transactions.migrations());
     this.digest = digest;
     this.results = types.results();
-    boolean takesKeys = !Objects.requireNonNull(types.tables()).hidden().isEmpty();
+    boolean takesKeys = IdempotencyKeys.areKeptIn(transactions.store());
     this.keys =
         takesKeys
             ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
@@ -108,7 +118,12 @@ final class TableRunner<S, C>
 
   @Override
   public Trials.Effect tryOut(Supplier<C> command, @Nullable SessionId session, Moment at) {
-    Keyed keyed = keys != null && command.get() instanceof Keyed it ? it : null;
+    C first = command.get();
+    if (first instanceof MigrationStep step) {
+      transactions.setMoment(at);
+      return transactions.calls().tryOut(() -> transactions.migrations().run(step, at));
+    }
+    Keyed keyed = keys != null && first instanceof Keyed it ? it : null;
     if (keys != null && keyed != null && keys.lookUp(keyed).isKnown(at)) {
       return Trials.Effect.REPETITION;
     }
@@ -122,6 +137,8 @@ final class TableRunner<S, C>
     if (command instanceof Removal removal) {
       transactions.remove(removal);
       return removal.lastKey();
+    } else if (command instanceof MigrationStep step) {
+      return migrate(step, at);
     } else if (keys != null && command instanceof Keyed keyed) {
       IdempotencyKeys.Lookup found = keys.lookUp(keyed);
       if (found.isKnown(at)) {
@@ -132,6 +149,62 @@ final class TableRunner<S, C>
       return reply;
     }
     return transact(command, session, at);
+  }
+
+  /** Returns how many rows a step has migrated, or the failure that has undone all of it. */
+  private Object migrate(MigrationStep step, Moment at) {
+    Migrations migrations = transactions.migrations();
+    if (!migrations.isInForce(step, at)) {
+      return 0L;
+    }
+    AtomicBoolean wasRun = new AtomicBoolean();
+    long began = System.nanoTime();
+    transactions.setMoment(at);
+    Object reply =
+        transactions
+            .calls()
+            .make(
+                null,
+                () -> {
+                  wasRun.set(true);
+                  return migrations.run(step, at);
+                });
+    long nanos = System.nanoTime() - began;
+    if (reply instanceof ApplyFailure undone) {
+      migrationWatch.add(
+          new MigrationWatch.Seen(step, 0, nanos, undone.cause(), null, wasRun.get()), at);
+      return reply;
+    }
+    Migrations.Outcome outcome = (Migrations.Outcome) reply;
+    Migrations.FailedRow failed = outcome.failure();
+    migrationWatch.add(
+        new MigrationWatch.Seen(
+            step,
+            outcome.rows(),
+            nanos,
+            failed == null ? null : failed.cause(),
+            failed == null ? null : failed.key(),
+            true),
+        at);
+    return (long) outcome.rows();
+  }
+
+  @Override
+  public Optional<Migrator> migrator(
+      PaxosNode<?, ?> node, Function<MigrationStep, CompletableFuture<?>> propose) {
+    Predicate<MigrationStep> isSkipped =
+        step ->
+            MigrationName.retryKey(ByteBuffer.wrap(CommandCodec.encodeStep(step)))
+                .filter(transactions.calls()::isSkipped)
+                .isPresent();
+    return Optional.of(transactions.migrations())
+        .filter(it -> !it.declared().isEmpty())
+        .map(it -> new Migrator(it, migrationWatch, node, propose, isSkipped));
+  }
+
+  @Override
+  public SortedMap<MigrationName, Boolean> begunMigrations() {
+    return transactions.migrations().begun();
   }
 
   private Object transact(C command, @Nullable SessionId session, Moment at) {
@@ -255,7 +328,11 @@ final class TableRunner<S, C>
 
   @Override
   public StateStatistics statistics() {
-    return transactions.store().statistics().withFailures(transactions.warnings().failures());
+    return transactions
+        .store()
+        .statistics()
+        .withFailures(transactions.warnings().failures())
+        .withMigrations(migrationWatch.progress());
   }
 
   @Override
@@ -278,6 +355,7 @@ final class TableRunner<S, C>
     isClosed = !isRunning;
     transactions.store().setGuarded(isRunning);
     transactions.warnings().setRunning(isRunning);
+    migrationWatch.setRunning(isRunning);
   }
 
   @Override

@@ -150,6 +150,7 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
           replica(id).millisToDeadline().join();
         }
       }
+      var unused = new MigrationRehearsal(this::first).run(() -> {}); // The tables are empty.
     } catch (RuntimeException | Error e) {
       nodes.close();
       throw e;
@@ -343,6 +344,37 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     first().node().changeMembers(MembershipEdit::upgrade).join();
     // A replica has the version once it has applied the change.
     nodes.ids().forEach(id -> replica(id).millisToDeadline().join());
+  }
+
+  /**
+   * Runs the {@linkplain TableMachine#declareMigration migrations} of the active command version to
+   * their end. A test cluster begins without unfinished ones, unless it starts {@linkplain #from
+   * from data}. After {@link #upgrade}, only this method runs them.
+   *
+   * @throws AssertionError if the function of a migration throws; the message names the row
+   * @throws IllegalStateException if none is due, and one waits for {@link #upgrade}
+   * @since 0.1.0
+   */
+  public void finishMigrations() {
+    finishMigrations(() -> {});
+  }
+
+  /**
+   * Runs the migrations like {@link #finishMigrations()}, and lets the test work on the half
+   * migrated state. Use it to change and read rows on both sides of the migration, and afterwards
+   * assert that every row has the new form. That finds a command which ignores {@link
+   * io.github.multipaxos.table.Table#hasMigrated}.
+   *
+   * @param betweenSteps runs after each step, on this thread. A table of up to 100 rows gets a step
+   *     for each row, and a larger one about 100 steps
+   * @since 0.1.0
+   */
+  public void finishMigrations(Runnable betweenSteps) {
+    Objects.requireNonNull(betweenSteps, "finishMigrations(…) needs a task, which is null");
+    MigrationRehearsal rehearsal = new MigrationRehearsal(this::first);
+    if (!rehearsal.run(betweenSteps)) {
+      rehearsal.requireNoneWaits();
+    }
   }
 
   /** Returns a running replica, to pass to the code under test. */

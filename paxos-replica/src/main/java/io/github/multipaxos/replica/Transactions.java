@@ -74,6 +74,7 @@ final class Transactions<S> {
   private final List<OnDue<S>> given;
   private final IdentityHashMap<Object, Handler> handlers = new IdentityHashMap<>();
   private final TableWarnings warnings;
+  private final Migrations migrations;
   private final IntSupplier newestVersion;
 
   /** The timers of the present request that have not advanced by themselves, in their order. */
@@ -101,6 +102,7 @@ final class Transactions<S> {
     this.store = new Store<>(schema);
     this.events = feed.driver();
     this.calls = new BoundedCalls(store, events);
+    this.migrations = new Migrations(store, events);
     this.given = given;
     this.warnings = new TableWarnings(store::sizes, store.backing()::isOnDisk);
   }
@@ -117,6 +119,10 @@ final class Transactions<S> {
 
   BoundedCalls calls() {
     return calls;
+  }
+
+  Migrations migrations() {
+    return migrations;
   }
 
   TableWarnings warnings() {
@@ -144,6 +150,7 @@ final class Transactions<S> {
   void requireReadyToStart(Class<?> machine) {
     isStarted = true;
     findHandlers();
+    migrations.requireReachable(machine, newestVersion.getAsInt());
     if (store.digest() != 0) {
       throw new IllegalArgumentException(
           "the state of "
@@ -251,7 +258,7 @@ final class Transactions<S> {
       throw new IllegalStateException(
           "apply() was called outside the calls of its replica; send the command with call(…) or propose(…)");
     }
-    Store<S>.Savepoint rows = store.new Savepoint();
+    Store<S>.Savepoint rows = store.savepoint();
     Runnable dropEvents = events.savepoint();
     try {
       return part.applyTo(machine, at);

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
@@ -46,6 +47,13 @@ final class DrivenReplicas implements AutoCloseable {
 
   /** Starts a member, after killing it if it runs. Member 2 has its tables in the heap. */
   void start(int id, Supplier<RecordMachine<?, ?, ?>> release) {
+    start(id, release, Map.of());
+  }
+
+  /** Starts a member with further settings. Only the test proposes the steps of migrations. */
+  void start(int id, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> further) {
+    Map<String, String> all = new HashMap<>(settings);
+    all.putAll(further);
     kill(id);
     MemoryDisk disk = disks.computeIfAbsent(id, any -> new MemoryDisk(id));
     RecordMachine<?, ?, ?> machine = release.get();
@@ -54,17 +62,21 @@ final class DrivenReplicas implements AutoCloseable {
     }
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {
-          node.self(id).members(DrivenCluster.members(size)).settings(Settings.of(settings));
+          node.self(id).members(DrivenCluster.members(size)).settings(Settings.of(all));
           node.log(driver.newLog(id, disk)).transport(driver.newTransport());
           processes.put(id, driver.place(node));
           processes.get(id).stopOn(SafetyViolation.class);
         };
     try {
-      replicas.put(id, Replica.start(machine, place));
+      replicas.put(id, served(machine).startInTest(SessionLimits.defaults(), place));
     } catch (IOException e) {
       kill(id);
       failedStarts.put(id, e.getMessage());
     }
+  }
+
+  private static <S, C, R> ServedMachine<S, C, R> served(RecordMachine<S, C, R> machine) {
+    return new ServedMachine<>(machine, MachineTypes.of(machine));
   }
 
   /** Stops a member in good order. */

@@ -11,6 +11,7 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
@@ -91,7 +92,9 @@ final class Gate<C, R, E> {
     boolean isCanonical = logged.equals(exec.getCommand());
     C applied = isCanonical ? sent : decode(logged);
     require(
-        () -> !(applied instanceof Removal) && authorizer.mayExec(principal, Keyed.inner(applied)),
+        () ->
+            !(applied instanceof Removal || applied instanceof MigrationStep)
+                && authorizer.mayExec(principal, Keyed.inner(applied)),
         principal,
         "send this command");
     endpoint.service().check(applied, endpoint.node().commandVersion());
@@ -119,7 +122,9 @@ final class Gate<C, R, E> {
     C decoded = decode(query.getQuery());
     require(
         () ->
-            !(decoded instanceof Removal || decoded instanceof Keyed)
+            !(decoded instanceof Removal
+                    || decoded instanceof MigrationStep
+                    || decoded instanceof Keyed)
                 && authorizer.mayQuery(principal, decoded),
         principal,
         "run this query");

@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param create calls that constructor
  * @param changes where rows were not stored as they were given
  * @param keys returns the order of a class, or throws with the given place if it cannot be a key
- * @param hidden the components that the library keeps beside those of the application
+ * @param hidden the components that the library keeps beside those of the application, for each
+ *     hidden record
  * @param snapshots stores the versions of the parts, followed by those of the hidden ones
- * @param indexNames adds an index to the names of these snapshots
+ * @param names adds indexes and migrations to the names of these snapshots
  */
 public record Schema<S>(
     CborState<S> type,
@@ -28,14 +30,17 @@ public record Schema<S>(
     Function<Object[], S> create,
     SilentChanges changes,
     BiFunction<Class<?>, String, Keys> keys,
-    List<Part> hidden,
+    List<List<Part>> hidden,
     CborState<Object[]> snapshots,
-    IndexNames indexNames) {
+    FurtherNames names) {
 
-  /** Makes the order of an index a part of the names of the state (rule RL1). */
-  public interface IndexNames {
+  /** Adds what the constructor declares to the names of the state (rules RL1 and RL10). */
+  public interface FurtherNames {
     /** Returns snapshots like the given ones, whose names also describe an index of a table. */
     CborState<Object[]> add(CborState<Object[]> snapshots, String table, IndexRule index);
+
+    /** Returns snapshots like the given ones, whose names have further facts. */
+    CborState<Object[]> add(CborState<Object[]> snapshots, Set<String> facts);
   }
 
   /**
@@ -56,7 +61,7 @@ public record Schema<S>(
   public interface Examiner {
     Schema<?> examine(
         Type type,
-        @Nullable Class<?> hidden,
+        List<Class<?>> hidden,
         Function<RowFormat, StoredRows> empty,
         Converter<?>[] converters);
   }
@@ -71,14 +76,14 @@ public record Schema<S>(
   /**
    * Examines the type of a state.
    *
-   * @param hidden a record with the components that the library adds; null for none
+   * @param hidden the records with the components that the library adds
    * @param empty creates the empty rows of a component, and thereby chooses the store
    * @throws IllegalArgumentException if it breaks one of the rules TB1 to TB3
    */
   @SuppressWarnings("unchecked") // the caller knows that S is this type
   public static <S> Schema<S> of(
       Type type,
-      @Nullable Class<?> hidden,
+      List<Class<?>> hidden,
       Function<RowFormat, StoredRows> empty,
       Converter<?>... converters) {
     try {

@@ -10,6 +10,7 @@ import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.QueryPool;
+import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,11 @@ record NodeCalls(
   @Override
   public boolean mayTimersRepeat() {
     return versions.get().hasReleaseChecks();
+  }
+
+  @Override
+  public boolean isSkipped(ByteBuffer retryKey) {
+    return bad.skips().containsRetryKey(retryKey);
   }
 
   @Override

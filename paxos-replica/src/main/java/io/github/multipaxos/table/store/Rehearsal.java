@@ -39,7 +39,8 @@ final class Rehearsal {
     if (isDone) {
       return;
     }
-    Schema<Object> schema = Schema.of(State.class, null, Rows::empty);
+    Schema<Object> schema =
+        Schema.of(State.class, List.of(MigrationCursors.Tables.class), Rows::empty);
     Store<Object> store = new Store<>(schema);
     State state = (State) store.state();
     Index<Row, LocalDate> days = Index.of("days", LocalDate.class, Row::day);

@@ -11,6 +11,7 @@ import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,9 @@ final class Rows implements StoredRows, Place {
   private final CountedTree byKey;
   private final @Nullable TimerOrder timers;
   private final List<IndexRows> indexes;
+
+  /** The keys that each declared migration of the table has yet to reach, by its version. */
+  private Map<Integer, PendingKeys> pending = Map.of();
 
   private Rows(
       RowFormat format,
@@ -165,12 +169,22 @@ final class Rows implements StoredRows, Place {
     for (IndexRows index : indexes) {
       forks.add(index.fork());
     }
-    return new Rows(format, seed, access, byKey.fork(KeyRange.ALL), times, forks);
+    return new Rows(format, seed, access, byKey.fork(KeyRange.ALL), times, forks).with(pending);
+  }
+
+  /** Sets the pending keys of the migrations, and returns these rows. */
+  Rows with(Map<Integer, PendingKeys> pending) {
+    this.pending = pending;
+    return this;
+  }
+
+  Map<Integer, PendingKeys> pending() {
+    return pending;
   }
 
   /** Returns a version of which only a range can be read, and which keeps no other rows. */
   Rows fork(KeyRange range) {
-    return showing(byKey.fork(range));
+    return showing(byKey.fork(range)).with(pending);
   }
 
   /** Returns another tree with values of this table, as rows that are only read. */
@@ -189,7 +203,8 @@ final class Rows implements StoredRows, Place {
       }
       copy.add(row.key(), row.value(), 0, 0);
     }
-    return showing(copy.finish(key -> new IllegalStateException("a key has one row")));
+    return showing(copy.finish(key -> new IllegalStateException("a key has one row")))
+        .with(pending);
   }
 
   List<IndexRows> indexes() {

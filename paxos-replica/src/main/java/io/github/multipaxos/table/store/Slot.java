@@ -6,7 +6,9 @@ import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,11 @@ final class Slot implements Place {
 
   /** For an outbox, the source of its keys. */
   private volatile @Nullable TokenSource outboxKeys;
+
+  /** While the function of a migration runs, the only key that it may write. */
+  private @Nullable Object migratingKey;
+
+  private boolean hasRemoved;
 
   // A put usually follows a get of the same key, so the caller remembers what that has found.
   private @Nullable Object foundKey;
@@ -80,8 +87,35 @@ final class Slot implements Place {
             : restored.fork();
     synchronized (journal) {
       beforeChange();
-      rows = next;
+      rows = next.with(rows.pending());
     }
+  }
+
+  /** Says which keys the migration of a command version has yet to reach. */
+  void setPending(int version, PendingKeys keys) {
+    Map<Integer, PendingKeys> all = new HashMap<>(rows.pending());
+    all.put(version, keys);
+    synchronized (journal) {
+      beforeChange();
+      var unused = rows.with(all);
+    }
+  }
+
+  /** Refuses every write but that of one key; null ends this. */
+  void allowOnly(@Nullable Object key) {
+    migratingKey = key;
+  }
+
+  /** Returns whether the present call may have removed a row. */
+  boolean hasRemoved() {
+    return hasRemoved;
+  }
+
+  private IllegalStateException outsideOfMigratingRow() {
+    return new IllegalStateException(
+        "a migration of "
+            + part.place()
+            + " may change only the row that it gets; to change keys, move the rows to another table");
   }
 
   @Override
@@ -146,10 +180,14 @@ final class Slot implements Place {
   }
 
   private byte @Nullable [] write(Tree.Position at, byte @Nullable [] value) {
-    if (value != null) {
-      checkPut(at.key());
-    } else if (at.found() == null) {
+    if (migratingKey != null && keys().compare(migratingKey, at.key()) != 0) {
+      throw outsideOfMigratingRow();
+    } else if (value == null && at.found() == null) {
       return null;
+    } else if (value == null) {
+      hasRemoved = true;
+    } else if (migratingKey == null) { // A migration may rewrite its row of an outbox.
+      checkPut(at.key());
     }
     List<IndexRows> indexes = rows.indexes();
     IndexRows.Move[] moves = indexes.isEmpty() ? NO_MOVES : new IndexRows.Move[indexes.size()];
@@ -175,6 +213,10 @@ final class Slot implements Place {
   @Override
   public void clear() {
     boolean isCaller = access.checkWrite(part.place());
+    if (migratingKey != null) {
+      throw outsideOfMigratingRow();
+    }
+    hasRemoved = true;
     synchronized (journal) {
       journal.repair();
       beforeChange();
@@ -199,6 +241,8 @@ final class Slot implements Place {
 
   /** Forgets what a call has found, so that the heap need not keep what that call has removed. */
   void afterCall() {
+    hasRemoved = false;
+    migratingKey = null;
     foundKey = null;
     found = null;
     decodedBytes = null;

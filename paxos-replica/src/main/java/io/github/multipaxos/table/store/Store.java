@@ -13,6 +13,7 @@ import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -60,7 +62,10 @@ public final class Store<S> {
 
   private final List<TokenSource> tokens = new ArrayList<>();
   private final List<Slot> hidden = new ArrayList<>();
+  private final List<Slot> uncompared = new ArrayList<>();
   private final List<Slot> deadlines;
+  private final Slot cursorRows;
+  private final MigrationCursors migrations;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
   private final Backing backing = new Backing(slots, access, journal);
@@ -78,7 +83,12 @@ public final class Store<S> {
   public static <S> Schema<S> schemaOf(
       Type type, @Nullable Class<?> hidden, Converter<?>[] converters) {
     Rehearsal.ensure();
-    return Schema.of(type, hidden, Rows::empty, converters);
+    Class<?> cursors = MigrationCursors.Tables.class;
+    return Schema.of(
+        type,
+        hidden == null ? List.of(cursors) : List.of(hidden, cursors),
+        Rows::empty,
+        converters);
   }
 
   /** Creates an empty state. */
@@ -86,7 +96,8 @@ public final class Store<S> {
     this.schema = schema;
     snapshots = schema.snapshots();
     List<Schema.Part> parts =
-        Stream.concat(schema.parts().stream(), schema.hidden().stream()).toList();
+        Stream.concat(schema.parts().stream(), schema.hidden().stream().flatMap(List::stream))
+            .toList();
     owners = new Object[parts.size()];
     Object[] views = new Object[owners.length];
     for (int i = 0; i < owners.length; i++) {
@@ -102,6 +113,9 @@ public final class Store<S> {
         slots.add(slot);
         if (i >= schema.parts().size()) {
           hidden.add(slot);
+          if (schema.hidden().stream().noneMatch(it -> it.get(0).name().equals(part.name()))) {
+            uncompared.add(slot);
+          }
         }
         owners[i] = slot;
         views[i] = slot.view();
@@ -109,6 +123,8 @@ public final class Store<S> {
     }
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
+    cursorRows = hidden.get(hidden.size() - 1);
+    migrations = new MigrationCursors(cursorRows);
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
 
@@ -172,7 +188,24 @@ public final class Store<S> {
             schema.keys().apply(rule.type(), description),
             access,
             commandVersion));
-    snapshots = schema.indexNames().add(snapshots, slot.part().name(), rule);
+    snapshots = schema.names().add(snapshots, slot.part().name(), rule);
+  }
+
+  /** Gives a table of the live state a migration, and returns the name of that (rule RL8). */
+  public MigrationName declareMigration(int version, Object table) {
+    Slot slot = slotOf(table);
+    if (slot == null) {
+      throw new IllegalArgumentException(
+          "declareMigration() takes a whole table of the state; pass its accessor, as in declareMigration(2, State::jobs, …)");
+    }
+    MigrationName name = new MigrationName(version, slot.part().name());
+    migrations.declare(name, slot);
+    snapshots = schema.names().add(snapshots, Set.of(name.fact()));
+    return name;
+  }
+
+  public MigrationCursors migrations() {
+    return migrations;
   }
 
   /**
@@ -270,8 +303,7 @@ public final class Store<S> {
     private final int mark = journal.mark();
     private final long[] drawn = new long[tokens.size()];
 
-    /** Marks the present moment. Only the caller may do that. */
-    public Savepoint() {
+    private Savepoint() {
       for (int i = 0; i < drawn.length; i++) {
         drawn[i] = tokens.get(i).live().last();
       }
@@ -283,6 +315,11 @@ public final class Store<S> {
         tokens.get(i).undoTo(drawn[i]);
       }
     }
+  }
+
+  /** Marks the present moment of a call. */
+  public Savepoint savepoint() {
+    return new Savepoint();
   }
 
   /** Returns whether neither a replica nor a call uses the state, as in a unit test. */
@@ -313,6 +350,7 @@ public final class Store<S> {
 
   /** Ends a call, and keeps its changes. */
   public void commit() {
+    migrations.beforeCommit();
     for (TokenSource source : tokens) {
       source.commit();
     }
@@ -342,6 +380,7 @@ public final class Store<S> {
     for (Slot slot : slots) {
       slot.afterCall();
     }
+    migrations.afterCall();
     access.end();
   }
 
@@ -435,6 +474,7 @@ public final class Store<S> {
       }
     }
     backing.write();
+    migrations.reload();
     lastRestore = Duration.ofNanos(System.nanoTime() - began);
   }
 
@@ -466,9 +506,9 @@ public final class Store<S> {
     return keys;
   }
 
-  /** Of the library's own tables, only the first is the same in every release (rule SV7). */
+  /** Of each hidden record, only the first table is the same in every release (rule SV7). */
   private boolean isCompared(Slot slot) {
-    return hidden.indexOf(slot) <= 0;
+    return !uncompared.contains(slot);
   }
 
   /** Returns the timer that fires next, or null if there is none or all are parked. */
@@ -487,9 +527,12 @@ public final class Store<S> {
     return next;
   }
 
-  /** Returns the estimated size of all rows and indexes, with the changes of the present call. */
+  /**
+   * Returns the estimated size of all rows and indexes, with the changes of the present call. It
+   * leaves out the cursors, so that full tables reject no migration for the sake of those.
+   */
   public long heapBytes() {
-    long sum = 0;
+    long sum = -cursorRows.live().heapBytes();
     for (Slot slot : slots) {
       sum += slot.live().heapBytes();
       for (IndexRows index : slot.live().indexes()) {

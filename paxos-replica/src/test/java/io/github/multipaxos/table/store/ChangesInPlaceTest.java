@@ -207,7 +207,7 @@ class ChangesInPlaceTest {
   private void changeInParts(int depth) {
     List<?> before =
         List.of(new TreeMap<>(state.rows), new TreeMap<>(state.timers.deadlinesMillis()));
-    Store<State>.Savepoint savepoint = store.new Savepoint();
+    Store<State>.Savepoint savepoint = store.savepoint();
     for (int part = 0; part < 3; part++) {
       for (int left = random.nextInt(random.nextBoolean() ? 5 : 200); left > 0; left--) {
         change(random.nextInt(2 * ROWS), random.nextBoolean());

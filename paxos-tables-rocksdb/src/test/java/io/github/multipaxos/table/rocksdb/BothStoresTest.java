@@ -95,7 +95,7 @@ class BothStoresTest {
         answers.add(keys.limit(3).toList());
       }
       case 8 -> {
-        Store<State>.Savepoint savepoint = store.new Savepoint();
+        Store<State>.Savepoint savepoint = store.savepoint();
         change(store, random, answers);
         change(store, random, answers);
         savepoint.rollBack();

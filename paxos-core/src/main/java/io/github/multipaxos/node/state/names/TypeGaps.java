@@ -4,6 +4,7 @@ import static io.github.multipaxos.node.state.names.TypeGraph.ANY;
 import static io.github.multipaxos.node.state.names.TypeGraph.SCALAR;
 
 import io.github.multipaxos.node.state.names.TypeGraph.Composite;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -224,7 +225,8 @@ public final class TypeGaps {
           .noneMatch(it -> it.use.equals(place) && it.isMistake())) {
         compareForm(from, to, name, place);
       }
-    } else if (!name.startsWith(TypeGraph.SENT)) { // The library reads that for any table.
+    } else if (!name.startsWith(TypeGraph.SENT) && !name.startsWith(MigrationName.STEP)) {
+      // The library reads those two for any table.
       boolean isOptional = isRecord && !from.required.contains(name);
       Kind unknown = isOptional ? Kind.NEW_OPTIONAL : Kind.UNREADABLE;
       String noun = from.kind.equals("enum") ? "the constant " : "the type ";

@@ -1,0 +1,82 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** Proposes the steps of migrations for a {@link TestCluster}, on the thread of the test. */
+final class MigrationRehearsal {
+
+  /** A large table gets about so many steps. */
+  private static final int STEPS = 100;
+
+  /** The test may kill a replica between two steps, so each step asks for a running one. */
+  private final Supplier<Replica<?, ?, ?>> replicas;
+
+  MigrationRehearsal(Supplier<Replica<?, ?, ?>> replicas) {
+    this.replicas = replicas;
+  }
+
+  /** Finishes the migrations that are due, and returns whether there were any. */
+  boolean run(Runnable betweenSteps) {
+    Optional<MigrationName> due = due();
+    boolean wasDue = due.isPresent();
+    while (due.isPresent()) {
+      MigrationName name = due.get();
+      int rows = Math.max(1, migratorOf(replicas.get()).migrations().rowsOf(name) / STEPS);
+      for (int steps = 1; due.equals(Optional.of(name)); steps++) {
+        rows = Math.min(rows, Migrator.MAX_ROWS);
+        step(replicas.get(), name, rows);
+        betweenSteps.run();
+        rows *= steps % STEPS == 0 ? 2 : 1; // Commands that add pending rows must not outrun it.
+        due = due();
+      }
+    }
+    return wasDue;
+  }
+
+  private Optional<MigrationName> due() {
+    Replica<?, ?, ?> replica = replicas.get();
+    return replica
+        .migrator()
+        .flatMap(
+            it -> {
+              replica.millisToDeadline().join(); // It must have applied the last step.
+              return it.migrations().due(replica.node().commandVersion());
+            });
+  }
+
+  /** Fails a test that has forgotten to raise the command version, and would rehearse nothing. */
+  void requireNoneWaits() {
+    Optional<MigrationName> later =
+        replicas.get().migrator().flatMap(it -> it.migrations().due(Integer.MAX_VALUE));
+    if (later.isPresent()) {
+      throw new IllegalStateException(
+          later.get() + " cannot begin, because that version is not active; call upgrade() first");
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
+  private static void step(Replica<?, ?, ?> replica, MigrationName name, int rows) {
+    MigrationStep step = new MigrationStep(name, replica.node().commandVersion(), rows);
+    try {
+      var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof Coded coded && coded.code().equals(ErrorCodes.APPLY_FAILED))) {
+        throw e;
+      }
+    }
+    MigrationWatch.Seen seen = migratorOf(replica).watch().lastOf(name).orElse(null);
+    if (seen != null && seen.failure() != null) {
+      throw new AssertionError(name + " would stall, because " + seen.problem(), seen.failure());
+    }
+  }
+
+  private static Migrator migratorOf(Replica<?, ?, ?> replica) {
+    return replica.migrator().orElseThrow();
+  }
+}

@@ -1,0 +1,159 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.MigrationProgress;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.table.store.MigrationCursors;
+import io.github.multipaxos.table.store.MigrationCursors.PaxosCursor;
+import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.watch.Feed;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The migrations that a {@link TableMachine} has declared. It runs their steps (rules RL8 and RL9).
+ * The declarations precede the start, after which any thread may ask how far they are.
+ */
+final class Migrations {
+
+  /** A row for which the function has thrown. */
+  record FailedRow(Object key, Throwable cause) {}
+
+  /** What a step has done. */
+  record Outcome(int rows, @Nullable FailedRow failure) {}
+
+  private final Store<?> store;
+  private final Feed.Driver events;
+  private final Map<MigrationName, Migration<Object, Object>> declared = new LinkedHashMap<>();
+  private @Nullable FailedRow failure;
+
+  Migrations(Store<?> store, Feed.Driver events) {
+    this.store = store;
+    this.events = events;
+  }
+
+  void declare(int version, Object table, Migration<Object, Object> function) {
+    declared.put(store.declareMigration(version, table), function);
+  }
+
+  /** Returns the declared migrations in the order in which they run. */
+  List<MigrationName> declared() {
+    return declared.keySet().stream()
+        .sorted(Comparator.comparingInt(MigrationName::version))
+        .toList();
+  }
+
+  /** Refuses a migration that could never begin. */
+  void requireReachable(Class<?> machine, int newestVersion) {
+    for (MigrationName name : declared.keySet()) {
+      if (name.version() > newestVersion) {
+        throw new IllegalArgumentException(
+            "%s declares %s, but newestCommandVersion() returns %d; raise it, or remove that method"
+                .formatted(machine.getName(), name, newestVersion));
+      }
+    }
+  }
+
+  /** Returns the first migration that is unfinished, if a command version lets it run. */
+  Optional<MigrationName> due(int commandVersion) {
+    return declared().stream()
+        .filter(it -> it.version() <= commandVersion && !isFinished(it))
+        .findFirst();
+  }
+
+  private boolean isFinished(MigrationName name) {
+    PaxosCursor cursor = store.migrations().begun().get(name);
+    return cursor != null && cursor.isFinished();
+  }
+
+  int rowsOf(MigrationName name) {
+    return store.migrations().rowsOf(name);
+  }
+
+  /** Returns for each migration that has begun whether it has finished. */
+  SortedMap<MigrationName, Boolean> begun() {
+    SortedMap<MigrationName, Boolean> all = new TreeMap<>();
+    store.migrations().begun().forEach((name, cursor) -> all.put(name, cursor.isFinished()));
+    return all;
+  }
+
+  /** Returns the declared migrations, after those whose code has been deleted. */
+  List<MigrationProgress> progress() {
+    MigrationCursors cursors = store.migrations();
+    SortedMap<MigrationName, PaxosCursor> begun = cursors.begun();
+    List<MigrationName> names = new ArrayList<>(begun.keySet());
+    names.removeAll(declared.keySet());
+    names.addAll(declared());
+    List<MigrationProgress> all = new ArrayList<>();
+    for (MigrationName name : names) {
+      PaxosCursor cursor = begun.get(name);
+      if (cursor == null) {
+        all.add(MigrationProgress.of(name.version(), name.table(), 0, cursors.rowsOf(name)));
+      } else {
+        long left = cursor.isFinished() ? 0 : Math.max(1, cursor.total() - cursor.rows());
+        all.add(
+            MigrationProgress.of(name.version(), name.table(), cursor.rows(), left)
+                .withFinishedSlot(cursor.finishedSlot()));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * A step can be chosen long after it was proposed, also after the last one of its migration. A
+   * release that lacks an unfinished migration has stopped before its step (rule RL10).
+   */
+  boolean isInForce(MigrationStep step, Moment at) {
+    return step.commandVersion() == at.commandVersion()
+        && step.migration().version() <= at.commandVersion()
+        && declared.containsKey(step.migration())
+        && !isFinished(step.migration());
+  }
+
+  /** Runs a step within a call that may write. */
+  Outcome run(MigrationStep step, Moment at) {
+    Migration<Object, Object> function = declared.get(step.migration());
+    if (function == null || !isInForce(step, at)) {
+      return new Outcome(0, null);
+    }
+    failure = null;
+    int rows =
+        store
+            .migrations()
+            .step(
+                step.migration(),
+                step.rows(),
+                at.slot(),
+                (key, value) -> migrate(function, key, value, at));
+    Outcome outcome = new Outcome(rows, failure);
+    failure = null;
+    return outcome;
+  }
+
+  private boolean migrate(
+      Migration<Object, Object> function, Object key, Supplier<Object> value, Moment at) {
+    Store<?>.Savepoint rows = store.savepoint();
+    Runnable dropEvents = events.savepoint();
+    try {
+      function.migrate(key, value.get(), at);
+      return true;
+    } catch (Throwable e) { // Kotlin throws checked ones too.
+      if (BoundedCalls.errorOfProcess(e) != null) {
+        throw e; // It may strike only this replica, so it must not decide where the step ends.
+      }
+      rows.rollBack();
+      dropEvents.run();
+      failure = new FailedRow(key, e);
+      return false;
+    }
+  }
+}

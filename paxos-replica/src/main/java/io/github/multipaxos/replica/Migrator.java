@@ -1,0 +1,182 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.Grant;
+import io.github.multipaxos.LeaderTask;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The leader task that proposes the steps of the migrations, one at a time (rule RL9). */
+final class Migrator implements LeaderTask {
+
+  /** A step should take this long, because commands wait behind it. */
+  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  static final int MAX_ROWS = 10_000;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** An obstacle that usually passes, such as an overload, causes a warning after this time. */
+  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private static final String SKIPPED =
+      "one of its steps was skipped. It goes on with the next command version: repair the function"
+          + " or the row, and raise newestCommandVersion() (docs/use/migrations.md)";
+
+  private final Migrations migrations;
+  private final MigrationWatch watch;
+  private final PaxosNode<?, ?> node;
+  private final Function<MigrationStep, CompletableFuture<?>> propose;
+  private final Predicate<MigrationStep> isSkipped;
+
+  // Only the task uses these four.
+  private @Nullable MigrationName present;
+  private int rows = 1;
+  private long retryNanos = POLL_NANOS;
+  private long waitedNanos;
+
+  /** Why the steps of this leader do not reach the log. */
+  private volatile @Nullable String obstacle;
+
+  /**
+   * Creates the task of a replica.
+   *
+   * @param isSkipped says whether an operator has had the cluster skip a step like the given one
+   */
+  Migrator(
+      Migrations migrations,
+      MigrationWatch watch,
+      PaxosNode<?, ?> node,
+      Function<MigrationStep, CompletableFuture<?>> propose,
+      Predicate<MigrationStep> isSkipped) {
+    this.migrations = migrations;
+    this.watch = watch;
+    this.node = node;
+    this.propose = propose;
+    this.isSkipped = isSkipped;
+  }
+
+  @Override
+  public void run(Grant grant) throws InterruptedException {
+    try {
+      while (!grant.lost().isDone() && migrations.due(Integer.MAX_VALUE).isPresent()) {
+        TimeUnit.NANOSECONDS.sleep(migrateOnce());
+      }
+    } finally {
+      obstacle = null;
+      present = null;
+    }
+  }
+
+  /** Proposes a step if one is due, and returns for how many nanoseconds to rest. */
+  long migrateOnce() throws InterruptedException {
+    ClusterConfiguration members = node.status().members();
+    int version = node.commandVersion();
+    MigrationName due = migrations.due(version).orElse(null);
+    if (due == null || !members.versions().hasReleaseChecks() || isPaused(due, version)) {
+      return POLL_NANOS;
+    } else if (!due.equals(present)) {
+      present = due;
+      rows = 1;
+      onProgress();
+    }
+    List<NodeId> lagging =
+        node.details().laggingMembers().stream().filter(members.membership()::mayLead).toList();
+    if (!lagging.isEmpty()) {
+      return waitFor("the members " + lagging + " are not up to date");
+    }
+    MigrationStep step = new MigrationStep(due, version, rows);
+    try {
+      propose.apply(step).get();
+    } catch (ExecutionException e) {
+      String code = e.getCause() instanceof Coded coded ? coded.code() : "";
+      if (code.equals(ErrorCodes.STATE_FULL)) {
+        rows = 1; // The next row alone may not make the tables grow.
+        obstacle = "it adds to tables that are full; see the warning STATE_FULL";
+        return nextRetry();
+      } else if (!code.equals(ErrorCodes.APPLY_FAILED)) {
+        return waitFor("its steps fail: " + e.getCause());
+      }
+    }
+    return watch.lastOf(due).map(this::restAfter).orElse(POLL_NANOS);
+  }
+
+  private long restAfter(MigrationWatch.Seen seen) {
+    if (seen.failure() != null) {
+      obstacle = null;
+      rows = 1;
+      if (seen.rows() > 0) {
+        onProgress();
+      }
+      return nextRetry();
+    }
+    onProgress();
+    long fitting = seen.rows() * STEP_NANOS / Math.max(1, seen.nanos());
+    rows = (int) Math.max(1, Math.min(fitting, Math.min(2L * rows, MAX_ROWS)));
+    return seen.nanos();
+  }
+
+  private void onProgress() {
+    obstacle = null;
+    retryNanos = POLL_NANOS;
+    waitedNanos = 0;
+  }
+
+  private long nextRetry() {
+    long pause = retryNanos;
+    retryNanos = Math.min(2 * pause, MAX_PAUSE_NANOS);
+    return pause;
+  }
+
+  private long waitFor(String why) {
+    waitedNanos += POLL_NANOS;
+    obstacle = waitedNanos >= PATIENCE_NANOS ? why : null;
+    return POLL_NANOS;
+  }
+
+  private boolean isPaused(MigrationName name, int version) {
+    return isSkipped.test(new MigrationStep(name, version, 1))
+        || watch
+            .lastOf(name)
+            .filter(it -> !it.wasRun() && it.step().commandVersion() == version)
+            .isPresent();
+  }
+
+  Migrations migrations() {
+    return migrations;
+  }
+
+  MigrationWatch watch() {
+    return watch;
+  }
+
+  /** Returns why a migration does not get on. Called by any thread of any member. */
+  Optional<NodeWarning> warning() {
+    int version = node.commandVersion();
+    String why = obstacle;
+    return migrations
+        .due(version)
+        .flatMap(
+            due -> {
+              if (isPaused(due, version)) {
+                return Optional.of(MigrationWatch.stalled(due, SKIPPED));
+              }
+              return why != null
+                  ? Optional.of(MigrationWatch.stalled(due, why))
+                  : watch.warningAbout(due);
+            });
+  }
+}

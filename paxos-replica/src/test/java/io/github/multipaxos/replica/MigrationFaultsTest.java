@@ -1,0 +1,249 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.MigrationProgress;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.MigratedJobs.Delete;
+import io.github.multipaxos.replica.MigratedJobs.Fill;
+import io.github.multipaxos.replica.MigratedJobs.Job;
+import io.github.multipaxos.replica.MigratedJobs.Key;
+import io.github.multipaxos.replica.MigratedJobs.Put;
+import io.github.multipaxos.replica.MigratedJobs.State;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Migrations among crashes, full tables and bad rows, in virtual time (rule RL9). */
+class MigrationFaultsTest {
+
+  private static final MigrationName FIRST = new MigrationName(2, "jobs");
+  private static final int JOBS = 60;
+
+  private static DrivenReplicas filled(Supplier<RecordMachine<?, ?, ?>> release) {
+    var cluster = new DrivenReplicas(3, release, Map.of("upgrade-delay", "0s"));
+    cluster.rest();
+    cluster.propose(1, new Fill(JOBS));
+    cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
+    cluster.rest();
+    return cluster;
+  }
+
+  private static long migrateOnce(DrivenReplicas cluster, int id) throws InterruptedException {
+    return cluster.replica(id).migrator().orElseThrow().migrateOnce();
+  }
+
+  private static List<MigrationProgress> progress(DrivenReplicas cluster, int id) {
+    return cluster.replica(id).migrator().orElseThrow().watch().progress();
+  }
+
+  private static State stateOf(DrivenReplicas cluster, int id) {
+    return cluster.<State>replica(id).read(it -> it).join();
+  }
+
+  static LongStream seeds() {
+    return LongStream.range(0, Boolean.getBoolean("tests.full") ? 100 : 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void migratesEachRowExactlyOnce(long seed) throws InterruptedException {
+    Random random = new Random(seed);
+    Map<Long, String> bodies = new TreeMap<>();
+    LongStream.rangeClosed(1, JOBS).forEach(it -> bodies.put(10 * it, "b" + it));
+    try (var cluster = filled(MigratedJobs::new)) {
+      for (int round = 0; progress(cluster, 1).get(1).finishedSlot() == 0; round++) {
+        assertThat(round).as("the migrations end").isLessThan(2000);
+        int id = 1 + random.nextInt(3);
+        long job = random.nextInt(11 * JOBS);
+        switch (random.nextInt(10)) {
+          case 0, 1 -> crashDuringAStep(cluster, id, random);
+          case 2 -> cluster.node(id).snapshot().join();
+          case 3, 4, 5 -> {
+            if (isApplied(cluster, id, new Put(job, "r" + round))) {
+              bodies.put(job, "r" + round);
+            }
+          }
+          case 6 -> {
+            cluster.propose(id, new Delete(job / 10 * 10));
+            bodies.remove(job / 10 * 10);
+          }
+          case 7 -> migrateOnce(cluster, id);
+          default -> isApplied(cluster, id, stepOf(cluster, id, random));
+        }
+      }
+      cluster.rest();
+
+      assertThat(cluster.failed()).isEmpty();
+      for (int id = 1; id <= 3; id++) {
+        State state = stateOf(cluster, id);
+        assertThat(state.bodies()).isEqualTo(bodies);
+        assertThat(state.jobs()).isEmpty();
+        assertThat(state.byTenant().values()).containsOnly(new Job(Optional.empty(), 2));
+        assertThat(state.byTenant().keySet().stream().map(Key::id))
+            .containsExactlyInAnyOrderElementsOf(bodies.keySet());
+        assertThat(state.expiries().size()).isEqualTo(bodies.size());
+      }
+    }
+  }
+
+  private static MigrationStep stepOf(DrivenReplicas cluster, int id, Random random) {
+    var due = cluster.replica(id).migrator().orElseThrow().migrations().due(3);
+    return new MigrationStep(due.orElse(FIRST), 3, 1 + random.nextInt(6));
+  }
+
+  /** One start in four gives the member a limit that its tables have reached. */
+  private static void crashDuringAStep(DrivenReplicas cluster, int id, Random random) {
+    int origin = 1 + random.nextInt(3);
+    var unused = cluster.replica(origin).propose(stepOf(cluster, origin, random));
+    cluster.driver.advance(Duration.ofNanos(random.nextInt(3) * 500_000L));
+    cluster.start(
+        id,
+        MigratedJobs::new,
+        random.nextInt(4) == 0 ? Map.of("tables.max-bytes", "1000") : Map.of());
+    cluster.rest();
+  }
+
+  private static boolean isApplied(DrivenReplicas cluster, int id, Object command) {
+    try {
+      cluster.propose(id, command);
+      return true;
+    } catch (CompletionException e) {
+      assertThat(((RejectedException) e.getCause()).code()).isEqualTo(ErrorCodes.STATE_FULL);
+      return false;
+    }
+  }
+
+  @Test
+  void waitsWhileTheTablesAreFullAndGoesOnWhenTheyHaveRoom() throws InterruptedException {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.start(3, MigratedJobs::new, Map.of("tables.max-bytes", "1000"));
+      cluster.rest();
+
+      migrateOnce(cluster, 1);
+      cluster.rest();
+
+      assertThat(cluster.warnings(1, NodeWarning.MIGRATION_STALLED))
+          .singleElement()
+          .asString()
+          .contains("full");
+      assertThat(stateOf(cluster, 1).jobs().hasMigrated(2, 10L)).isFalse();
+
+      cluster.start(3, MigratedJobs::new);
+      cluster.rest();
+      cluster.rest();
+      migrateOnce(cluster, 1);
+      cluster.rest();
+
+      assertThat(stateOf(cluster, 1).jobs().hasMigrated(2, 10L)).isTrue();
+      assertThat(cluster.warnings(1, NodeWarning.MIGRATION_STALLED)).isEmpty();
+    }
+  }
+
+  @Test
+  void warnsOfAFailingRowOnEveryMemberAndRetriesAfterGrowingPauses() throws InterruptedException {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.propose(1, new Put(10, MigratedJobs.BAD));
+
+      List<Long> pauses =
+          List.of(migrateOnce(cluster, 1), migrateOnce(cluster, 1), migrateOnce(cluster, 1));
+      cluster.rest();
+
+      assertThat(pauses).containsExactly(100_000_000L, 200_000_000L, 400_000_000L);
+      assertThat(cluster.warnings(3, NodeWarning.MIGRATION_STALLED))
+          .singleElement()
+          .asString()
+          .contains("the row 10 ", "IllegalArgumentException")
+          .doesNotContain("secret");
+
+      cluster.propose(1, new Put(10, "good"));
+      migrateOnce(cluster, 1);
+      cluster.rest();
+
+      assertThat(cluster.warnings(3, NodeWarning.MIGRATION_STALLED)).isEmpty();
+    }
+  }
+
+  @Test
+  void ignoresAStepOfAnotherCommandVersion() {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.propose(1, new MigrationStep(FIRST, 2, 5));
+
+      assertThat(stateOf(cluster, 1).bodies()).isEmpty();
+    }
+  }
+
+  /** Its function stops a member, unless the command version 4 is active. */
+  private static class Fatal extends MigratedJobs {
+    @Override
+    void moveBody(long id, Job job, Moment at) {
+      if (at.commandVersion() < 4) {
+        throw new NoClassDefFoundError("Missing");
+      }
+      super.moveBody(id, job, at);
+    }
+  }
+
+  private static final class Repaired extends Fatal {
+    @Override
+    public int newestCommandVersion() {
+      return 4;
+    }
+  }
+
+  @Test
+  void pausesAfterASkippedStepUntilTheNextCommandVersion() throws InterruptedException {
+    try (var cluster = filled(Fatal::new)) {
+      var unused = cluster.replica(1).propose(new MigrationStep(FIRST, 3, 7));
+      cluster.rest();
+      String failure = cluster.failure(1).orElseThrow();
+      assertThat(failure).contains("a step of 7 rows of the migration of 'jobs'");
+      var name = Pattern.compile("skip-commands=(\\S+)").matcher(failure).results().findFirst();
+      for (int id = 1; id <= 3; id++) {
+        cluster.start(id, Fatal::new, Map.of("skip-commands", name.orElseThrow().group(1)));
+      }
+      cluster.rest();
+      cluster.rest();
+      cluster.node(2).snapshot().join();
+      cluster.start(2, Fatal::new);
+      cluster.rest();
+      long slot = cluster.node(2).status().appliedSlot();
+
+      migrateOnce(cluster, 2);
+
+      assertThat(cluster.node(2).status().appliedSlot()).as("nothing is proposed").isEqualTo(slot);
+      assertThat(cluster.warnings(2, NodeWarning.MIGRATION_STALLED))
+          .singleElement()
+          .asString()
+          .contains("skipped");
+      assertThat(cluster.failed()).isEmpty();
+
+      for (int id = 1; id <= 3; id++) {
+        cluster.node(id).snapshot().join();
+        cluster.start(id, Repaired::new);
+        cluster.rest();
+      }
+      cluster.node(1).changeMembers(MembershipEdit::upgrade).join();
+      cluster.rest();
+      migrateOnce(cluster, 2);
+
+      assertThat(stateOf(cluster, 2).bodies()).containsOnlyKeys(10L);
+    }
+  }
+}
