@@ -13,6 +13,66 @@
  * io.github.multipaxos.session.SessionCommand} and {@link
  * io.github.multipaxos.session.SessionReply}.
  *
+ * <h2>How a session works</h2>
+ *
+ * <p>When a command times out, you do not know whether it was applied. A session makes a retry
+ * safe. A {@code PaxosClient} has a session already, so this package is for users of a plain state
+ * machine.
+ *
+ * <p>The client gives each command of its session a number, the <em>sequence number</em>. The
+ * cluster applies each sequence number of a session only once. If the command has already been
+ * applied, a retry returns the stored result, unless the cluster could not keep it or the session
+ * has ended. When the client has received a result, it <em>acknowledges</em> the sequence number.
+ * The cluster can then forget that result.
+ *
+ * <h2>Add sessions to a plain state machine</h2>
+ *
+ * <p>Wrap your state machine and the codec of its commands. <b>Do this before the first start of
+ * the cluster</b>, because the wrapper changes the format of the stored data. The first codec below
+ * encodes the results, which the session stores for retries. The second encodes the commands.
+ *
+ * <pre>{@code
+ * var machine = new SessionMachine<>(new Counter(), Codec.longs(), SessionLimits.defaults());
+ * var builder = PaxosNode.builder(machine, SessionCommand.codec(Codec.longs()));
+ * }</pre>
+ *
+ * <p>Complete the builder and start the node. Then open a {@link
+ * io.github.multipaxos.session.client.Session}, and send your commands through it. It numbers the
+ * commands, retries them until the timeout, and acknowledges their results.
+ *
+ * <pre>{@code
+ * var session = Session.open(node, timeToLive, timeout).join();
+ * long total = session.exec(5L).join();
+ * }</pre>
+ *
+ * <h2>Your own protocol</h2>
+ *
+ * <p>If clients reach your server through a protocol of your own, they can choose the sequence
+ * numbers themselves. Your server then wraps each command in a {@code SessionCommand}, together
+ * with the client's session id and sequence number. The result of each command is a {@code
+ * SessionReply}.
+ *
+ * <ul>
+ *   <li>Use each sequence number for only one command. If two different commands have the same
+ *       number, the cluster applies the one that reaches the log first, and treats the other as a
+ *       retry.
+ *   <li>To give up on a command that has not been answered, acknowledge its number. An
+ *       acknowledgement covers all lower numbers too. For example, once the cluster has applied a
+ *       command that acknowledges 7, it no longer applies commands numbered 7 or lower.
+ * </ul>
+ *
+ * <h2>Expiry and limits</h2>
+ *
+ * <p>A session expires when its client has neither sent a command nor renewed the session for its
+ * <em>time to live</em>. A {@code Session} does not renew itself. So choose a time to live that
+ * exceeds a client's longest pause plus the longest outage that it should survive. If the wall
+ * clocks of most members jump forward, sessions can expire too early. Even then, no command is
+ * applied twice.
+ *
+ * <p>{@link io.github.multipaxos.session.SessionLimits} holds the limits. A client that keeps
+ * opening sessions can lock all other clients out, so let only trusted clients open sessions. A
+ * session adds 30 bytes to each command in the log, and an owning session adds 39 bytes.
+ *
  * @since 0.1.0
  */
 @NullMarked

@@ -10,6 +10,9 @@ import java.util.concurrent.CompletableFuture;
  * ClusterClient}. To keep sessions usable when a node fails, an implementation can choose a
  * different node for each call.
  *
+ * <p>Open and renew sessions through {@link io.github.multipaxos.PaxosNode#urgent}, so that these
+ * requests have priority over ordinary commands when the node is overloaded.
+ *
  * @param <C> the application's command type
  * @param <R> the application's result type
  */

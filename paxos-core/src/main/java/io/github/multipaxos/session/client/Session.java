@@ -118,6 +118,9 @@ public final class Session<C, R> {
    * sequence number. A command that was already applied returns its original result, if that result
    * is still cached.
    *
+   * <p>To be able to resume, a client must store the id of its session. Before it sends a command,
+   * it must also store that command and its sequence number.
+   *
    * @param cluster sends the commands to the cluster
    * @param id the id of the session
    * @param firstSequence the sequence number for the next call of {@link #exec}: that of the oldest

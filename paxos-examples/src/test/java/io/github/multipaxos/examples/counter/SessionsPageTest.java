@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Holds the snippets of docs/use/sessions.md. */
+/** Runs the example in the Javadoc of the package {@code session}. */
 class SessionsPageTest {
 
   @Test
