@@ -58,7 +58,6 @@ nav:
       - use/record-machine.md
       - use/plain.md
       - use/state-on-disk.md
-      - use/register.md
       - operate/migrating.md
   - Reference:
       - use/configuration.md

@@ -42,7 +42,7 @@ class ExampleCommandsIT {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({README + ", 9", "docs/operate/coordination-server.md, 6", "docs/use/register.md, 1"})
+  @CsvSource({README + ", 10", "docs/operate/coordination-server.md, 6"})
   void theProgramsAcceptTheirArguments(String page, int count) throws Exception {
     List<List<String>> calls =
         callsOf(page).stream().filter(it -> !it.get(0).equals("redis-cli")).toList();
