@@ -20,6 +20,53 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete, and subscribers are called, on the {@linkplain ClientOptions#executor
  * executor}, where they may block. The session is renewed whatever they do.
  *
+ * <h2>Commands in flight</h2>
+ *
+ * <p>A client's <em>window</em> is the number of commands that it sends without waiting for an
+ * answer. Further commands wait in the client. The window starts at 32. It widens while the client
+ * fills it and the answers come quickly, and narrows when commands are slow or rejected as {@code
+ * OVERLOADED}. Windows grow only from level 8 of the cluster on, and only if {@code
+ * SessionLimits.maxInFlightCommands} is at least 16.
+ *
+ * <p>The clients of one member that have more than 32 commands in flight share a budget of 500
+ * commands equally. The budget is smaller if 500 commands, or their results, would exceed 2 MiB. On
+ * a network with high latency, these limits cap the throughput. For example, if a command takes 300
+ * ms, the budget allows about 1,600 commands a second.
+ *
+ * <p>The window grows separately for each Java class of commands. Give a command its own class if
+ * it is slow in {@code apply}, or returns more than 64 KiB. Otherwise a series of cheap commands
+ * could widen the window, and the client could then send too many expensive commands at once.
+ *
+ * <h2>Overload</h2>
+ *
+ * <p>A client queues and rejects operations in the same way as a {@link
+ * io.github.multipaxos.PaxosNode}. At most 65,536 commands may wait for their turn. Queries wait in
+ * separate queues of the same size. The encoded copies of the waiting requests take up to about 80
+ * MiB. If more than 32 MiB of events wait for your subscribers, the client pauses the watches that
+ * lag.
+ *
+ * <p>If a member rejects a request as {@code OVERLOADED}, the client retries it, but may give up
+ * before the timeout if the overload lasts. An operation that the client rejects never reaches a
+ * member, so the members' metrics do not count it. To monitor these rejections, count the {@code
+ * OVERLOADED} errors in your application.
+ *
+ * <h2>Results</h2>
+ *
+ * <p>If a command was already applied when the client repeats it, and its result is too large for
+ * the session to store (above 64 KiB by default), the command fails with {@code RESULT_LOST}.
+ *
+ * <p>Results and events may be null, and may contain nulls. But a member can fail to encode them
+ * for other reasons, such as invalid text. The client then gets the code {@code CODEC_FAILED}. Such
+ * an event ends the watch of a remote client. The member logs the cause and keeps running, unless
+ * its library is older than level 7.
+ *
+ * <h2>Slow queries in a member</h2>
+ *
+ * <p>A client inside a member cannot move, so all its requests wait while the state machine's
+ * method {@code query} runs. Its renewals still reach the cluster and keep its session. But their
+ * answers wait too, so the session can be in jeopardy, and ends after the grace period. A typed
+ * {@code Query} runs beside the commands, and has no such effect.
+ *
  * @param <C> the type of commands and queries
  * @param <R> the result type
  * @param <E> the event type

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * most {@value #MAX_STEP_MILLIS} ms per slot. An outage of the cluster or a step of the wall clocks
  * therefore costs a session half a second, however long it is; an election gives it no time.
  *
+ * <p>While any session is open, an idle cluster writes four slots a second to keep the session
+ * clock running.
+ *
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes
  */

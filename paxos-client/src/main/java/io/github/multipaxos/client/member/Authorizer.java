@@ -8,6 +8,11 @@ package io.github.multipaxos.client.member;
  * CN=billing,O=Example}, or {@code anonymous} if the server asks for neither. A certificate without
  * a subject is {@code SAN=} and its alternative names.
  *
+ * <p>Any client that can connect may open a session, because the authorizer does not check that
+ * step. Only the principal that opened a session can use it. To give each client a password and a
+ * name of its own, call {@code password(user, secret)} on the {@link ClientServer.Builder} once for
+ * each client. Each client then puts its name into its setting {@code client.user}.
+ *
  * @param <C> the type of commands and queries
  */
 public interface Authorizer<C> {

@@ -28,6 +28,30 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Close it before its endpoint, so that its clients move to another member at once.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>The {@link Builder} has the limits that you can change. These limits are fixed:
+ *
+ * <ul>
+ *   <li>At most 1,024 connections may wait to authenticate, and the first message of a connection
+ *       may have 4 KiB. Beyond that, the member closes connections.
+ *   <li>The member checks at most five wrong passwords a second from one address.
+ *   <li>A {@code Query} runs for at most 60 s, even with a longer timeout. It then fails with
+ *       {@code QUERY_NOT_REPEATED}.
+ *   <li>A result may have 2 MiB. Beyond that, a query fails with {@code TOO_LARGE}. A command is
+ *       applied, but fails with {@code RESULT_LOST}.
+ *   <li>For clients with more than 32 commands in flight, all results above 64 KiB together may
+ *       take a quarter of the heap, but at least 64 MiB. Beyond that, a command is applied, but
+ *       fails with {@code RESULT_LOST}.
+ *   <li>The prefix of a watch may have 1,024 characters. The member refuses a watch with a longer
+ *       one.
+ *   <li>One event may have 2 MiB, and the events of one slot 16 MiB. Beyond that, the watch gets a
+ *       gap.
+ *   <li>The replies that clients have not read may take 4 MiB for one connection, and 64 MiB in
+ *       all. Beyond that, queries fail with {@code OVERLOADED}, and watches wait. The member may
+ *       also close the connection.
+ * </ul>
  */
 public final class ClientServer implements AutoCloseable {
 

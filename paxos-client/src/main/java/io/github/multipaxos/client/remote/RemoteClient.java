@@ -38,6 +38,53 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The client learns the other members from the first that answers, and moves to another when its
  * member fails or loses its quorum. All clients of a process share a few daemon threads.
+ *
+ * <h2>Failover</h2>
+ *
+ * <p>The client keeps its session when it moves. It gives up on its member in three cases:
+ *
+ * <ul>
+ *   <li>The connection closes, or the member rejects a request with {@code STOPPED}, {@code
+ *       REMOVED} or {@code STORAGE}.
+ *   <li>The member has sent no ping for 3 s. A member stops pinging when it cannot reach a
+ *       majority, when its state is disputed, or when it falls behind in applying commands. With a
+ *       time to live below 10 s, the ping timeout is 30 % of that time, but at least 1 s.
+ *   <li>The member was the leader, an answer is overdue, and another member reports a new leader.
+ * </ul>
+ *
+ * <p>A busy client also looks for a better member, as {@link Builder#stayWithFirstSeed} describes.
+ * Its probes run none of your code.
+ *
+ * <h2>Slow queries</h2>
+ *
+ * <p>A typed {@code Query} runs beside the commands. But while a member runs the state machine's
+ * method {@code query}, it applies no command and answers no new query. It still votes, and a
+ * leader keeps its leadership. The member sends no pings meanwhile, so its remote clients leave it
+ * with their sessions, watches and waiting requests. Only the running query stays, and the client
+ * awaits its answer until its timeout. The timeout does not stop the method {@code query}.
+ *
+ * <p>If the member is lost, or a {@code Query} times out on it, the client repeats a query that has
+ * run for less than a second. A query that has run longer fails with {@code QUERY_NOT_REPEATED},
+ * unless its member stops in good order. If the client or the member has a library of level 10 or
+ * lower, the client treats a slow query like a quick one.
+ *
+ * <p>A query that ends its member at once, for example by allocating a huge array, looks like any
+ * other crash. The client would take it to one member after the other. To prevent that, set {@code
+ * client.repeat-queries=false}. Every unanswered query that the member may have begun then fails
+ * with {@code QUERY_NOT_REPEATED} when the client loses its member, even in a planned restart.
+ *
+ * <h2>After a restore</h2>
+ *
+ * <p>After a restore or a rebuild, a running client finds a new cluster at the old addresses. The
+ * client detects the change because the cluster has another name or id, or a shorter log than
+ * before. The client's session then ends, and its watches get a gap. Its queries may see an older
+ * state than before.
+ *
+ * <h2>Other languages</h2>
+ *
+ * <p>The library has a client only for Java. To write a client in another language, implement
+ * {@code client.proto}. For locks, you also need {@code coordination.proto}. The jars contain both
+ * files, under {@code META-INF/proto/multipaxos/}.
  */
 public final class RemoteClient {
 
