@@ -15,6 +15,10 @@ import org.springframework.beans.factory.annotation.Qualifier;
  * <p>On a {@code Service}, {@code Codec}, {@code SessionLimits}, {@code Authorizer} or {@link
  * NodeCustomizer}, it says to which group the bean belongs. At an injection point, it selects the
  * replica, client, endpoint or node of the state machine that has the same annotation.
+ *
+ * <p>A remote client puts this annotation on its state machine or service to choose among several
+ * groups of that service. If it chooses the main group, it also needs the members' {@code
+ * paxos.main}.
  */
 @Documented
 @Qualifier

@@ -1,4 +1,7 @@
-/** Seat reservations on Spring Boot; see docs/use/spring.md. */
+/**
+ * Seat reservations on Spring Boot; see docs/use/spring.md. {@code mvn -Pseats} starts three
+ * instances. To list the options, add {@code -Dseats.args=--help}.
+ */
 @NullMarked
 package io.github.multipaxos.seats;
 

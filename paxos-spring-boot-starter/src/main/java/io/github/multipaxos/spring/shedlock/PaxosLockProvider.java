@@ -34,6 +34,10 @@ import net.javacrumbs.shedlock.support.LockException;
  * the task. Should such a call have left an entry behind, the next {@link #lock} of this provider
  * takes it over; other providers wait until it expires. An extension throws only when the lock's
  * time is over or its thread is interrupted.
+ *
+ * <p>A task that runs longer than {@code lockAtMostFor} can overlap the next run, and ShedLock has
+ * no fencing token. If several applications share a cluster, declare this bean yourself, with a
+ * different prefix in each application.
  */
 public final class PaxosLockProvider implements ExtensibleLockProvider {
 
