@@ -30,6 +30,49 @@ import org.jspecify.annotations.Nullable;
  * an {@link IllegalArgumentException}. Locks, semaphores and elections share their names. Futures
  * and listeners use the {@linkplain ClientOptions#executor executor of the client}, and may block
  * there.
+ *
+ * <h2>Limits</h2>
+ *
+ * <ul>
+ *   <li>The value of an entry may have 256 KiB. All entries together may have 64 MiB, where each
+ *       counts as its own size plus 256 bytes.
+ *   <li>All holders and waiters together may take 32 MiB of memory, which is enough for about
+ *       55,000.
+ *   <li>One lock, semaphore or election may have 10,000 waiters, and one session may hold or wait
+ *       for 10,000 permits.
+ *   <li>One client may have 10,000 unfinished writes, with 128 MiB. Further writes fail with {@code
+ *       OVERLOADED}.
+ *   <li>There may be 50,000 sessions. The time to live of a session is between one second and one
+ *       hour, and a longer time is shortened.
+ *   <li>The service keeps 16 MiB of recent changes for watches that have fallen behind.
+ * </ul>
+ *
+ * <p>The service has no read-write locks and no queues. The configuration keeps no history of a
+ * key, and has no transactions over several keys.
+ *
+ * <h2>Under load</h2>
+ *
+ * <p>Overload does not make holders lose their locks. Requests that release or revoke a lock have
+ * priority over other requests, and so do the commands of atomic commit. However, a command has no
+ * priority while an earlier command of its client is unanswered. If a client writes through {@link
+ * Config#ifHeld(long) ifHeld} and then releases the permit, the release waits for those writes. One
+ * client can write a key only once for each round trip to the cluster.
+ *
+ * <h2>A restored or rebuilt cluster</h2>
+ *
+ * <p>When the new cluster starts, clients lose their sessions, and load the entries of their
+ * watches again. A lock that was held at the time of the backup stays held for up to its session's
+ * time to live, counted from that start, plus any lock delay. Tokens, versions and ids keep rising.
+ * In a rebuilt cluster, and in the cases that {@link io.github.multipaxos.Tokens} names, that needs
+ * correct wall clocks.
+ *
+ * <h2>A member without a state machine of its own</h2>
+ *
+ * <p>Pass {@link #start(Consumer)} a function that sets the id, the members, the log and the
+ * transport. Keep the process running, because it counts towards the cluster's majority. To do so,
+ * call {@code node().awaitStop()} on the {@link #endpoint} at the end of {@code main}, and throw an
+ * exception if it returns a failure. To serve remote clients, pass the endpoint to {@code
+ * ClientServer.builder}.
  */
 public final class Coordination implements AutoCloseable {
 

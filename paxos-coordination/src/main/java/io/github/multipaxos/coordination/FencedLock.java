@@ -20,6 +20,9 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>A thread whose session ends while it waits queues again. Otherwise the methods that lock throw
  * what the future of {@link DistributedLock#acquire} fails with.
+ *
+ * <p>Always call {@code unlock}. If a thread ends without that call, the lock stays held until the
+ * process's session ends or somebody revokes the lock.
  */
 public final class FencedLock implements Lock {
 

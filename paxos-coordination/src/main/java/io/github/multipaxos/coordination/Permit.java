@@ -17,6 +17,41 @@ import java.util.function.Supplier;
  *
  * <p>The callbacks of {@link #suspended} and {@link #lost} run on threads of the client, where they
  * wait for no other callback and for no executor.
+ *
+ * <h2>When something fails</h2>
+ *
+ * <ul>
+ *   <li>If the holder dies, the lock becomes free when its session has expired and any lock delay
+ *       has passed. If the cluster's leader dies too, the time of the election is added.
+ *   <li>If the holder is cut off from the cluster, {@code isValid} turns false and {@link
+ *       #suspended} completes before the session can expire. If the holder reaches the cluster
+ *       again and its session has survived, the permit is valid again. Otherwise {@link #lost}
+ *       completes.
+ *   <li>If the holder is paused, for example by garbage collection, the session can expire
+ *       <b>without a warning</b>. Your code may then write before {@code suspended} completes. Only
+ *       the resource's check of the token can stop that write.
+ *   <li>If the whole cluster is down, remote clients keep their locks and tokens if it is back
+ *       within the grace period, which is 45 s by default.
+ * </ul>
+ *
+ * <h2>Clocks</h2>
+ *
+ * <p>Treat {@code isValid} as a hint, because it depends on clocks. While it returns true, nobody
+ * else can get the lock, provided that all these conditions are met:
+ *
+ * <ul>
+ *   <li>The cluster's clock runs at most 1 % faster than the client's clock.
+ *   <li>The cluster's clock jumps forward at most once during the session's time to live.
+ *   <li>The client's wall clock keeps running while its machine sleeps.
+ * </ul>
+ *
+ * <p>If the cluster's clocks jump forward, sessions are protected from expiring. Lock delays and
+ * expiring entries have no such protection. After a jump of a minute, they end up to a minute
+ * early.
+ *
+ * <p>If the holder's machine sleeps, or its wall clock jumps forward, the holder assumes that the
+ * same time has passed in the cluster. If that was longer than the session's time to live, {@code
+ * isValid} is false at once. The client then asks the cluster whether the session is still alive.
  */
 public final class Permit implements Grant {
 
