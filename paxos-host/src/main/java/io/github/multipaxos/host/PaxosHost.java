@@ -57,6 +57,59 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each <em>group</em> is a cluster of its own, whose member in this process is a {@link
  * PaxosNode}. All hosts start the same groups. A group that fails leaves the others running.
+ *
+ * <h2>Names and directories</h2>
+ *
+ * <p>If the host's cluster is {@code bank}, so is the main group's, which uses the data directory
+ * itself. Any other group has the cluster name {@code bank.NAME}, and the directory {@code
+ * groups/NAME}. Do not put secrets into the name of a group, because names are visible on the
+ * network even with TLS. You cannot compare the slots or the fencing tokens of different groups.
+ *
+ * <p>A replica normally has the id of its host. But a group never reuses an id, so the replacement
+ * of a lost replica gets a higher <em>generation</em>: on host 3, generation 1 has the id 10003.
+ * The group's leader chooses that id.
+ *
+ * <h2>Failures</h2>
+ *
+ * <ul>
+ *   <li>A group that has stopped starts again when you restart the host. An {@code
+ *       OutOfMemoryError} in one group stops all groups of the host.
+ *   <li>A group that hangs or is overloaded can delay the others through the threads that they
+ *       share, such as those for typed queries. If its protocol thread is blocked for 30 s, the
+ *       probes {@code /live} and {@code /ready} fail for the whole host.
+ *   <li>If the directory of one group is missing, that group refuses to start. A fleet repairs this
+ *       by itself. Without a fleet, the error names a setting such as {@code
+ *       groups.savings.lost=3}, with which the group fetches its state from the other hosts. Wait
+ *       until the group is ready on this host before you restart any other host, because until then
+ *       this host does not count towards the group's majority.
+ * </ul>
+ *
+ * <h2>Leaders</h2>
+ *
+ * <p>The hosts {@linkplain Builder#spreadLeaders spread} the leaders of their groups evenly among
+ * themselves. To choose the leaders yourself with {@code paxos transfer}, set {@code
+ * spread-leaders=false} on all hosts, or for one group only. Even then, every group replaces a slow
+ * or distant leader. To keep a distant host as the leader, give it a higher priority than the
+ * nearer hosts.
+ *
+ * <h2>Many groups</h2>
+ *
+ * <p>Each group syncs its own log, and takes about 14 file descriptors on each host, in a cluster
+ * of three hosts. With more than 256 groups, raise {@code heartbeat} and {@code election-timeout}.
+ * A group with an open owning session writes to its log even when it is idle. Start many groups
+ * with {@link #startGroups}. If that call fails, the groups keep their directories, and you may
+ * repeat it.
+ *
+ * <h2>From lone nodes to hosts</h2>
+ *
+ * <p>To convert nodes without a host, restart one member after the other as the {@link #main} group
+ * of a host, and keep its settings. This works only if all ids are below 10,000. A lone {@code
+ * Endpoint} names the cluster after its service by default. A host does not, so set {@code cluster}
+ * to the name that the cluster already has.
+ *
+ * <p>Another rolling restart takes you back to lone nodes. Only the main group then runs, and the
+ * files of the other groups stay untouched. If you plan to return to hosts later, do not add or
+ * remove members meanwhile.
  */
 public final class PaxosHost implements AutoCloseable {
 
@@ -148,6 +201,17 @@ public final class PaxosHost implements AutoCloseable {
    * before and its directory is missing, or if the host was restored and no setting {@code new-in}
    * asks for a group that it lacks. The consumer throws an {@link IllegalStateException} if the
    * group runs already, or {@link #MAX_GROUPS} do.
+   *
+   * <p>A program may start a new group at any time, without a restart of the host. Until the hosts
+   * have created it, a backup of all groups fails. If a host is lost before then, replace that
+   * host. Without a fleet, a new group copies the membership of the existing groups, including
+   * witnesses, learners, votes and priorities. In a fleet, it starts with all hosts as equal
+   * voters. If a voter runs a library of level 6 or lower, the new group waits until that voter is
+   * upgraded. A member with an older library may log a {@code wrong checksum} for the new group's
+   * connections, which does no harm.
+   *
+   * <p>Closing a node or a {@code Replica} that was started with the result stops only its own
+   * group. To make a host a witness, build each of its groups from {@link PaxosNode#witness}.
    *
    * @param name ASCII letters and digits, and between them dots, dashes or underscores; with the
    *     name of the cluster and a dot at most 64 characters
@@ -273,6 +337,11 @@ public final class PaxosHost implements AutoCloseable {
    * RejectedException} if no group was changed, and otherwise with an {@link
    * OutcomeUnknownException}. If a correction of a waiting change fails in a group that has not
    * begun that change, repeat it as an edit of the members which that group still has.
+   *
+   * <p>Only a member can request the change. If a host requests its own removal, and the change
+   * fails in a group other than the main group, the host stays a member of the main group. Repeat
+   * the change on a host that remains a member. A new host that has a store on disk, or still has
+   * the data of a removed replica, may need a restart, which its {@link #warnings} then ask for.
    *
    * @param change edits the members; called several times for each group
    * @throws IllegalArgumentException if the edit is invalid in every group
