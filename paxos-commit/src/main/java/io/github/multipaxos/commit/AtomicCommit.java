@@ -29,6 +29,13 @@ import javax.transaction.xa.XAResource;
  *   tx.commit();
  * }
  * }</pre>
+ *
+ * <p>Decisions are stored in the configuration of the lock service, and take about 400 bytes each.
+ * While the configuration is at its size limit, commits that need a decision are rejected.
+ * Applications with different resources can share one cluster.
+ *
+ * <p>For each database, the library opens one connection for the resolver and one for each
+ * concurrent transaction. It closes a connection after a minute without use.
  */
 public final class AtomicCommit implements AutoCloseable {
 
@@ -133,6 +140,9 @@ public final class AtomicCommit implements AutoCloseable {
     /**
      * Adds a resource for {@link Transaction#enlist} that is thread-safe, and serves many branches
      * at once. The resource of a JDBC connection is neither.
+     *
+     * <p>When a transaction times out, the library cannot interrupt the work on an {@code
+     * XAResource}. The resource keeps its locks until you close the transaction.
      */
     public Builder resource(String name, XAResource resource) {
       Objects.requireNonNull(resource, "resource");
@@ -144,6 +154,12 @@ public final class AtomicCommit implements AutoCloseable {
      * Adds a resource for {@link Transaction#enlist}. The supplier is called for each branch, by
      * the thread that enlists it, and by another thread for the recovery scans, which keep the
      * result until one fails. What it returns is never closed.
+     *
+     * <p>For a database, prefer {@link #resource(String, XADataSource)}, because the {@code
+     * XAResource} of some drivers behaves unsafely. That of pgjdbc reports success even after a
+     * statement has failed, which the library notices only if you have not wrapped it. Closing an
+     * {@code XAConnection} of H2 rolls back its prepared branch. The library also cannot interrupt
+     * the work on an {@code XAResource} when a transaction times out.
      */
     public Builder resource(String name, Supplier<? extends XAResource> supplier) {
       Objects.requireNonNull(supplier, "supplier");

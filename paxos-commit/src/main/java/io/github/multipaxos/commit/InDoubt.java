@@ -11,7 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A transaction that is not finished, or that needs an operator. Immutable. */
+/**
+ * A transaction that is not finished, or that needs an operator. Immutable.
+ *
+ * <p>A transaction without a decision is listed only after a resolver has found it in a database.
+ * So the list may be empty at first if all processes that use a database have died. When nobody has
+ * searched a database for about 15 s, one entry with the id {@code -} names all such databases that
+ * no listed transaction names.
+ */
 public final class InDoubt {
 
   /** The prefix of the entries of the configuration that {@link #parse} reads. */
@@ -214,6 +221,11 @@ public final class InDoubt {
    * Returns what is wrong, as one line for people; empty if nothing is known. Each of its parts
    * begins with {@code heuristic}, {@code foreign}, {@code failover}, {@code unreachable}, {@code
    * failing} or {@code unreadable}.
+   *
+   * <p>A branch can be {@code heuristic} because of a manual action, your own SQL, a failover or
+   * the database itself. After a {@code failover}, the old primary may have committed the branch,
+   * and the library may then have deleted the decision. {@code docs/use/commit.md} says what to do
+   * about each note.
    */
   public String note() {
     return note;

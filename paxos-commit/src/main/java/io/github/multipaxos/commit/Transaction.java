@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transaction over the resources of an {@link AtomicCommit}. It is atomic, but not isolated
  * across them. One thread at a time may use it, and must close it.
+ *
+ * <p>No database notices a deadlock that spans two databases. The timeout of the transaction ends
+ * such a deadlock: the library then cancels the statements and breaks the connections.
  */
 public final class Transaction implements AutoCloseable {
 
@@ -81,6 +84,19 @@ public final class Transaction implements AutoCloseable {
   /**
    * Returns the connection to a database, and starts a branch there the first time. The connection
    * and its statements end with the transaction; closing it earlier does nothing.
+   *
+   * <p>Connections are reused. If you change a setting with SQL, such as {@code SET search_path},
+   * the change also affects later transactions. Set the isolation level in the data source, and not
+   * on the connection. Once a branch has begun, pgjdbc 42.7.15 refuses {@code
+   * setTransactionIsolation} and {@code setSavepoint}.
+   *
+   * <p>{@code COMMIT} or {@code ROLLBACK} in SQL, DDL on H2, and calls on the driver's own objects
+   * from {@code unwrap} can end one branch without the others. MariaDB refuses these actions. On
+   * PostgreSQL and H2, the transaction fails, except in the cases that the description of this
+   * package lists. Its error code is {@code HEURISTIC} if some of its work may be committed. If you
+   * commit on an unwrapped connection and that connection then breaks, the library may not notice
+   * the commit. Once a branch has ended or its connection is broken, you can no longer use the
+   * connection or its statements.
    *
    * @throws SQLException if the database cannot be reached, or the time is up; the transaction can
    *     then only be rolled back

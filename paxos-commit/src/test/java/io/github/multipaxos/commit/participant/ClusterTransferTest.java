@@ -122,7 +122,7 @@ class ClusterTransferTest {
     eventually().until(() -> eastBank.prepared() + westBank.prepared() == 0);
   }
 
-  /** The sample of docs/use/commit.md. */
+  /** The sample in the Javadoc of this package. */
   @Test
   void movesMoneyBetweenTwoClusters() {
     var eastNode = eastBank.node();
