@@ -19,6 +19,17 @@ import org.jspecify.annotations.Nullable;
  * A database of an {@link AtomicCommit} as a pool whose connections take part in the transaction of
  * the calling thread. All connections of one transaction share one branch. Without a transaction, a
  * connection is an ordinary one, in auto-commit mode. Thread-safe; use one for each database.
+ *
+ * <p>A connection that you got before a transaction does not join it, and refuses statements while
+ * the transaction is active. When a connection returns to the pool, the pool rolls back any
+ * uncommitted work on it. Before a transaction reuses a connection, the pool tests it, and replaces
+ * it if the database does not answer within two seconds.
+ *
+ * <p>If you call a setter such as {@code setSchema}, the pool replaces that connection instead of
+ * reusing it, so your change affects nobody else. For a database other than PostgreSQL, MariaDB or
+ * MySQL, it also replaces a connection whose isolation level it had to change. But the pool does
+ * not notice a setting that you change with SQL, such as {@code SET search_path}. That setting
+ * stays in effect for the connection's next user.
  */
 public final class EnlistingDataSource implements DataSource {
 

@@ -18,6 +18,23 @@ import org.jspecify.annotations.Nullable;
  * Jakarta Transactions over an {@link AtomicCommit}. Work takes part through an {@link
  * EnlistingDataSource} or an {@link EnlistingConnectionFactory}. Thread-safe. It needs {@code
  * jakarta.transaction-api}, which the application brings.
+ *
+ * <p>You can use this manager with any framework. In this example, a transaction has a timeout of
+ * 60 seconds. The pool has 10 connections, and a thread waits up to 30 seconds for a free one.
+ *
+ * <pre>{@code
+ * var builder = AtomicCommit.builder(locks).resource("orders", xaDataSource);
+ * EnlistingConnectionFactory.addResource(builder, "queue", xaConnectionFactory);
+ * AtomicCommit commit = builder.start();
+ *
+ * var manager = new JakartaTransactions(commit, Duration.ofSeconds(60));
+ * DataSource orders = new EnlistingDataSource(manager, "orders", 10, Duration.ofSeconds(30));
+ * ConnectionFactory queue = new EnlistingConnectionFactory(manager, "queue");
+ * }</pre>
+ *
+ * <p>To enlist an {@code XAResource} of your own, also register one when you build the {@code
+ * AtomicCommit}, which uses it to finish transactions after a crash. The two may be different
+ * objects, as long as their {@code isSameRM} says that both belong to the same resource manager.
  */
 public final class JakartaTransactions
     implements TransactionManager, UserTransaction, TransactionSynchronizationRegistry {

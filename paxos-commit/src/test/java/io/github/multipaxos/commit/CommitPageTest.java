@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 import javax.sql.XADataSource;
 import org.junit.jupiter.api.Test;
 
-/** Holds the snippets of docs/use/commit.md, and the last one of docs/use/transactional.md. */
+/** Holds the snippets of docs/use/commit.md, and the example of {@link JakartaTransactions}. */
 class CommitPageTest {
 
   @Test

@@ -122,6 +122,40 @@ import org.springframework.context.annotation.Import;
  *
  * <p>A native image is not supported, because the starter declares some beans at the start, and the
  * library reads your records by reflection.
+ *
+ * <h2>Transactions</h2>
+ *
+ * <p>With {@code paxos.transactions.enabled}, a transaction without a timeout of its own has that
+ * of {@code spring.transaction.default-timeout}, or else 60 s. Each database gets an {@code
+ * EnlistingDataSource} with {@code paxos.transactions.max-connections} connections. A method with
+ * {@code REQUIRES_NEW} needs a second connection while its caller keeps the first.
+ *
+ * <p>If a manager of your own uses one of your XA databases, its transactions fail inside a
+ * transaction of the starter's manager. If the starter notices that its transaction has changed an
+ * entity of a resource-local unit on such a database, it rolls the transaction back. For another
+ * database, it looks for no changes, and only logs a warning once.
+ *
+ * <p>Most code behaves as with Spring Boot's own manager, including propagation, listeners, lazy
+ * loading and the exceptions for conflicts. These cases differ:
+ *
+ * <ul>
+ *   <li>Neither {@code NESTED} inside a transaction nor Spring's savepoints are supported, and
+ *       neither is {@code JMSContext}.
+ *   <li>PostgreSQL cannot prepare a transaction that uses a temporary table, so the commit fails if
+ *       the transaction also uses another database or a queue.
+ *   <li>A connection from {@code dataSource.getConnection()} takes part in the current transaction.
+ *       To write a row that must survive a rollback, use {@code REQUIRES_NEW}.
+ *   <li>An exhausted pool throws at the first SQL statement, and not at the start of the method.
+ *   <li>An isolation level applies within each database, but not across databases.
+ *   <li>{@code readOnly} refuses statements that write only with the driver of PostgreSQL or MySQL.
+ *   <li>After the timeout, the next statement fails because its connection is broken. You get no
+ *       {@code TransactionTimedOutException}.
+ *   <li>If you catch the failure of an entity listener, the whole transaction still rolls back. If
+ *       you catch the failure of a statement on PostgreSQL, the commit throws an exception.
+ *   <li>A transactional method that a callback calls after the commit gets a transaction of its
+ *       own, even without {@code REQUIRES_NEW}.
+ *   <li>The connection from Hibernate's {@code Session.doWork} is closed when that call returns.
+ * </ul>
  */
 @AutoConfiguration(
     before = ApplicationAvailabilityAutoConfiguration.class,
