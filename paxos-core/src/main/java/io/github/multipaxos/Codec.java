@@ -13,6 +13,11 @@ import java.util.function.Function;
  * <p>The bytes are stored on disk and read by later versions of the application. If you define your
  * own format, begin it with a version number.
  *
+ * <p>To check a codec for incompatible changes, the library needs {@link #names} and {@link
+ * #checkAgainst}. If your codec lacks these methods, give each new command a new {@linkplain
+ * StateMachine#newestCommandVersion command version}. Propose the new command only when {@link
+ * PaxosNode#commandVersion} has reached that version.
+ *
  * @param <T> the command type
  */
 public interface Codec<T> {

@@ -424,6 +424,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Configures and starts a node. {@code self}, {@code members}, {@code log} and {@code transport}
    * are required.
    *
+   * <p>Most methods are named after the keys of the settings file. The key {@code id} becomes
+   * {@code self}, {@code join} becomes {@code joins}, and {@code join-as} becomes {@code joinsAs}.
+   * Times and limits belong to {@link PaxosConfig#builder}, the options of the log to {@code
+   * FileLogOptions}, and those of the transport and of TLS to {@code NettyOptions}. A few keys have
+   * no method, such as {@code bootstrap} and {@code tables.*}. To combine code with a file, pass
+   * the {@code Settings} to {@link #settings}, or to the method {@code with} of an options class.
+   *
+   * <p>Create new objects for the state machine, the log and the transport each time you start a
+   * node, even after a failed start.
+   *
+   * <p>A node opens neither a status page nor a client port. For a status page, pass the options
+   * from {@code OperationsSettings.from(settings)} to {@code OperationsServer.start}.
+   *
    * @param <C> the command type
    * @param <R> the result type
    */

@@ -29,6 +29,18 @@ import java.io.InputStream;
  * hashed. Implement {@code digest} if replicas with different states could still return the same
  * results, for instance because {@code apply} always returns null.
  *
+ * <p><b>New releases.</b> The old release must be able to read the snapshots of the new one, both
+ * on other members and after a rollback. With {@code CborSnapshots}, give a new component a default
+ * value, which is not written. If you write snapshots by hand, keep writing the old format while
+ * the new field is unused. Members with different values of {@link #digestOnlyVersion} do not
+ * compare their states, so change nothing else in a release that raises it.
+ *
+ * <p><b>Moving to a {@code RecordMachine}.</b> A {@code ServiceMachine} that uses {@code CborCodec}
+ * and {@code CborSnapshots} stores the same data as a {@code RecordMachine}, and can become one
+ * with a rolling restart. In the new class, {@code name()} must return the name of the old service.
+ * {@link #digestVersion} must return a higher number than before, because the two classes compute
+ * the digest in different ways.
+ *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
  */
@@ -151,6 +163,29 @@ public interface StateMachine<C, R> {
    *
    * <p>A node refuses to start if the returned object was used by an earlier node, because
    * replaying the log would apply the commands to that object twice.
+   *
+   * <p>Two state machines are of the same <em>kind</em> if they have the same wrappers. A {@code
+   * TableMachine}, a {@code RecordMachine}, a {@code ServiceMachine} and the lock service all run
+   * in {@code OwningSessions}, and so have the same kind. A node refuses the data and the
+   * connections of another kind. Both checks are off if you give the node a codec of your own in
+   * place of the wrapper's codec, or around it.
+   *
+   * <p>A node records its kind in the file {@code fact-kind} in its data directory, and from level
+   * 9 on in snapshots and backups. A custom log stores the kind only if it implements {@code
+   * facts()}. If a directory has no recorded kind yet, starting the wrong program on it may record
+   * the wrong kind. To repair this, stop the node and delete {@code fact-kind}.
+   *
+   * <p>These members can connect without a check of their kind: witnesses, members whose library is
+   * older than the check, members that are reachable only through another member, members whose
+   * outermost wrapper is one of your own, and members whose custom transport does not pass the
+   * node's own {@code PeerMemory} to {@code Handshake}. If one of them has the wrong wrappers and
+   * proposes a command, the others misread that command or stop. If they stop, you must skip the
+   * command.
+   *
+   * <p>You may write a wrapper of your own, for example to convert stored data from one kind to
+   * another. The node cannot see which of the library's wrappers are inside it, so it can accept
+   * data of another kind, and then overwrites the recorded kind. Keep a wrapper that converts data
+   * until every member has taken a snapshot of the converted state.
    */
   default StateMachine<?, ?> innermost() {
     return this;

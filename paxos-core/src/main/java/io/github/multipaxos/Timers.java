@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * pass {@link #nextDeadlineMillis} to {@link PaxosNode.Builder#wakeUp}. Timers can be a component
  * of a record that {@code CborSnapshots} stores. Not thread-safe.
  *
+ * <p>Write the timers into your snapshot. A plain state machine that implements {@code
+ * OwningStateMachine} can react to the clock in {@code onTime} instead of a command of its own, if
+ * it is wrapped in {@code OwningSessions}.
+ *
  * @param <K> the key of a timer: immutable, with an order that is consistent with equals
  */
 public final class Timers<K extends Comparable<? super K>> {

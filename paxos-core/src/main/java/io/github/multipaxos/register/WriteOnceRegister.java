@@ -38,6 +38,9 @@ import java.util.concurrent.CompletableFuture;
  * of 20 bytes with values of 100 bytes take about 240 MB. If your application creates an unbounded
  * number of keys, use a {@code PaxosNode} with a state machine that can delete entries.
  *
+ * <p>In a callback on a future of the node, never wait for the future of {@code decide}. Such a
+ * wait blocks the node until the operation times out, and throws no {@code IllegalStateException}.
+ *
  * @param <V> the type of the values
  */
 public final class WriteOnceRegister<V> implements AutoCloseable {

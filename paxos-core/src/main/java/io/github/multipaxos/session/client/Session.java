@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Futures complete on the threads of the node or on a timer thread; the rules of {@link
  * PaxosNode} for callbacks apply.
  *
+ * <p>In a callback on a future of the node, never wait for a future of a session. Such a wait
+ * blocks the node until the operation times out, and throws no {@code IllegalStateException}.
+ *
  * @param <C> the application's command type
  * @param <R> the application's result type
  */
