@@ -11,6 +11,10 @@ package io.github.multipaxos;
  * <p>An exception thrown by a listener is logged, and the listener still receives the next event. A
  * listener that blocks delays the delivery of later events, but not the protocol. At most 1,024
  * events are queued; beyond that the oldest are dropped, and their number is logged.
+ *
+ * <p>A {@code RoleChanged} gives no mutual exclusion, because two members can briefly both believe
+ * that they lead. For background work on the leader, use {@link PaxosNode#whileLeading} and its
+ * token.
  */
 @FunctionalInterface
 public interface NodeListener {

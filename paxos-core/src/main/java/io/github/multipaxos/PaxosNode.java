@@ -67,6 +67,34 @@ import org.jspecify.annotations.Nullable;
  * rejected. A proposal made inside {@code apply} would be repeated by every replica, and again on
  * each log replay. On a host, both rules hold across its groups.
  *
+ * <p>Only the node's own futures detect a wait. If you combine them with {@code allOf} or {@code
+ * anyOf}, you get an ordinary future, and waiting for it in a callback blocks the node until the
+ * operations time out. Thread-local context, such as the MDC of your logger, does not reach {@code
+ * apply} or the callbacks.
+ *
+ * <h2>Overload</h2>
+ *
+ * <p>A node sends only as many commands and reads as the cluster can finish soon, and keeps the
+ * others in a queue, which absorbs short bursts. When a queued operation no longer has enough time
+ * left to finish, the node rejects it with the code {@code OVERLOADED}. After a rejection, the node
+ * accepts only operations that would wait a quarter of a second or less, or whose timeout is more
+ * than twice that of the rejected ones. It returns to normal when it has rejected nothing for one
+ * second. Meanwhile it shows the warning {@code OVERLOADED}, which does not affect its readiness.
+ *
+ * <ul>
+ *   <li>The node estimates from recent calls of {@code apply} how many commands of a burst it can
+ *       send together. If they are much slower than the recent commands, some may time out with an
+ *       unknown outcome.
+ *   <li>A slower network or disk is no overload, because the node adapts to the longer delay. After
+ *       the loss of a majority, waiting operations fail with {@code DEADLINE}, and some with {@code
+ *       OVERLOADED}.
+ *   <li>If the state machine is slow on one member, only the callers of that member are rejected.
+ *   <li>Reads and commands wait in separate queues. Fast and slow commands share one queue. To keep
+ *       them apart, put them into different groups.
+ *   <li>Timers, renewals of sessions and operators' requests do not wait in the queue, and neither
+ *       do the operations of {@link #urgent}.
+ * </ul>
+ *
  * @param <C> the command type
  * @param <R> the result type
  */

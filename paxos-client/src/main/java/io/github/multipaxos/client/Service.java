@@ -100,6 +100,13 @@ public final class Service<C, R, E> {
    * only if all earlier ones of its client have ended. A member lets 64 pass at a time, and treats
    * more like any others.
    *
+   * <p>A {@code TableMachine} overrides {@code service()}, and returns for example {@code
+   * super.service().withUrgent(it -> it instanceof Ping)}. Send such commands one at a time,
+   * through a client that sends nothing else. On a member, {@code replica.endpoint().client()}
+   * creates such a client. {@code Replica.propose} and {@code Replica.read} never skip the queue.
+   * An urgent operation still waits for the commands that were already sent, so give it a timeout
+   * of at least one second.
+   *
    * @param urgent selects them. It must be quick and thread-safe, and must not read the state
    * @since 0.1.0
    */

@@ -56,6 +56,56 @@ import org.jspecify.annotations.Nullable;
  * <p>The futures of {@code propose} and {@code read} complete on a thread of the node, so their
  * callbacks must not block.
  *
+ * <h2>Starting</h2>
+ *
+ * <p>Pass a new state machine object to each call of {@code start}, even if the previous call has
+ * failed. If your application has a {@code module-info.java}, require the module {@code
+ * io.github.multipaxos.replica}. Also open the package of your records to the module {@code
+ * io.github.multipaxos.codec}.
+ *
+ * <p>Wait for {@link #whenReady} before you use {@code LOCAL} reads. Until a restarted replica has
+ * caught up, such a read may return older data than it did before the restart. To keep serving
+ * {@code LOCAL} reads without a leader, let your readiness probe check {@code isLive()} instead of
+ * {@code isReady()}.
+ *
+ * <p>A replica that has stopped does not start again by itself. Let your supervisor restart the
+ * process, with growing pauses between the attempts, because some failures recur until an operator
+ * repairs the cause.
+ *
+ * <h2>While a snapshot is restored</h2>
+ *
+ * <p>{@code start} returns when the member has restored its newest intact snapshot, and throws if
+ * that fails. The member votes as soon as it has opened its log and verified the snapshot's
+ * checksum, so a long restore does not cost the cluster a voter. A member with a store of your own
+ * votes only after its start. The status port and the log show the progress.
+ *
+ * <p>Until the restore has ended, the member is not ready, and cannot become the leader. It delays
+ * an upgrade and its part of an erasure, and its log grows by the writes of that time. A member
+ * that catches up from the snapshot of a peer votes too, and its status shows empty tables until
+ * that restore has ended.
+ *
+ * <h2>Timeouts</h2>
+ *
+ * <p>The setting {@code operation-timeout} changes the default of 5 s for {@code propose} and
+ * {@code read}, but not for a client. Choose a timeout that is longer than an election takes. The
+ * programs that call your service should wait slightly longer than that timeout, so that your
+ * service can tell them the outcome. Do not call {@code orTimeout} or {@code cancel} on a future of
+ * {@code propose}. These methods do not stop the command. They only prevent you from learning its
+ * outcome.
+ *
+ * <h2>Quarkus</h2>
+ *
+ * <ol>
+ *   <li>Produce the replica as a {@code Singleton}. With {@code ApplicationScoped}, Quarkus would
+ *       inject a proxy, and start the replica only at its first use.
+ *   <li>Inject it into a method that observes {@code StartupEvent}, so that it starts with the
+ *       application.
+ *   <li>Close it in a {@code Disposes} method.
+ *   <li>Add a {@code NodeListener} to its {@link #node} that calls {@code Quarkus.asyncExit(3)}
+ *       when it gets a {@code NodeEvent.Stopped} with a failure. A listener gets no earlier events,
+ *       so also check {@code status().failure()} once after you add it.
+ * </ol>
+ *
  * @param <S> the type of the state
  * @param <C> the command type
  * @param <R> the result type
