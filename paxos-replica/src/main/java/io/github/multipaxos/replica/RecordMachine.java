@@ -44,6 +44,120 @@ import org.jspecify.annotations.Nullable;
  * remote clients, {@link #onTime} and {@link #nextDeadlineMillis} for timers, and {@link
  * #eventType} for events.
  *
+ * <h2>Collections</h2>
+ *
+ * <ul>
+ *   <li>Where {@code apply} creates a map or a set, use a {@code LinkedHashMap} or a {@code
+ *       LinkedHashSet}. Both keep their order, even across a restart. To keep the keys of a map
+ *       sorted, declare the map as a {@code SortedMap} in its record.
+ *   <li>{@code List.of()} and a collection inside a command are read-only. If later commands need
+ *       to change such a collection, put a mutable copy into the state. {@link #setState} makes
+ *       that copy only if the record's constructor stores all its arguments as they are.
+ *   <li>The library refuses a collection in the initial state whose copy would no longer sort or
+ *       evict its entries, such as a {@code TreeMap} in a component of the type {@code Map}. An
+ *       {@code EnumMap} or {@code EnumSet} is not refused, but keeps sorting only if you declare it
+ *       as such.
+ *   <li>The state may contain nulls anywhere, and any {@code String}.
+ *   <li>To copy a result that has mutable parts, the library calls its record's constructor again.
+ *       If that throws, the caller gets {@code CODEC_FAILED}, although the command has been
+ *       applied.
+ * </ul>
+ *
+ * <h2>Timers</h2>
+ *
+ * <p>Keep a {@code Timers} object in the state, and schedule its timers in {@code apply}. The
+ * library calls {@code onTime} when the earliest deadline is due, even if no commands arrive:
+ *
+ * <pre>{@code
+ * public long nextDeadlineMillis() { return state().holds().nextDeadlineMillis(); }
+ *
+ * public void onTime(Moment at) {
+ *   var holds = state().holds();
+ *   for (var due = holds.pollDue(at); due.isPresent(); due = holds.pollDue(at)) {
+ *     publish("expired/" + due.get(), state().seats().remove(due.get()));
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>If {@code onTime} throws a {@code RefusedException}, the timer that it has just polled does
+ * not fire again. The library still calls {@code onTime} for the other timers that are due.
+ *
+ * <h2>What a restart changes</h2>
+ *
+ * <p>A restarted replica builds its state from a snapshot, while the others keep the objects that
+ * {@code apply} created. Each replica therefore checks its state regularly, and warns {@code
+ * UNSAFE_STATE} of these:
+ *
+ * <ul>
+ *   <li>a hash collection, such as a {@code HashMap} or the result of {@code Map.of}, which would
+ *       iterate in a different order
+ *   <li>a map that evicts entries or is ordered by access, or a queue that is bounded or
+ *       last-in-first-out, which would become an ordinary one
+ *   <li>a mutable {@code TreeMap}, {@code EnumSet} or similar collection that is declared as a
+ *       plain {@code Map} or {@code Set}, which would no longer sort
+ *   <li>the same mutable collection, array, {@code BitSet} or {@code Date} in two places, which
+ *       would become two objects
+ *   <li>a view, such as the result of {@code subList} or {@code keySet}, which would become a copy
+ *   <li>a record whose accessor masks its component, which would get the masked value
+ * </ul>
+ *
+ * <p>These cause the warning {@code SNAPSHOT_FAILED}. Snapshots and backups then fail, so the log
+ * keeps growing:
+ *
+ * <ul>
+ *   <li>a priority queue, or a collection that is declared as sorted and has a comparator other
+ *       than {@code Comparator.naturalOrder()}
+ *   <li>a list in a record whose constructor would reject or alter that list
+ * </ul>
+ *
+ * <p>When a command has corrected the state, a warning ends with the next check or snapshot. {@code
+ * UNSAFE_STATE} returns until the next snapshot if a replica restores a snapshot from before the
+ * correction.
+ *
+ * <p>A copy of the result of {@code Map.of}, {@code Set.of} or {@code Set.copyOf} can have a
+ * different order on each replica. The replicas then warn {@code UNSAFE_STATE}, and one stops only
+ * if its data or a result differs from the majority's. A {@link TestCluster} cannot find this
+ * fault, because all its replicas run in one JVM. To repair it, first change the program. Then send
+ * a command that refills the collection in the same order on every replica.
+ *
+ * <p>The library does not detect these cases:
+ *
+ * <ul>
+ *   <li>A command tries to change a read-only collection. It throws an exception, except on a
+ *       replica that has restored the collection from a snapshot.
+ *   <li>You put a copy that {@code setState} has made in a second place. The warning comes only
+ *       after a command has changed that collection.
+ *   <li>A record holds a mutable collection that its own methods change, and its accessor returns a
+ *       defensive copy.
+ *   <li>The state contains a partial view of a {@code TreeSet}, or a third-party view that the
+ *       library does not recognize.
+ *   <li>The state has the same third-party collection in two places, and that collection is not
+ *       {@code Cloneable}.
+ * </ul>
+ *
+ * <p>A restore fails if two saved keys of a map, or two elements of a set, would merge into one. If
+ * the state has at most 256 entries, the snapshot also contains a digest. The restore then fails if
+ * the restored state has another, unless the release has raised {@code digestVersion()} or removed
+ * a component, or you restore a backup. A larger state has no digest by default, so a new
+ * constructor that trims a string changes your data without an error. A comparison with replicas on
+ * the previous release reveals that, so deploy one member at a time.
+ *
+ * <h2>Size</h2>
+ *
+ * <p>To compare a state of more than 256 entries, each replica copies it. Every 64 bytes of a
+ * string or byte array count as an entry too. While commands arrive, a state of up to 8,000 entries
+ * is compared every second, and one of a million entries every two minutes.
+ *
+ * <p>Each copy and each snapshot pauses {@code apply}, at two million entries possibly for longer
+ * than the election timeout. It also needs free heap for two extra copies of the state's
+ * collections. A replica that is short of heap still takes snapshots, but skips the check that they
+ * can be read back. If it must skip that check at a comparison, it warns {@code UNSAFE_STATE}.
+ *
+ * <p>Override {@link #digest} so that a large state need not be copied for comparisons. Above 256
+ * entries, the replicas then do not compare the order of their maps and sets. Above 8,000 entries,
+ * they check the state only when they take a snapshot, which does not notice a constructor that
+ * reorders a collection.
+ *
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type
