@@ -26,6 +26,57 @@ import java.util.Set;
  * the node waits only five seconds for a call, so the store's own {@code close} must wait for it or
  * be safe during it.
  *
+ * <p>A wrapper around a store must forward the optional methods too.
+ *
+ * <h2>Files that are already in the store</h2>
+ *
+ * <p>At its first start with a store, a node may be unable to tell whether the files come from its
+ * own earlier run. That happens if the store has no {@link #ownDirectory}, or if the node has
+ * written to its log but has no snapshot yet. The node then saves the files under {@code
+ * earlier-store-*} in the data directory, logs a warning, and erases the store.
+ *
+ * <p>With a custom log, these protections apply only until the node first writes to the log. The
+ * saved files then go into the JVM's temporary directory, so move them to a safe place if you need
+ * them.
+ *
+ * <h2>A start from a mark</h2>
+ *
+ * <p>If {@code restore} fills caches, fill them in {@link #open} too. After a crash, the store may
+ * be ahead of the node's own log. Until the log has caught up, the node is not ready, and reads
+ * wait. Watches that resume before the mark get a gap.
+ *
+ * <h2>Disk space</h2>
+ *
+ * <p>A file that the store deletes keeps its space as long as a snapshot links to it. The node
+ * normally keeps two snapshots. Without hard links, each snapshot copies the whole store, and the
+ * node waits with the next until the log has grown by the size of the store. With a custom log, the
+ * node always copies the files, and keeps temporary copies in {@code java.io.tmpdir}. After {@code
+ * paxos restore} or {@code paxos recover}, it copies them at each start without a mark, until it
+ * has taken its next snapshot.
+ *
+ * <p>A member that has fallen far behind fetches a snapshot. It skips files that it already has,
+ * but replicas rarely have identical files. So it needs free space for the whole snapshot and one
+ * segment of the log, beside its old store and its old snapshots. If the store is on another mount,
+ * that mount needs space for the whole snapshot too. {@link PaxosConfig#transferBytesPerSecond}
+ * limits the speed of the fetch.
+ *
+ * <h2>Damaged files</h2>
+ *
+ * <p>The node verifies the files of its snapshots in the background, after each start and once a
+ * day. It reads at most 10 MiB or ten files a second. If it finds damage in the newest snapshot, it
+ * stops. After a restart, it repairs the snapshot from the store, uses an older one, or fetches one
+ * from another member.
+ *
+ * <p>In a cluster of one member, you must restore a backup if the restart does not help. The node
+ * adds {@code .damaged} to the name of a file that it considers damaged. If that file turns out to
+ * be intact, remove the suffix instead.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>Snapshots with files need level 5 of the cluster. At a lower level, the log keeps growing, and
+ * {@code snapshot()} and {@code backup()} of the node fail after ten seconds. The list of a
+ * snapshot's files may have 16 MiB, which is enough for about 250,000 files.
+ *
  * @since 0.1.0
  */
 public interface DiskState {

@@ -57,6 +57,12 @@ import org.slf4j.LoggerFactory;
  * covers only the families that it is given. So name each family to the constructor.
  *
  * <p>Methods are synchronized because a call into a closed RocksDB crashes the JVM.
+ *
+ * <p>When the disk is full, the store keeps up to 64 MiB of writes in memory. When that memory is
+ * used up, it stops the node.
+ *
+ * <p>To copy this class into your project, depend on {@code paxos-log}, {@code
+ * org.rocksdb:rocksdbjni} and JSpecify.
  */
 public final class RocksStore implements DiskState, Closeable {
   static {
