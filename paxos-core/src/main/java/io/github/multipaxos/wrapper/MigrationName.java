@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -47,7 +48,7 @@ public record MigrationName(int version, String table) implements Comparable<Mig
 
   /** Returns the migrations that the names of a state list. */
   public static SortedSet<MigrationName> listedIn(Collection<String> names) {
-    SortedSet<MigrationName> listed = new TreeSet<>();
+    NavigableSet<MigrationName> listed = new TreeSet<>();
     for (String name : names) {
       if (name.contains(FACT)) {
         parse(STATED, name).ifPresent(listed::add);

@@ -14,9 +14,10 @@ record PendingKeys(boolean hasBegun, @Nullable Object next, @Nullable Object end
   static final PendingKeys NONE = new PendingKeys(true, null, null);
 
   boolean contains(Object key, Keys order) {
-    return next == null || end == null
-        ? !hasBegun
-        : order.compare(key, next) >= 0 && order.compare(key, end) <= 0;
+    if (next == null || end == null) {
+      return !hasBegun;
+    }
+    return order.compare(key, next) >= 0 && order.compare(key, end) <= 0;
   }
 
   /** Returns whether the first or the last of these keys has no row. */
