@@ -12,7 +12,6 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.MigratedJobs.Delete;
 import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Job;
-import io.github.multipaxos.replica.MigratedJobs.Key;
 import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.State;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -96,7 +95,7 @@ class MigrationFaultsTest {
         assertThat(state.bodies()).isEqualTo(bodies);
         assertThat(state.jobs()).isEmpty();
         assertThat(state.byTenant().values()).containsOnly(new Job(Optional.empty(), 2));
-        assertThat(state.byTenant().keySet().stream().map(Key::id))
+        assertThat(state.byTenant().keySet().stream().map(MigratedJobs.Key::id))
             .containsExactlyInAnyOrderElementsOf(bodies.keySet());
         assertThat(state.expiries().size()).isEqualTo(bodies.size());
       }

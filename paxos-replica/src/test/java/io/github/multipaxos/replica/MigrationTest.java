@@ -12,7 +12,6 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.MigratedJobs.Delete;
 import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Job;
-import io.github.multipaxos.replica.MigratedJobs.Key;
 import io.github.multipaxos.replica.MigratedJobs.Migrated;
 import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.PutOldForm;
@@ -56,9 +55,10 @@ class MigrationTest {
       Job moved = new Job(Optional.empty(), 2);
       State state = cluster.read(it -> it).join();
       assertThat(state.jobs()).isEmpty();
-      assertThat(state.byTenant()).isEqualTo(Map.of(Key.of(10), moved, Key.of(20), moved));
+      assertThat(state.byTenant())
+          .isEqualTo(Map.of(MigratedJobs.Key.of(10), moved, MigratedJobs.Key.of(20), moved));
       assertThat(state.bodies()).isEqualTo(Map.of(10L, "b1", 20L, "b2"));
-      assertThat(state.expiries().deadlineMillis(Key.of(20)))
+      assertThat(state.expiries().deadlineMillis(MigratedJobs.Key.of(20)))
           .hasValue(MigratedJobs.LEASE_MILLIS + 20);
       assertThat(cluster.replica(1).migrator().orElseThrow().watch().progress())
           .extracting(
@@ -108,7 +108,8 @@ class MigrationTest {
     try (var cluster = upgraded(MigratedJobs::new, new Fill(3))) {
       cluster.finishMigrations(() -> cluster.propose(new PutOldForm(10)).join());
 
-      assertThat(cluster.read(it -> it.byTenant().get(Key.of(10)).body()).join()).contains("old");
+      assertThat(cluster.read(it -> it.byTenant().get(MigratedJobs.Key.of(10)).body()).join())
+          .contains("old");
     }
   }
 
@@ -125,7 +126,8 @@ class MigrationTest {
           });
 
       assertThat(seen.get(0)).containsExactly(20L, 40L);
-      assertThat(cluster.read(it -> it.byTenant().keySet()).join()).containsExactly(Key.of(10));
+      assertThat(cluster.read(it -> it.byTenant().keySet()).join())
+          .containsExactly(MigratedJobs.Key.of(10));
     }
   }
 

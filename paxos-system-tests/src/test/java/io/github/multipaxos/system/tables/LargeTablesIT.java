@@ -81,7 +81,7 @@ class LargeTablesIT {
   void anIndexIsAddedAndRemovedUnderFullLoadAndAnyMemberMayThenDie() throws Exception {
     try (var cluster = new DepotCluster(directory)) {
       cluster.members.forEach(it -> it.program = Churn.class);
-      cluster.members.forEach(it -> it.options.add("-Xmx400m"));
+      cluster.members.forEach(it -> it.options.add("-Xmx800m"));
       cluster.restart();
       IntStream.range(0, 100).forEach(it -> cluster.exec(Op.ADD.of(10_000)));
       cluster.erase(); // The members will build the index from a snapshot and a log.
