@@ -29,6 +29,7 @@ public final class NodeDetails {
   private final StateStatistics statistics;
   private final SortedSet<NodeId> erasing;
   private final Lagging lagging;
+  private final SortedMap<NodeId, Long> snapshotSlots;
 
   private record Lagging(SortedSet<NodeId> members, Optional<NodeId> pacing) {}
 
@@ -46,7 +47,9 @@ public final class NodeDetails {
       Delays delays,
       StateStatistics statistics,
       SortedSet<NodeId> erasing,
-      Lagging lagging) {
+      Lagging lagging,
+      SortedMap<NodeId, Long> snapshotSlots) {
+    this.snapshotSlots = snapshotSlots;
     this.lagging = lagging;
     this.statistics = statistics;
     this.erasing = erasing;
@@ -77,31 +80,33 @@ public final class NodeDetails {
             Collections.emptySortedSet()),
         StateStatistics.empty(),
         Collections.emptySortedSet(),
-        new Lagging(Collections.emptySortedSet(), Optional.empty()));
+        new Lagging(Collections.emptySortedSet(), Optional.empty()),
+        Collections.unmodifiableSortedMap(
+            new TreeMap<>(Map.of(status.identity().node(), status.snapshotSlot()))));
   }
 
   /** Returns a copy with another {@link #lag}. */
   public NodeDetails withLag(Duration lag) {
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
   }
 
   /** Returns a copy with another {@link #stall}. */
   public NodeDetails withStall(Duration stall) {
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
   }
 
   /** Returns a copy with other {@link #warnings}. */
   public NodeDetails withWarnings(List<NodeWarning> warnings) {
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
   }
 
   /** Returns a copy with other {@link #skippedCommands}. */
   public NodeDetails withSkippedCommands(List<SkippedCommand> skipped) {
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
   }
 
   /**
@@ -117,7 +122,7 @@ public final class NodeDetails {
             Collections.unmodifiableSortedMap(new TreeMap<>(quorumDelays)),
             Collections.unmodifiableSortedSet(new TreeSet<>(slow)));
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, copied, statistics, erasing, lagging, snapshotSlots);
   }
 
   /**
@@ -127,7 +132,7 @@ public final class NodeDetails {
    */
   public NodeDetails withStatistics(StateStatistics statistics) {
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, snapshotSlots);
   }
 
   /**
@@ -147,7 +152,7 @@ public final class NodeDetails {
   public NodeDetails withErasing(Set<NodeId> members) {
     SortedSet<NodeId> copied = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, copied, lagging);
+        status, lag, stall, warnings, skipped, delays, statistics, copied, lagging, snapshotSlots);
   }
 
   /**
@@ -234,7 +239,7 @@ public final class NodeDetails {
   public NodeDetails withLagging(Set<NodeId> members, Optional<NodeId> pacing) {
     Lagging copied = new Lagging(Collections.unmodifiableSortedSet(new TreeSet<>(members)), pacing);
     return new NodeDetails(
-        status, lag, stall, warnings, skipped, delays, statistics, erasing, copied);
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, copied, snapshotSlots);
   }
 
   /**
@@ -275,6 +280,28 @@ public final class NodeDetails {
    */
   public int spareVoters() {
     return Math.min(status.spareVoters(), Math.max(0, status.spareVotersWithout(laggingMembers())));
+  }
+
+  /**
+   * Returns a copy with other {@link #snapshotSlots}.
+   *
+   * @since 0.1.0
+   */
+  public NodeDetails withSnapshotSlots(Map<NodeId, Long> slots) {
+    SortedMap<NodeId, Long> copied = Collections.unmodifiableSortedMap(new TreeMap<>(slots));
+    return new NodeDetails(
+        status, lag, stall, warnings, skipped, delays, statistics, erasing, lagging, copied);
+  }
+
+  /**
+   * Returns the {@link NodeStatus#snapshotSlot} of this node, and that which each other member has
+   * reported in the last seconds. A member is left out if it is down, has no direct link with this
+   * node, or runs a release below level 12.
+   *
+   * @since 0.1.0
+   */
+  public SortedMap<NodeId, Long> snapshotSlots() {
+    return snapshotSlots;
   }
 
   /** Returns what needs an operator's attention; empty if nothing. */

@@ -11,6 +11,7 @@ import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.DelayMeter;
 import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.node.peers.Progress;
+import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class PacingRule {
   private final DelayMeter meter;
   private final StatusView statusView;
   private final Applier<?, ?> applier;
+  private final Snapshots snapshots;
   private final Consumer<Event> protocol;
   private final Pacer pacer;
   private final Map<NodeId, LagTrend> trends = new TreeMap<>();
@@ -54,6 +56,7 @@ final class PacingRule {
       ProtocolCore core,
       StatusView statusView,
       Applier<?, ?> applier,
+      Snapshots snapshots,
       Consumer<Event> protocol) {
     this.self = host.identity().node();
     this.core = core;
@@ -62,6 +65,7 @@ final class PacingRule {
     this.meter = host.links().relays().delays();
     this.statusView = statusView;
     this.applier = applier;
+    this.snapshots = snapshots;
     this.protocol = protocol;
     // A member measures how far it is behind only every few ticks.
     long marginNanos =
@@ -78,7 +82,8 @@ final class PacingRule {
         new Progress(
             applier.appliedCommands(),
             statusView.behindTicks() * tickNanos,
-            statusView.hasCaughtUp()));
+            statusView.hasCaughtUp(),
+            snapshots.newest().slot()));
     if (meter.reading() == seen) {
       return;
     }

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
  * order of the components. One byte with the {@link Lag} follows, and then the {@link Progress} as
- * two such numbers and a byte that is 1 or 0. Earlier releases neither send nor read these 18
- * bytes. A later release may append more.
+ * two such numbers, a byte that is 1 or 0, and a third number. Earlier releases neither send nor
+ * read these 26 bytes. A later release may append more.
  *
  * @param sentNanos the sender's monotonic clock
  * @param peerBootId the boot of the receiver that {@code transit} is about
@@ -42,7 +42,7 @@ record Echo(
 
   private static final byte FORMAT = 1;
   private static final int BYTES = 2 + 6 * Long.BYTES;
-  private static final int PROGRESS_BYTES = 2 * Long.BYTES + 1;
+  private static final int PROGRESS_BYTES = 3 * Long.BYTES + 1;
   private static final int HAS_TRANSIT = 1;
   private static final int HAS_VOTES = 2;
   private static final int IS_FIT = 4;
@@ -76,7 +76,8 @@ record Echo(
         it ->
             out.putLong(it.commands())
                 .putLong(it.behindNanos())
-                .put((byte) (it.hasCaughtUp() ? 1 : 0)));
+                .put((byte) (it.hasCaughtUp() ? 1 : 0))
+                .putLong(it.snapshotSlot()));
     if (used.hasBounds()) {
       return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
     }
@@ -121,8 +122,8 @@ record Echo(
     if (in.remaining() < PROGRESS_BYTES) {
       return Optional.empty();
     }
-    return Optional.of(new Progress(in.getLong(), in.getLong(), in.get() != 0))
-        .filter(it -> it.commands() >= 0 && it.behindNanos() >= 0);
+    return Optional.of(new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong()))
+        .filter(it -> it.commands() >= 0 && it.behindNanos() >= 0 && it.snapshotSlot() >= 0);
   }
 
   private static boolean isPossible(long nanos) {

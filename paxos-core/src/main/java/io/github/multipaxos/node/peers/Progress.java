@@ -6,8 +6,9 @@ package io.github.multipaxos.node.peers;
  * @param commands how many commands it has applied since its process started
  * @param behindNanos how long ago it knew of no chosen slot that it has not applied by now
  * @param hasCaughtUp whether it has been up to date since its process started
+ * @param snapshotSlot the slot of its newest snapshot; 0 for none
  */
-public record Progress(long commands, long behindNanos, boolean hasCaughtUp) {
+public record Progress(long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot) {
 
   /**
    * The progress of one process at one time.

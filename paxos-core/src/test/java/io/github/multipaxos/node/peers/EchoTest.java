@@ -72,11 +72,15 @@ class EchoTest {
 
   @Test
   void theProgressFollowsTheLagAndIsIgnoredIfItIsImpossible() {
-    Echo echo = new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true)));
+    Echo echo =
+        new Echo(1, 2, OptionalLong.of(-3), DELAY, Optional.of(new Progress(7, 8, true, 9)));
 
-    assertThat(Echo.of(carrying(SAMPLE + "0000000000000007000000000000000801"))).contains(echo);
+    String slot = "0000000000000009";
+    assertThat(Echo.of(carrying(SAMPLE + "0000000000000007000000000000000801" + slot)))
+        .contains(echo);
     assertThat(Echo.of(echo.toMessage(SENDER, 7, Versions.FIRST))).contains(echo);
-    assertThat(Echo.of(carrying(SAMPLE + "ffffffffffffffff000000000000000801"))).contains(ECHO);
+    assertThat(Echo.of(carrying(SAMPLE + "ffffffffffffffff000000000000000801" + slot)))
+        .contains(ECHO);
   }
 
   @Test
