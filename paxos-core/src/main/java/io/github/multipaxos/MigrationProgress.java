@@ -19,6 +19,7 @@ public final class MigrationProgress {
   private final long rowsLeft;
   private final @Nullable Duration timeLeft;
   private final long finishedSlot;
+  private final boolean isDeclared;
 
   private MigrationProgress(
       int version,
@@ -26,29 +27,44 @@ public final class MigrationProgress {
       long rowsDone,
       long rowsLeft,
       @Nullable Duration timeLeft,
-      long finishedSlot) {
+      long finishedSlot,
+      boolean isDeclared) {
     this.version = version;
     this.table = Objects.requireNonNull(table, "table");
     this.rowsDone = rowsDone;
     this.rowsLeft = rowsLeft;
     this.timeLeft = timeLeft;
     this.finishedSlot = finishedSlot;
+    this.isDeclared = isDeclared;
   }
 
   /** Returns an unfinished migration, for instance for a test. */
   public static MigrationProgress of(int version, String table, long rowsDone, long rowsLeft) {
-    return new MigrationProgress(version, table, rowsDone, rowsLeft, null, 0);
+    return new MigrationProgress(version, table, rowsDone, rowsLeft, null, 0, true);
   }
 
   /** Returns a copy with another {@link #timeLeft}. */
   public MigrationProgress withTimeLeft(Duration timeLeft) {
     Objects.requireNonNull(timeLeft, "timeLeft");
-    return new MigrationProgress(version, table, rowsDone, rowsLeft, timeLeft, finishedSlot);
+    return new MigrationProgress(
+        version, table, rowsDone, rowsLeft, timeLeft, finishedSlot, isDeclared);
   }
 
   /** Returns a copy with another {@link #finishedSlot}. */
   public MigrationProgress withFinishedSlot(long finishedSlot) {
-    return new MigrationProgress(version, table, rowsDone, rowsLeft, timeLeft, finishedSlot);
+    return new MigrationProgress(
+        version, table, rowsDone, rowsLeft, timeLeft, finishedSlot, isDeclared);
+  }
+
+  /** Returns a copy with another answer of {@link #isDeclared}. */
+  public MigrationProgress withDeclared(boolean isDeclared) {
+    return new MigrationProgress(
+        version, table, rowsDone, rowsLeft, timeLeft, finishedSlot, isDeclared);
+  }
+
+  /** Returns false if the release that this replica runs has deleted the migration's code. */
+  public boolean isDeclared() {
+    return isDeclared;
   }
 
   /** Returns the command version with which the migration begins. */

@@ -102,7 +102,8 @@ final class Migrations {
         long left = cursor.isFinished() ? 0 : Math.max(1, cursor.total() - cursor.rows());
         all.add(
             MigrationProgress.of(name.version(), name.table(), cursor.rows(), left)
-                .withFinishedSlot(cursor.finishedSlot()));
+                .withFinishedSlot(cursor.finishedSlot())
+                .withDeclared(declared.containsKey(name)));
       }
     }
     return all;

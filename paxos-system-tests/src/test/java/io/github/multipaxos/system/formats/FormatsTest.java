@@ -7,6 +7,7 @@ import io.github.multipaxos.log.segment.LogFormats;
 import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.node.state.hash.HashFormats;
 import io.github.multipaxos.register.RegisterFormats;
+import io.github.multipaxos.replica.MigrationFormats;
 import io.github.multipaxos.replica.TableFormats;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ class FormatsTest {
               OwningFormats.all(),
               PartFormats.all(),
               TableFormats.all(),
+              MigrationFormats.all(),
               CoordinationFormats.all(),
               ParticipantFormats.all(),
               RegisterFormats.all(),
