@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Timers;
@@ -39,6 +41,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -388,5 +391,70 @@ class SeeTheDataTest {
                     .contains("'table':'paxos:keys'", "'command':{'$bytes':", "'untilMillis':"),
             it -> assertThat(it).contains("'table':'paxos:codes'", "'value':''"),
             it -> assertThat(it).contains("'table':'paxos:replies'", "'value':{'$bytes':"));
+  }
+
+  record Stock(Table<String, Integer> counts) {}
+
+  /** Its migration waits at a count of 0, which the command "repair" removes. */
+  static final class Doubler extends TableMachine<Stock, String, Integer> {
+    Doubler() {
+      declareMigration(
+          2, Stock::counts, (name, n, at) -> state().counts().put(name, 2 * n * n / n));
+    }
+
+    @Override
+    public int foundingCommandVersion() {
+      return 1;
+    }
+
+    @Override
+    public Integer apply(String command, Moment at) {
+      if (command.equals("repair")) {
+        state().counts().remove("b");
+      } else {
+        state().counts().putAll(Map.of("a", 1, "b", 0, "c", 3));
+      }
+      return 0;
+    }
+  }
+
+  @Test
+  void theDumpShowsTheStepsOfAMigrationAndTheExportSaysThatItIsUnfinished() throws IOException {
+    Path backup = directory.resolve("middle.backup");
+    Settings byHand = Settings.of(Map.of("upgrade-delay", "0s"));
+    try (var stock = Replica.start(new Doubler(), node -> alone(node.settings(byHand)))) {
+      Supplier<MigrationProgress> progress =
+          () -> stock.node().details().statistics().migrations().get(0);
+      stock.propose("fill", MINUTE).join();
+      stock.node().changeMembers(MembershipEdit::upgrade).join();
+      await().atMost(MINUTE).until(() -> progress.get().rowsDone() == 1);
+      stock.node().backup(backup).join();
+      stock.propose("repair", MINUTE).join();
+      await().atMost(MINUTE).until(() -> progress.get().finishedSlot() > 0);
+      stock.node().snapshot().join();
+    }
+
+    assertThat(paxos(0, "log", "dump", data(), "--contains", "paxos:migrate"))
+        .hasSizeGreaterThan(1)
+        .allMatch(it -> it.contains("'status':'chosen'"))
+        .first()
+        .asString()
+        .endsWith("'command':{'$type':'paxos:migrate:2:counts','commandVersion':2,'rows':1}}");
+    List<String> middle = paxos(0, "export", backup);
+    assertThat(err).contains("the migration of 'counts' to command version 2 is unfinished");
+    assertThat(middle)
+        .contains(
+            "{'table':'counts','key':'a','value':2}", "{'table':'counts','key':'c','value':3}")
+        .last()
+        .isEqualTo("{'end':{'rows':4,'unfinishedMigrations':[{'table':'counts','version':2}]}}");
+    assertThat(middle)
+        .filteredOn(it -> it.startsWith("{'table':'paxos:migrations',"))
+        .singleElement()
+        .asString()
+        .contains("'rows':1", "'total':3", "'next':{'$bytes':'6162'}", "'end':{'$bytes':'6163'}");
+    assertThat(rows(paxos(0, "export", data())))
+        .contains("{'table':'counts','key':'c','value':6}")
+        .hasSize(3);
+    assertThat(err).doesNotContain("unfinished");
   }
 }

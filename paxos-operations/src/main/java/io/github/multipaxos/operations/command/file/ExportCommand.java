@@ -86,9 +86,11 @@ final class ExportCommand implements Callable<Integer> {
       names = "--exact-text",
       description =
           "Writes a text with half of a surrogate pair as {\"$$utf16\":HEX}. By default it stays a"
-              + " string, with U+FFFD in place of the half.")
+              + " string, with U+FFFD in place of the half. HEX has four digits for each char, and"
+              + " such a key of a map becomes \"$$utf16:HEX\".")
   private boolean hasExactTexts;
 
+  private final UnfinishedMigrations migrations = new UnfinishedMigrations();
   private long rows;
 
   ExportCommand(JsonOption json, Decoders decoders) {
@@ -139,15 +141,18 @@ final class ExportCommand implements Callable<Integer> {
     }
     Map<String, Object> summary = data.readSnapshot(slot, in -> write(data, open(data, in), out));
     // Only now has the checksum confirmed what was read.
-    out.line(json.text(Map.of("end", Map.of("rows", rows))));
+    Map<String, Object> end = new LinkedHashMap<>(Map.of("rows", rows));
+    migrations.addTo(end);
+    out.line(json.text(Map.of("end", end)));
     out.finish();
     if (target != null && !target.toString().equals("-")) {
-      summary.put("rows", rows);
+      summary.putAll(end);
       json.print(spec.commandLine().getOut(), summary);
     }
     note(
         "exported %s of slot %d (%s)%s"
             .formatted(TextFormat.count(rows, "row"), slot, summary.get("time"), restOfLog(data)));
+    migrations.notes().forEach(this::note);
   }
 
   private StateRows open(StoredData data, InputStream snapshot) throws Failure {
@@ -179,6 +184,7 @@ final class ExportCommand implements Callable<Integer> {
         row -> {
           out.line(
               json.text(hasExactTexts ? Objects.requireNonNull(Json.withExactTexts(row)) : row));
+          migrations.see(row);
           rows++;
         });
     return header;
