@@ -582,6 +582,22 @@ tests:
               runbook: docs/operate/runbook.md#paxosstatefull
       - {alertname: PaxosStateFull, eval_time: 7m, exp_alerts: []}
 
+  - name: two groups have the warning MIGRATION_STALLED for a while
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a",node="1",group="main",host_cluster="a",code="MIGRATION_STALLED"}', values: '1x7 0x5'}
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="MIGRATION_STALLED"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosMigrationStalled, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosMigrationStalled
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a does not get on with a migration"
+              runbook: docs/operate/runbook.md#paxosmigrationstalled
+      - {alertname: PaxosMigrationStalled, eval_time: 11m, exp_alerts: []}
+
   - name: two groups have the warning TIMERS_OVERDUE for a while
     interval: 1m
     input_series:

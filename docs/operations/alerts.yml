@@ -264,6 +264,17 @@ groups:
           summary: "Cluster {{ $labels.cluster }} rejects the commands that add to its tables"
           runbook: docs/operate/runbook.md#paxosstatefull
 
+      - alert: PaxosMigrationStalled
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="MIGRATION_STALLED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} does not get on with a migration"
+          runbook: docs/operate/runbook.md#paxosmigrationstalled
+
       - alert: PaxosTimersOverdue
         expr: >-
           max by (cluster) (

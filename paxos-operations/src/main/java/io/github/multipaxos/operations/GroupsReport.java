@@ -22,7 +22,7 @@ final class GroupsReport {
   private static final List<String> STATES =
       List.of("stopped", "blocked", "not started", "not ready", "ready");
   private static final List<String> COLUMNS =
-      List.of("group", "state", "role", "leader", "applied", "behind", "reason");
+      List.of("group", "state", "role", "leader", "applied", "behind", "migrations", "reason");
 
   private GroupsReport() {}
 
@@ -44,9 +44,12 @@ final class GroupsReport {
   }
 
   static String text(List<Map<String, Object>> lines) {
+    boolean hasMigrations = lines.stream().anyMatch(it -> it.containsKey("migrations"));
+    List<String> columns =
+        COLUMNS.stream().filter(it -> hasMigrations || !it.equals("migrations")).toList();
     return TerminalText.table(
-        COLUMNS.stream().map(it -> it.toUpperCase(Locale.ROOT)).toList(),
-        lines.stream().map(line -> COLUMNS.stream().map(it -> cell(line, it)).toList()).toList());
+        columns.stream().map(it -> it.toUpperCase(Locale.ROOT)).toList(),
+        lines.stream().map(line -> columns.stream().map(it -> cell(line, it)).toList()).toList());
   }
 
   private static String cell(Map<String, Object> line, String column) {
@@ -65,6 +68,7 @@ final class GroupsReport {
     status.leader().ifPresent(it -> line.put("leader", it.value()));
     line.put("applied", status.appliedSlot());
     line.put("behind", status.knownSlot() - status.appliedSlot());
+    new MigrationReport(details).summary().ifPresent(it -> line.put("migrations", it));
     return line;
   }
 

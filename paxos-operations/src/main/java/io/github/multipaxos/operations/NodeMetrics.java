@@ -54,6 +54,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.DOWNLOAD_FAILED,
           NodeWarning.LAGGING_PEER,
           NodeWarning.LARGE_STATE,
+          NodeWarning.MIGRATION_STALLED,
           NodeWarning.NOT_COMPARED,
           NodeWarning.NOT_ERASED,
           NodeWarning.NOT_JOINED,

@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.Failures;
@@ -72,12 +73,17 @@ final class StateMetrics {
     return node.details().statistics();
   }
 
-  /** Adds the series of new tables and kinds of failures, and returns what it has seen. */
+  /**
+   * Adds the series of new tables, migrations and kinds of failures, and returns what it has seen.
+   */
   StateStatistics addMissing() {
     StateStatistics now = statistics();
     if (!isClosed) {
       now.tables().forEach(it -> addSize("table", it.name(), StateStatistics::tables));
       now.indexes().forEach(it -> addSize("index", it.name(), StateStatistics::indexes));
+      now.migrations().stream()
+          .filter(MigrationProgress::isDeclared)
+          .forEach(it -> addMigration(it.table(), it.version()));
       now.failures().forEach(it -> addFailures(it.command(), it.exception()));
     }
     return now;
@@ -108,6 +114,37 @@ final class StateMetrics {
 
   private static long sizeOf(List<TableSize> tables, String table, ToLongFunction<TableSize> part) {
     return tables.stream().filter(it -> it.name().equals(table)).mapToLong(part).sum();
+  }
+
+  private void addMigration(String table, int version) {
+    Tags own = tags.and("table", table, "command_version", String.valueOf(version));
+    if (known.add(own)) {
+      keep(
+          Gauge.builder(
+                  "paxos.migration.rows.done",
+                  node,
+                  it -> rowsOf(table, version, MigrationProgress::rowsDone))
+              .description(
+                  "the rows that the migration of the table to this command version has migrated")
+              .tags(own)
+              .register(registry));
+      keep(
+          Gauge.builder(
+                  "paxos.migration.rows.left",
+                  node,
+                  it -> rowsOf(table, version, MigrationProgress::rowsLeft))
+              .description(
+                  "the rows that the migration has yet to migrate; an estimate, and 0 once it has finished")
+              .tags(own)
+              .register(registry));
+    }
+  }
+
+  private long rowsOf(String table, int version, ToLongFunction<MigrationProgress> part) {
+    return statistics().migrations().stream()
+        .filter(it -> it.table().equals(table) && it.version() == version)
+        .mapToLong(part)
+        .sum();
   }
 
   private void addFailures(String command, String exception) {

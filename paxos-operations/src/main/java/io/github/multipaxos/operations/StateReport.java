@@ -80,7 +80,7 @@ final class StateReport {
     return rows.isEmpty() ? "" : "\n" + TerminalText.table(heading, rows);
   }
 
-  private static String number(long value) {
+  static String number(long value) {
     return String.format(Locale.ROOT, "%,d", value);
   }
 }

@@ -92,6 +92,9 @@ final class StatusReport {
       report.put("skipped", details.skippedCommands().stream().map(StatusReport::skipped).toList());
     }
     report.put("state", StateReport.json(details.statistics()));
+    if (!details.statistics().migrations().isEmpty()) {
+      report.put("migrations", new MigrationReport(details).json());
+    }
     disk.ifPresent(it -> report.put("disk", disk(it)));
     report.put("events", history.newestFirst().stream().map(StatusReport::event).toList());
     List<StatusTables.Content> contents = tables.read();

@@ -94,6 +94,7 @@ final class StatusText {
     serveCertificate.ifPresent(
         it -> add(text, "certificate of the client port: %s\n", validity(it)));
     text.append(StateReport.text(details.statistics()));
+    text.append(new MigrationReport(details).text());
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
     for (EventHistory.TimedEvent event : newestFirst.stream().limit(EVENTS).toList()) {
       String times = event.count() > 1 ? " (" + event.count() + " times)" : "";

@@ -170,7 +170,7 @@ function groups(status) {
   const led = all.filter((it) => it.role === 'leader').length;
   text('groups-summary', `${plural(all.length, 'group')}, ${ready} ready, ${led} led by this host`);
   const reasonOf = (group) => (status.host.reasons.some((it) => it.endsWith(group.reason)) ? '' : group.reason ?? '');
-  const now = JSON.stringify(all.map((it) => [it.name, it.state, it.leader, reasonOf(it)]));
+  const now = JSON.stringify(all.map((it) => [it.name, it.state, it.leader, it.migrations, reasonOf(it)]));
   if (now === shownGroups) {
     return;
   }
@@ -183,6 +183,7 @@ function groups(status) {
     }
     const state = element('td', [
       element('span', group.state, group.ready ? 'short' : 'short down'),
+      group.migrations ? element('span', `migrations: ${group.migrations}`, 'address') : '',
       element('span', prose(reasonOf(group)), 'address')]);
     const leader = element('td', group.leader ? `host ${group.leader % HOSTS}` : '–', group.role === 'leader' ? 'leader' : '');
     return element('tr', [element('td', link), state, leader]);
@@ -249,7 +250,7 @@ function cell(value, column) {
 }
 
 /** Returns the counts of the state in the form of the application's tables, without empty ones. */
-function counts(state) {
+function counts({ state, migrations }) {
   const size = (it) => [it.name, number.format(it.rows), bytes(it.bytes)];
   return [{
     title: 'State',
@@ -260,6 +261,11 @@ function counts(state) {
     columns: ['Index', 'Rows', 'Size in memory'],
     rows: (state.indexes ?? []).map(size),
   }, {
+    title: 'Migrations',
+    columns: ['Table', 'Version', 'State', 'Rows done', 'Rows left', 'Note'],
+    rows: (migrations ?? []).filter((it) => !it.past).map((it) =>
+      [it.table, `${it.version}`, it.state, number.format(it.rowsDone), number.format(it.rowsLeft), it.note]),
+  }, {
     title: 'Failed commands',
     columns: ['Command', 'Exception', 'Count'],
     rows: state.failures.map((it) => [it.command, it.exception, number.format(it.count)]),
@@ -268,7 +274,7 @@ function counts(state) {
 
 /** Shows the counts and the tables of the application. Unchanged ones stay, and with them what is selected. */
 function tables(status) {
-  const all = [...(status.state ? counts(status.state) : []), ...(status.tables ?? [])];
+  const all = [...(status.state ? counts(status) : []), ...(status.tables ?? [])];
   const now = JSON.stringify(all);
   if (now === shownTables) {
     return;

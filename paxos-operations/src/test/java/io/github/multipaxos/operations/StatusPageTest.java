@@ -3,11 +3,15 @@ package io.github.multipaxos.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.MigrationProgress;
+import io.github.multipaxos.StateStatistics;
+import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +69,29 @@ class StatusPageTest {
       assertThat(textOf(browser, "reasons"))
           .startsWith("No quorum: 2 of 3 unreachable. Start node 2 (memory:2)");
       assertThat(textOf(browser, "events")).contains("node 2 disconnected");
+    }
+  }
+
+  @Test
+  void showsTheMigrationsThatAreNotPast(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (Total.Cluster cluster = Total.cluster(1);
+        OperationsServer server =
+            OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      var old = MigrationProgress.of(1, "old", 5, 0).withFinishedSlot(1).withDeclared(false);
+      var next = MigrationProgress.of(2, "<b>jobs</b>", 0, 2000);
+      StateStatistics state = StateStatistics.empty().withMigrations(List.of(old, next));
+      var migrations = new MigrationReport(cluster.node(1).details().withStatistics(state)).json();
+      String status = Json.of(Map.of("state", StateReport.json(state), "migrations", migrations));
+      browser.open(server.page(), 1280, 812, true);
+      awaitText(browser, "verdict", "Ready");
+
+      String shown = browser.evaluate("(tables(" + status + "), byId('tables').innerText)");
+
+      assertThat(shown.replaceAll("\\s+", " "))
+          .contains("<b>jobs</b> 2 waiting 0 2,000 begins when the cluster uses command version 2")
+          .doesNotContain("old");
     }
   }
 

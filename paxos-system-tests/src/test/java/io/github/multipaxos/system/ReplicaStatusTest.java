@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.StateStatistics;
@@ -127,6 +128,40 @@ class ReplicaStatusTest {
           .containsPattern("paxos_apply_failures_total\\{.*group=.shop.* 1.0")
           .containsPattern("paxos_commands_failed_total\\{.*String.*IllegalStateException.* 1.0");
       assertThat(text + json + metrics).doesNotContain("Annabel", "Roberta");
+    }
+  }
+
+  static final class Migrated extends TableMachine<Names, String, Long> {
+    Migrated() {
+      declareMigration(2, Names::customers, (name, level, at) -> {});
+    }
+
+    @Override
+    public Long apply(String name, Moment at) {
+      return 0L;
+    }
+  }
+
+  @Test
+  void saysForEachGroupWhetherItNeedsTheCodeOfItsMigrations() throws IOException {
+    try (var main = Replica.start(new Sum(), settings());
+        var shop = Replica.start(new Migrated(), main.host().group("shop"))) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> get("/groups/shop/status.txt").contains(" finished "));
+      shop.node().snapshot().join();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(get("/status.txt"))
+                      .contains(" MIGRATIONS ")
+                      .containsPattern("\nshop .* code may go "));
+      assertThat(get("/status")).containsOnlyOnce("\"migrations\":\"code may go\"");
+      assertThat(get("/metrics"))
+          .containsPattern(
+              "paxos_migration_rows_left\\{.*command_version=.2.*group=.shop.*table=.customers.* 0.0");
     }
   }
 

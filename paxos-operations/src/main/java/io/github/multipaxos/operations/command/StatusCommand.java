@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows whether a node is ready, why not, and what to do.",
       "",
-      "Also shows the members as this node sees them, how far each is behind, and recent events."
+      "Also shows the members as this node sees them, how far each is behind, the migrations, and recent events."
           + " A host also has a line for each group."
           + " The exit code is 0 if the node is ready, and 1 if it is not.",
       ""

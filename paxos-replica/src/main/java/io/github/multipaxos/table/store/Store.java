@@ -548,7 +548,7 @@ public final class Store<S> {
     List<TableSize> indexes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
-      if (rows.size() == 0 && hidden.contains(slot)) {
+      if (slot.equals(cursorRows) || (rows.size() == 0 && hidden.contains(slot))) {
         continue;
       }
       String name = slot.part().name();
