@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Grant;
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Registration;
@@ -16,6 +17,8 @@ import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -101,6 +105,10 @@ class TableMachineTest {
   record User(Replica<State, Command, Long> replica, PaxosClient<Command, Long, String> client) {}
 
   private ApplicationContextRunner member(boolean isProxied) {
+    return member(isProxied, Bank.class).withPropertyValues("paxos.test-member=true");
+  }
+
+  private ApplicationContextRunner member(boolean isProxied, Class<? extends Bank> release) {
     MethodInterceptor advice =
         call -> {
           advised.add(call.getMethod().getName());
@@ -111,11 +119,11 @@ class TableMachineTest {
     proxies.setInterceptorNames("advice");
     return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(PaxosAutoConfiguration.class))
-        .withPropertyValues("paxos.test-member=true", "paxos.operation-timeout=1m")
+        .withPropertyValues("paxos.operation-timeout=1m")
         .withPropertyValues("paxos.client.ttl=1m", "paxos.client.timeout=1m")
         .withBean("advice", MethodInterceptor.class, () -> advice)
         .withBean(BeanNameAutoProxyCreator.class, () -> proxies)
-        .withBean("bank", Bank.class)
+        .withBean("bank", release)
         .withBean(User.class);
   }
 
@@ -165,6 +173,46 @@ class TableMachineTest {
                   .atMost(LONG)
                   .until(() -> replica.node().details().statistics().diskBytes() > 0);
               assertThat(replica.propose(new Add("ann", 3)).join()).isEqualTo(5);
+            });
+  }
+
+  static class BankInCents extends Bank {
+    BankInCents() {
+      declareMigration(
+          2, State::balances, (name, sum, at) -> state().balances().put(name, 100 * sum));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void migratesTheRowsOfTheReleaseBefore(boolean isProxied, @TempDir Path data) {
+    String[] place = {
+      "paxos.id=1",
+      "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
+      "paxos.data=" + data,
+      "paxos.segment-bytes=1m"
+    };
+    member(isProxied, Bank.class)
+        .withPropertyValues(place)
+        .run(context -> context.getBean(User.class).replica().propose(new Add("ann", 2)).join());
+
+    member(isProxied, BankInCents.class)
+        .withPropertyValues(place)
+        .run(
+            context -> {
+              var replica = context.getBean(User.class).replica();
+              assertThat(AopUtils.isCglibProxy(context.getBean("bank"))).isEqualTo(isProxied);
+              replica.whenReady().join();
+
+              replica.node().changeMembers(MembershipEdit::upgrade).join();
+
+              await()
+                  .atMost(LONG)
+                  .until(() -> replica.read(it -> it.balances().hasMigrated(2, "ann")).join());
+              assertThat(replica.read(State::balances).join()).isEqualTo(Map.of("ann", 200L));
+              var meters = new SimpleMeterRegistry();
+              context.getBean(MeterBinder.class).bindTo(meters);
+              assertThat(meters.get("paxos.migration.rows.done").gauge().value()).isOne();
             });
   }
 
