@@ -68,7 +68,9 @@ public final class CborView {
    *
    * <p>A row has the name of its component as {@code table}, and a {@code value}. The entry of a
    * map also has a {@code key}, and the element of a list or set an {@code index}. Records around
-   * collections are split too, and dots join the names of their components.
+   * collections are split too, and dots join the names of their components. An empty table,
+   * collection, {@code Optional} or {@code Cell} has no rows, and neither do unused {@code Tokens}.
+   * An empty array, or a {@code Cell} with an empty collection, has one row with an empty value.
    *
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the names
    */
