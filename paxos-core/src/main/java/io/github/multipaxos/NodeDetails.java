@@ -225,6 +225,16 @@ public final class NodeDetails {
    * recently given up leadership for that reason. {@link PaxosNode#transferLeadership} accepts
    * them, but a leader that stays slow hands over again.
    *
+   * <p>A slow leader waits 10 seconds before it hands over. Each handover in the last hour that did
+   * not help makes that wait four times as long, up to about 43 minutes. The former leader stays in
+   * this set until it has been fast for 40 seconds, and that time grows in the same way.
+   *
+   * <p>Extra delay on a link that carries more than 1 MiB a second is ignored, so a busy link that
+   * becomes slow causes no handover until its traffic falls. The leadership may move without
+   * benefit if the load saturates a link of a lower bandwidth, if the network stays congested for
+   * many seconds, or if all links lose packets at the same rate. To prevent that, give a higher
+   * priority to the member that is nearest to the callers.
+   *
    * @since 0.1.0
    */
   public SortedSet<NodeId> slowMembers() {
