@@ -40,6 +40,7 @@ nav:
       - use/transactional.md
   - Operate:
       - operate/deploying.md
+      - use/configuration.md
       - operate/tls.md
       - operate/operations.md
       - operate/runbook.md
@@ -60,8 +61,10 @@ nav:
       - use/state-on-disk.md
       - operate/migrating.md
   - Reference:
-      - use/configuration.md
+      - reference/settings.md
+      - reference/codes.md
       - reference/metrics.md
+      - reference/command.md
       - reference/status-port.md
       - reference/chart.md
       - reference/dump-and-export.md

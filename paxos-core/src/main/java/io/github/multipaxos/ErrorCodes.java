@@ -7,34 +7,42 @@ package io.github.multipaxos;
 public final class ErrorCodes {
 
   /**
-   * A requested snapshot or backup was not made, and the node continues. The reason is {@code
-   * STORAGE}, although the cause may be the state machine.
+   * A requested snapshot or backup was not made, and the node continues. The request is rejected
+   * with the reason {@code STORAGE}, although the cause may be the state machine. The message says
+   * why.
    */
   public static final String SNAPSHOT_FAILED = "SNAPSHOT_FAILED";
 
   /**
-   * A later request for a leadership transfer replaced this one. The reason is {@code OVERLOADED}.
+   * A later request for a leadership transfer replaced this one, which is rejected with the reason
+   * {@code OVERLOADED}. Wait for the result of the later request.
    */
   public static final String SUPERSEDED = "SUPERSEDED";
 
-  /** The cluster has as many sessions as its limit allows. The reason is {@code OVERLOADED}. */
+  /**
+   * The cluster has as many sessions as its limit allows. The request is rejected with the reason
+   * {@code OVERLOADED}. Close clients that you do not need, or retry later.
+   */
   public static final String TOO_MANY_SESSIONS = "TOO_MANY_SESSIONS";
 
   /**
-   * The session has forgotten the outcome of this sequence number, because its client has
-   * acknowledged it. The outcome is unknown, with the reason {@code NO_SESSION}.
+   * A session that you manage yourself has forgotten the outcome of this sequence number, because
+   * your code has acknowledged it. The outcome is unknown, with the reason {@code NO_SESSION}.
+   * Continue with a later sequence number.
    */
   public static final String ALREADY_ACKNOWLEDGED = "ALREADY_ACKNOWLEDGED";
 
   /**
    * An operator has had the cluster {@linkplain PaxosNode.Builder#skipCommands skip} the command,
-   * so no attempt was applied. The reason is {@code TOO_LARGE}: do not send it again.
+   * so no attempt was applied. It is rejected with the reason {@code TOO_LARGE}. Do not send it
+   * again.
    */
   public static final String COMMAND_SKIPPED = "COMMAND_SKIPPED";
 
   /**
    * The hosts of a fleet have found two clusters of the same name, and neither serves until an
-   * operator has removed one. The reason is {@code OVERLOADED}: retry after a pause.
+   * operator has removed one. The request is rejected with the reason {@code OVERLOADED}. Alert an
+   * operator, and retry later.
    *
    * @since 0.1.0
    */
@@ -42,13 +50,14 @@ public final class ErrorCodes {
 
   /**
    * The command uses something that the {@linkplain Codec#names codec} of a member cannot read. It
-   * passes once all members can. The reason is {@code MEMBERS_UNCHANGED}.
+   * is rejected with the reason {@code MEMBERS_UNCHANGED}. Retry when all members are upgraded.
    */
   public static final String UNREADABLE_COMMAND = "UNREADABLE_COMMAND";
 
   /**
-   * A member's codec cannot encode a result or an event, or cannot decode a stored result. A
-   * command was applied, and has the reason {@code RESULT_LOST}. A query or a watch is refused.
+   * A member's codec cannot encode a result or an event, or cannot decode a stored result. A query
+   * or a watch is refused. A command was applied, and fails as an unknown outcome with the reason
+   * {@code RESULT_LOST}. Do not retry. Correct the code that creates the result.
    *
    * @since 0.1.0
    */
@@ -64,34 +73,36 @@ public final class ErrorCodes {
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
-   * The operation needs a feature level that the cluster has not reached. The reason is {@code
-   * STORAGE}. Try again when all members are upgraded.
+   * The operation needs a feature level that the cluster has not reached. It is rejected with the
+   * reason {@code STORAGE}. Try again when all members are upgraded.
    *
    * @since 0.1.0
    */
   public static final String LEVEL_TOO_LOW = "LEVEL_TOO_LOW";
 
   /**
-   * The command would add to tables that have reached the setting {@code tables.max-bytes} of a
-   * member, or have nearly filled its heap. The reason is {@code TOO_LARGE}. Remove rows, or raise
-   * the limit.
+   * The tables have reached the setting {@code tables.max-bytes} of the member that the message
+   * names, or have nearly filled its heap or its disk. The command would add to them, or they have
+   * gone on growing and it would not shrink them. It is rejected with the reason {@code TOO_LARGE}.
+   * Remove rows, or raise the limit. Reads still work.
    *
    * @since 0.1.0
    */
   public static final String STATE_FULL = "STATE_FULL";
 
   /**
-   * The code of a {@code RefusedException}: the command would give two rows the same value in a
-   * unique index, which the message names.
+   * The command is refused, because it would give two rows the same value in a unique index, which
+   * the message names.
    *
    * @since 0.1.0
    */
   public static final String DUPLICATE = "DUPLICATE";
 
   /**
-   * The replicas have different states, and none serves until an operator has settled which one is
-   * right. A rejection has the reason {@code OVERLOADED}, or {@code DEADLINE} if a client has tried
-   * until its timeout: retry after a pause.
+   * The replicas beside a witness have different states, and none serves until an operator has
+   * settled which one is right. A request is rejected with the reason {@code OVERLOADED}, or {@code
+   * DEADLINE} if a client has tried until its timeout. A command that was in flight has an unknown
+   * outcome, with the reason {@code DEADLINE}. Alert an operator.
    *
    * @since 0.1.0
    */

@@ -8,22 +8,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something about a node that needs an operator's attention: see {@link NodeDetails#warnings}.
  * Later releases may add codes.
+ *
+ * <p>The node also logs a warning within a few seconds of its beginning. The line starts with the
+ * code, unless the cause has a line of its own, such as the exception of a failed snapshot. A
+ * warning that often ends by itself, such as {@link #OVERLOADED}, is logged only once it has been
+ * active for 15 seconds.
  */
 public final class NodeWarning {
 
-  /** The log is short of disk space or file descriptors, so the node rejects new commands. */
+  /**
+   * The log is short of disk space or file descriptors, so the node rejects new commands, and is
+   * not ready.
+   */
   public static final String SHORTAGE = "SHORTAGE";
 
-  /** The node cannot store the snapshot that it downloads, so it cannot catch up. */
+  /**
+   * The node cannot store the snapshot that it downloads, so it cannot catch up, and is not ready.
+   */
   public static final String DOWNLOAD_FAILED = "DOWNLOAD_FAILED";
 
   /** The connection with a voter is open, but the voter does not answer this node, which leads. */
   public static final String SILENT_PEER = "SILENT_PEER";
 
-  /** The options of the node should be changed: see {@link PaxosNode#warnings}. */
+  /**
+   * A {@linkplain PaxosNode#warnings setting}, or the code that builds the node, should be changed.
+   * The message says how.
+   */
   public static final String OPTIONS = "OPTIONS";
 
-  /** The node has skipped a command that no snapshot covers yet, so it still needs the setting. */
+  /**
+   * The node has skipped a command that no snapshot covers yet. Keep the setting {@code
+   * skip-commands} until the next snapshot, because only a snapshot records the skip.
+   */
   public static final String SKIP_NOT_STORED = "SKIP_NOT_STORED";
 
   /**
@@ -36,21 +52,23 @@ public final class NodeWarning {
 
   /**
    * The digest or the results of this node are not compared with those of a majority, so a
-   * difference in them would go unnoticed.
+   * difference in them would go unnoticed. This is normal during a deployment.
    *
    * @since 0.1.0
    */
   public static final String NOT_COMPARED = "NOT_COMPARED";
 
   /**
-   * The last snapshot has failed or is put off, or the next one would fail, so the log grows.
+   * The last snapshot has failed or is put off, or the state could not be restored correctly from
+   * the next one, so the log grows.
    *
    * @since 0.1.0
    */
   public static final String SNAPSHOT_FAILED = "SNAPSHOT_FAILED";
 
   /**
-   * The state machine has not returned from a command.
+   * The state machine has not returned from a command for 15 seconds, so the node cannot apply
+   * later commands.
    *
    * @since 0.1.0
    */
@@ -65,10 +83,22 @@ public final class NodeWarning {
   public static final String OVERLOADED = "OVERLOADED";
 
   /**
-   * The state has a part that a restarted replica would have in another way, such as the order of a
-   * hash map; or its maps and sets have another order than those of another replica; or the only
-   * replica has replayed its log to another state; or a table is delivered that is not declared as
-   * an outbox.
+   * The state may differ after a restart, or between replicas. The message names the cause.
+   *
+   * <p>These are the possible causes:
+   *
+   * <ul>
+   *   <li>A part of the state would be different after a restart.
+   *   <li>A table has stored something else than the program has put.
+   *   <li>An index lacks rows for which its function throws, or a unique one has earlier duplicates
+   *       or needs a command version that the state machine lacks.
+   *   <li>Another thread has read the tables during a call.
+   *   <li>The maps or sets in the state iterate in a different order than on other replicas, or
+   *       than before a restart.
+   *   <li>A table is delivered as an outbox, but the state machine does not declare it as one.
+   *   <li>The only voting replica has restored a snapshot or applied its log again, and reached a
+   *       different state than before.
+   * </ul>
    *
    * @since 0.1.0
    */
@@ -83,8 +113,9 @@ public final class NodeWarning {
   public static final String NOT_JOINED = "NOT_JOINED";
 
   /**
-   * The host of the node has found a leader of another cluster of the same name, so the node
-   * {@linkplain ErrorCodes#TWO_HISTORIES refuses clients}. It comes with {@link #NOT_JOINED}.
+   * The host of the node has found a leader of another cluster of the same name, so the node is not
+   * ready, and {@linkplain ErrorCodes#TWO_HISTORIES refuses clients}. It comes with {@link
+   * #NOT_JOINED}.
    *
    * @since 0.1.0
    */
@@ -98,8 +129,8 @@ public final class NodeWarning {
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
-   * The handlers of some timers of a {@code TableMachine} have thrown, so those timers wait for a
-   * command.
+   * The handlers of some timers of a {@code TableMachine} have thrown, or the timers are scheduled
+   * for {@code Long.MAX_VALUE}. Those timers do not fire, and wait for a command.
    *
    * @since 0.1.0
    */
@@ -113,15 +144,22 @@ public final class NodeWarning {
   public static final String LARGE_STATE = "LARGE_STATE";
 
   /**
-   * The consumer of an outbox fails, does not return or is missing, so its rows wait.
+   * This node leads, but the rows of an outbox wait. Their consumer fails, does not return or is
+   * missing on this node; or no majority confirms the rows; or their removal fails.
    *
    * @since 0.1.0
    */
   public static final String DELIVERY_FAILED = "DELIVERY_FAILED";
 
   /**
-   * This node leads, and another member would reach a quorum much sooner: see {@link
-   * NodeDetails#quorumDelays}. The node stays ready, and hands over if this lasts.
+   * This node leads, and another member would {@linkplain NodeDetails#quorumDelays reach a quorum}
+   * much sooner. The node stays ready, and hands over if this lasts.
+   *
+   * <p>The leader counts as slow if another voting replica would be more than three times as fast,
+   * and at least 20 ms faster. It warns after 7 seconds, and hands over after 10 seconds, also if
+   * an operator has chosen it. A slow disk can cause a handover sooner, without the warning. A
+   * higher priority keeps a distant member as the leader, but not one with a slow disk or with
+   * pauses.
    *
    * @since 0.1.0
    */
@@ -146,8 +184,8 @@ public final class NodeWarning {
 
   /**
    * The tables of this member or of another have reached {@code tables.max-bytes} or nearly filled
-   * the heap, so this member {@linkplain ErrorCodes#STATE_FULL rejects} the commands that would add
-   * to them. It stays ready.
+   * the heap or the disk, so this member {@linkplain ErrorCodes#STATE_FULL rejects} the commands
+   * that would add to them. It stays ready.
    *
    * @since 0.1.0
    */

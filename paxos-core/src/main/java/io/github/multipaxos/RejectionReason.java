@@ -5,21 +5,32 @@ package io.github.multipaxos;
  * that it lacks has a {@linkplain PaxosException#code code}, and the reason whose advice is safe.
  */
 public enum RejectionReason {
-  /** Too many operations are in flight, on this node or on the leader. Retry after a pause. */
+  /**
+   * Too many operations are in flight, in the client, on this node or on the leader. Wait for the
+   * time that {@link RejectedException#retryAfter} returns, and retry. If that is empty, retry with
+   * back-off.
+   */
   OVERLOADED,
-  /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
+  /**
+   * The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}, or a remote client's
+   * request or its answer exceeds a size limit. Split the command, or ask for less at once.
+   */
   TOO_LARGE,
   /**
-   * The operation timed out, for instance because there is no leader. A command fails with this
-   * reason only if it is certain that no leader has proposed it.
+   * The timeout passed before any leader put the command into the log, or before the read was
+   * answered. Retry with back-off. If the error persists, read the message: a majority may be
+   * unreachable, the query may be too slow, or this member may lag far behind.
    */
   DEADLINE,
   /**
-   * The log is short of disk space or file descriptors, or a requested snapshot could not be
-   * written. No data is lost.
+   * The member lacks disk space or file descriptors, or a requested snapshot could not be written.
+   * No data is lost. Use another member, and alert an operator.
    */
   STORAGE,
-  /** The operation must be called on the leader, and this node is not the leader. */
+  /**
+   * The operation must be called on the leader, and this node is not the leader. Or a member other
+   * than the target of a leadership transfer has taken over. Send the request to the leader.
+   */
   NOT_LEADING,
   /** The target of a leadership transfer is too far behind. Retry later. */
   TARGET_BEHIND,
@@ -37,7 +48,10 @@ public enum RejectionReason {
   MEMBERS_UNCHANGED,
   /** The node was removed from the cluster. Send the operation to a current member. */
   REMOVED,
-  /** The session has expired. Open a new one. */
+  /**
+   * The session has ended, or could not be opened. Retry in a new session, which a client opens by
+   * itself.
+   */
   NO_SESSION,
   /**
    * The call came from inside the state machine or a query, which must not propose or read through
@@ -45,6 +59,9 @@ public enum RejectionReason {
    * the follow-up call.
    */
   INSIDE_STATE_MACHINE,
-  /** The node is closing, is closed, or has stopped after a failure. */
+  /**
+   * The node is closing, is closed, or has stopped after a failure; or the client is closed. Use
+   * another member, or a new client.
+   */
   STOPPED
 }

@@ -14,22 +14,25 @@ public enum UnknownOutcomeReason {
    */
   LEADER_CHANGED,
   /**
-   * The command was applied, but its result is not available: this node caught up from a snapshot,
-   * which does not contain results, or the session no longer caches the result.
+   * The command has run, but its result is not available: the result is too large to send, this
+   * node caught up from a snapshot, or the session no longer caches the result. Do not retry. Read
+   * the state, because the lost result may have been a refusal.
    */
   RESULT_LOST,
   /**
-   * The outcome of a membership change is unknown. While the request was pending, the membership or
-   * the leader changed, a newer request superseded it, or no leader could be found.
+   * A change of the members may or may not be complete. While the request was pending, the
+   * membership or the leader changed, a newer request superseded it, or no leader could be found.
+   * Check the members with {@code paxos members}.
    */
   MEMBERS_CHANGED,
   /**
    * The session has expired, so the cluster can no longer tell whether an earlier attempt of the
-   * command was applied.
+   * command was applied. A new session cannot recognize a retry as a duplicate.
    */
   NO_SESSION,
   /**
-   * This node failed, was closed or was removed from the cluster while the command was in flight.
+   * This node failed, was closed or was removed from the cluster, or the client was closed, while
+   * the command was in flight.
    */
   STOPPED
 }

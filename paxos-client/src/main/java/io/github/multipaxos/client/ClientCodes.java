@@ -3,44 +3,59 @@ package io.github.multipaxos.client;
 /** The {@linkplain io.github.multipaxos.Coded codes} that clients and their servers add. */
 public final class ClientCodes {
 
-  /** No client may make this request: see {@link RefusedException#invalid}. */
+  /**
+   * The request is {@linkplain RefusedException#invalid refused} as invalid, or its query has
+   * thrown an exception, or a remote client has wrong settings. A {@link RefusedException} from
+   * {@code apply} has this code too, unless you set another. Read the message, and correct the
+   * request or the settings.
+   */
   public static final String INVALID = "INVALID";
 
-  /** The client is unknown, or lacks the permission: see {@link RefusedException#denied}. */
+  /**
+   * The request is {@linkplain RefusedException#denied refused}, because the server does not know
+   * the client or does not allow the request, or because their TLS settings do not match. Correct
+   * the client's credentials or permissions.
+   */
   public static final String DENIED = "DENIED";
 
   /**
    * The servers belong to another cluster than before, for instance a restored one, so the session
-   * and all that it owned are lost. The reason is {@code NO_SESSION}.
+   * and all that it owned are lost. The request is rejected with the reason {@code NO_SESSION}. The
+   * data may have changed, so read the state again before you continue.
    */
   public static final String OTHER_CLUSTER = "OTHER_CLUSTER";
 
   /**
-   * The client cannot decode the reply. The reason is {@code RESULT_LOST} if the reply says that
-   * the command was applied, and else {@code DEADLINE}. A query is {@linkplain RefusedException
-   * refused}.
+   * The client cannot decode the reply. A query is {@linkplain RefusedException refused}. A command
+   * has an unknown outcome, with the reason {@code RESULT_LOST} if the reply says that it was
+   * applied, and else {@code DEADLINE}. Give the client the same record classes as the members.
    */
   public static final String UNREADABLE_REPLY = "UNREADABLE_REPLY";
 
-  /** A server {@linkplain RefusedException refuses} a watch beyond its limit. */
+  /**
+   * A server {@linkplain RefusedException refuses} a watch beyond its limit. Cancel some watches,
+   * or raise {@code serve.max-watches} or {@code serve.max-watches-per-connection}.
+   */
   public static final String TOO_MANY_WATCHES = "TOO_MANY_WATCHES";
 
   /**
    * The servers {@linkplain RefusedException refuse} a client whose group they do not serve, or
-   * that names none although several run its service.
+   * that names none although several run its service. Set {@code client.group} to a group that they
+   * offer.
    */
   public static final String NO_GROUP = "NO_GROUP";
 
   /**
-   * A query got no answer from its member, and might block or stop the next one too: it had run for
-   * a second and its member did not stop in good order, or the setting {@code
-   * client.repeat-queries} is false. The reason is {@code DEADLINE}.
+   * A query got no answer from its member, and might block or stop the next one too. It had run for
+   * a second and then timed out, or its member did not stop in good order; or the setting {@code
+   * client.repeat-queries} is false. It is rejected with the reason {@code DEADLINE}. Read the log
+   * of the member that the message names, and retry only if the query has not caused the failure.
    */
   public static final String QUERY_NOT_REPEATED = "QUERY_NOT_REPEATED";
 
   /**
-   * The code of a {@link RefusedException}: the idempotency key was first used with another
-   * command.
+   * The command is {@linkplain RefusedException refused}, because its idempotency key was first
+   * used with another command. Repeat exactly that command, or use a new key.
    *
    * @since 0.1.0
    */

@@ -546,6 +546,40 @@ public final class PaxosHost implements AutoCloseable {
     /**
      * Adds the settings of a node, its log and its transport, and those of single groups under
      * {@code groups.NAME.}. They override the other methods, in whichever order these are called.
+     *
+     * <p>The groups beside the main one have these defaults. If you set {@code tick}, {@code
+     * heartbeat}, {@code election-timeout} or {@code lease-duration}, the host adjusts the
+     * remaining durations to fit.
+     *
+     * <ul>
+     *   <li>{@code tick} is 100 ms, {@code heartbeat} 500 ms, and {@code election-timeout} 2 s.
+     *       {@code suspect-silence} is therefore off. If you turn it on, the members wait for at
+     *       least 1.5 s.
+     *   <li>{@code window-bytes} is 2 MiB, and {@code snapshot-bytes} 16 MiB.
+     *   <li>{@code inbox-bytes} and {@code apply-queue-bytes} are 512 KiB.
+     *   <li>{@code segment-bytes}, {@code max-frame-bytes} and {@code outbound-bytes} are 4 MiB.
+     *   <li>{@code max-pending-operations} and {@code max-pending-bytes} keep their usual defaults,
+     *       but each applies to all these groups together, and one group may use at most half of
+     *       it.
+     * </ul>
+     *
+     * <p>Letter case and separators in {@code NAME} do not matter, so {@code ORDER_BOOK} means the
+     * group {@code order-book}. If a host has both {@code order-book} and {@code orderbook}, use
+     * the exact names, and call {@link PaxosHost#group} for both before the first start of either.
+     * Groups whose names differ only in the kind of separator share their settings, and cannot have
+     * {@code data}, {@code cluster} or {@code new-in} of their own.
+     *
+     * <p>These keys of a group say how it starts on a host that has no directory for it. A fleet
+     * accepts only {@code new-in}.
+     *
+     * <ul>
+     *   <li>{@code lost}: the host replaces its lost replica with this id.
+     *   <li>{@code new-in}: the group starts empty in the restored cluster of this name.
+     *   <li>{@code join}: the host joins a group that the other hosts already run without it.
+     *   <li>{@code members}: the group is founded with these hosts, instead of the members of the
+     *       existing groups.
+     *   <li>{@code existing}: the host refuses to create the group.
+     * </ul>
      */
     public Builder settings(Settings settings) {
       this.settings = required(settings, "settings(…)").or(this.settings);

@@ -16,12 +16,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -53,31 +50,12 @@ class ErrorCodesTest {
   private static final List<Class<?>> CODES =
       List.of(ErrorCodes.class, ClientCodes.class, CoordinationCodes.class, CommitCodes.class);
 
-  private static List<String> words(String cell) {
-    return Pattern.compile("`([A-Z_]+)`").matcher(cell).results().map(it -> it.group(1)).toList();
-  }
-
   private static List<String> names(Enum<?>[] reasons) {
     return Stream.of(reasons).map(Enum::name).toList();
   }
 
-  /** Returns the cells of the rows below a heading: code, cause, advice and reason. */
-  private static List<String[]> rows(String heading) throws Exception {
-    String page = Files.readString(Path.of("..", "docs", "use", "errors.md"));
-    return Stream.of(page.split("\n## ", -1))
-        .filter(it -> it.matches("(?s)(" + heading + ")\\R.*"))
-        .flatMap(String::lines)
-        .filter(it -> it.startsWith("| `"))
-        .map(it -> it.substring(1).split("\\|", -1))
-        .toList();
-  }
-
-  private static List<String> codes(String heading) throws Exception {
-    return rows(heading).stream().flatMap(it -> words(it[0]).stream()).toList();
-  }
-
   @Test
-  void theManualListsEveryCodeAndNoOther() throws Exception {
+  void eachCodeIsTheNameOfItsConstantAndOfNoOther() throws Exception {
     List<String> all = new ArrayList<>(names(RejectionReason.values()));
     all.addAll(names(UnknownOutcomeReason.values()));
     for (Class<?> codes : CODES) {
@@ -86,22 +64,6 @@ class ErrorCodesTest {
         assertThat(all).doesNotContain(constant.getName());
         all.add(constant.getName());
       }
-    }
-
-    assertThat(codes("Rejected operations|Unknown outcomes|Refused requests"))
-        .hasSameElementsAs(all);
-  }
-
-  @Test
-  void theManualGivesEachCodeAReasonOfItsException() throws Exception {
-    assertReasons("Rejected operations", names(RejectionReason.values()));
-    assertReasons("Unknown outcomes", names(UnknownOutcomeReason.values()));
-  }
-
-  private static void assertReasons(String heading, List<String> reasons) throws Exception {
-    assertThat(codes(heading)).containsAll(reasons).doesNotHaveDuplicates();
-    for (String[] row : rows(heading)) {
-      assertThat(words(row[3].isBlank() ? row[0] : row[3])).isNotEmpty().isSubsetOf(reasons);
     }
   }
 

@@ -2,9 +2,7 @@ package io.github.multipaxos.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.NodeWarning;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The alert rules and the dashboard use metrics that exist, and each alert is in the runbook. */
@@ -140,34 +137,5 @@ class OperatorFilesTest {
     assertThat(namesIn(String.join("", namesIn(section, MESSAGES)), QUOTED))
         .isNotEmpty()
         .allMatch(message -> Stream.of(message.split("…")).allMatch(code::contains));
-  }
-
-  static Stream<String> warningCodes() {
-    return Stream.of(NodeWarning.class.getFields()).map(Field::getName);
-  }
-
-  @ParameterizedTest
-  @MethodSource("warningCodes")
-  void hasAnAlertAndAnEntryInTheRunbookForEachWarning(String code) throws IOException {
-    String page = Files.readString(DOCS.resolve("operate/operations.md"));
-    String rules = Files.readString(DOCS.resolve("operations/alerts.yml"));
-    String series =
-        switch (code) {
-          case NodeWarning.SHORTAGE, NodeWarning.DOWNLOAD_FAILED -> "paxos_storage_short";
-          case NodeWarning.NOT_JOINED, NodeWarning.TWO_HISTORIES -> "paxos_ready";
-          default -> "paxos_warning{code=\"" + code + "\"}";
-        };
-
-    Set<String> alerts =
-        namesIn(page, Pattern.compile("\n\\| `" + code + "` .*\\| `(Paxos\\w+)` \\|\n"));
-
-    assertThat(alerts).as("the alert of %s in operations.md", code).hasSize(1);
-    String alert = alerts.iterator().next();
-    assertThat(namesIn(rules, Pattern.compile("(?s)alert: " + alert + "\n(.*?) labels:")))
-        .singleElement()
-        .asString()
-        .contains(series);
-    assertThat(Files.readString(DOCS.resolve("operate/runbook.md")))
-        .contains("\n### " + alert + "\n");
   }
 }

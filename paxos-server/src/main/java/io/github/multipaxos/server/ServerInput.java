@@ -63,7 +63,7 @@ final class ServerInput {
             .paramLabel("KEY=VALUE")
             .preprocessor(this::checkAssignment)
             .description(
-                "A setting of docs/use/configuration.md, such as election-timeout=2s or"
+                "A setting of docs/reference/settings.md, such as election-timeout=2s or"
                     + " serve.max-connections=500. Default: its environment variable, such as"
                     + " PAXOS_ELECTION_TIMEOUT.")
             .build());

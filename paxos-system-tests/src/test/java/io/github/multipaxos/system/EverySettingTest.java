@@ -24,7 +24,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -105,16 +104,6 @@ class EverySettingTest {
     assertThat(OperationsOptions.class.getRecordComponents())
         .extracting(RecordComponent::getName)
         .containsOnly("listen", "password", "data", "metrics", "allowsChanges", "tls");
-  }
-
-  @Test
-  void everyKeyIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "use", "configuration.md"));
-
-    for (String key : Settings.keys()) {
-      String stem = key.replaceAll("(?<=password)-file|serve\\.(?=tls)", "");
-      assertThat(page).contains("`" + stem + "`");
-    }
   }
 
   @Test

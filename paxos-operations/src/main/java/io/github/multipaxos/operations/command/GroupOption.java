@@ -20,7 +20,8 @@ final class GroupOption {
   @Option(
       names = "--group",
       paramLabel = "NAME",
-      description = "On a host with several groups, the group. 'paxos status' lists them.")
+      description =
+          "On a host with several groups, the group. 'paxos status' lists them. Default: the main group, but a backup, an erasure or a change of the members needs this option or --all.")
   private @Nullable String name;
 
   /**

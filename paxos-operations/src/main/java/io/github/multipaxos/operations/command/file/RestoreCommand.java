@@ -63,7 +63,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "NEW",
-      description = "The data directory to write. It is empty, or does not exist yet.")
+      description =
+          "The data directory to write. It is empty, or does not exist yet. If root runs the command, the files get the owner of the directory; otherwise give them to the user of the service. If the command is interrupted, repeat it.")
   private @Nullable Path target;
 
   @Option(
