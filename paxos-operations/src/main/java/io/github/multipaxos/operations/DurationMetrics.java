@@ -41,20 +41,35 @@ final class DurationMetrics implements NodeTimings {
   DurationMetrics(MeterRegistry registry, Tags tags) {
     this.registry = registry;
     this.tags = tags;
-    this.proposals = new OutcomeTimers("paxos.proposals", "proposals, from the call to the result");
-    this.reads = new OutcomeTimers("paxos.reads", "reads, from the call to the result");
+    this.proposals =
+        new OutcomeTimers(
+            "paxos.proposals",
+            "the time from proposing a command to its result. The outcome is success, rejected or unknown. A command that a TableMachine refuses or undoes counts as a success, and one that is rejected with STATE_FULL as a rejected read");
+    this.reads =
+        new OutcomeTimers(
+            "paxos.reads",
+            "the time that a read takes. The outcome is success, rejected, or failed if the query has thrown. A typed Query runs after the read, and is not included");
     this.waits =
-        timer("paxos.log.wait", "records wait for the log to write those before them", tags);
-    this.syncs = timer("paxos.log.sync", "the log writes records and syncs them", tags);
+        timer(
+            "paxos.log.wait", "how long records wait for the log to write those before them", tags);
+    this.syncs =
+        timer("paxos.log.sync", "the time to write records to the log and sync them", tags);
     this.written =
         Counter.builder("paxos.log.written")
             .description("what was written to the log, with padding")
             .baseUnit("bytes")
             .tags(tags)
             .register(registry);
-    this.applyWaits = timer("paxos.apply.wait", "a chosen slot waits for the state machine", tags);
+    this.applyWaits =
+        timer(
+            "paxos.apply.wait",
+            "how long a chosen slot waits for the state machine; a sample of one slot at a time",
+            tags);
     this.apply =
-        timer("paxos.apply", "the state machine applies one slot, or several at once", tags);
+        timer(
+            "paxos.apply",
+            "the time to apply one slot, or several while the node catches up",
+            tags);
   }
 
   private Timer timer(String name, String description, Tags with) {

@@ -37,10 +37,7 @@ final class GroupMetrics implements AutoCloseable {
     this.meters =
         List.of(
             count("paxos.groups", "the groups of the host, with stopped ones", it -> true),
-            count(
-                "paxos.groups.live",
-                "groups that process events",
-                it -> it.status().health().isLive()),
+            count("paxos.groups.live", "groups that are live", it -> it.status().health().isLive()),
             count("paxos.groups.ready", "groups that are ready", NodeMetrics::isReady),
             FunctionCounter.builder("paxos.fleet.grants", host, HostView::grants)
                 .description(

@@ -9,7 +9,12 @@ import io.micrometer.core.instrument.MeterRegistry;
  *
  * <p>Each group has the gauges and counts of a node, from its start until it is closed, with the
  * further tags {@code group} and {@code host_cluster}. The tags {@code node} and {@code peer} are
- * ids of hosts. Durations are recorded once for all groups, under the cluster name of the host.
+ * ids of hosts. The tag {@code cluster} of a group is {@code bank.NAME} on a host of the cluster
+ * {@code bank}, unless it is the main group or has a name of its own. Durations, the bytes written
+ * to the log and the certificates are recorded once for all groups, under the cluster name of the
+ * host.
+ *
+ * <p>For a {@code Replica} that was started from settings, bind {@code replica.host()}.
  *
  * @since 0.1.0
  */

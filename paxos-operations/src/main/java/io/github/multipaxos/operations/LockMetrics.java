@@ -26,11 +26,20 @@ final class LockMetrics {
     this.reader = reader;
     this.registry = registry;
     this.tags = tags;
-    add("paxos.locks.held", "permits that are held, also in a lock delay", Totals::getHolders);
+    add(
+        "paxos.locks.held",
+        "permits of locks and semaphores that are held, also in a lock delay",
+        Totals::getHolders);
     add("paxos.locks.waiters", "requests that wait for a permit", Totals::getWaiters);
-    add("paxos.locks.bytes", "the memory of holders and waiters", Totals::getLockBytes);
+    add(
+        "paxos.locks.bytes",
+        "the size of all holders and waiters, as it counts towards their limit",
+        Totals::getLockBytes);
     add("paxos.config.entries", "entries of the configuration", Totals::getEntries);
-    add("paxos.config.bytes", "the memory of the entries", Totals::getEntryBytes);
+    add(
+        "paxos.config.bytes",
+        "the size of all entries of the configuration, as it counts towards their limit",
+        Totals::getEntryBytes);
   }
 
   private void add(String name, String description, ToDoubleFunction<Totals> value) {

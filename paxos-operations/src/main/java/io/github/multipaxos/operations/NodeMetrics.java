@@ -36,15 +36,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Counts and gauges are read from {@link PaxosNode#status()} when the registry is read.
  * Durations go to the registry as they are measured. Thread-safe.
+ *
+ * <p>{@code /metrics} of the status port also has the free space of the disk. For your own
+ * registry, bind Micrometer's {@code DiskSpaceMetrics}. {@link LockStatus#bindTo} and {@link
+ * InDoubtStatus#bindTo} add the metrics of the lock service.
  */
 public final class NodeMetrics implements AutoCloseable {
 
   static final String CERTIFICATE = "paxos.certificate.valid";
   static final String CERTIFICATE_MEANING =
-      "how long the certificate of the node is still valid; no value without TLS";
+      "how long the certificate chain of the node is still valid; NaN without TLS";
   static final String SERVE_CERTIFICATE = "paxos.serve.certificate.valid";
   static final String SERVE_CERTIFICATE_MEANING =
-      "how long the certificate of the client port is still valid; no value without TLS";
+      "how long the certificates that the client port sends are still valid; NaN without TLS";
 
   private static final List<String> WARNINGS =
       List.of(
@@ -178,10 +182,13 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   private void addHealth() {
-    gauge("paxos.live", "1 if the node processes events", it -> oneIf(it.health().isLive()));
+    gauge(
+        "paxos.live",
+        "1 if the node is live: it has not stopped, and is not blocked",
+        it -> oneIf(it.health().isLive()));
     gauge(
         "paxos.ready",
-        "1 if the node knows a leader and is not far behind",
+        "1 if the node is ready: it knows a leader, has disk space, and is not far behind",
         it -> oneIf(isReady()));
     gauge("paxos.leading", "1 if the node leads", it -> oneIf(it.role() == Role.LEADER));
     gauge(
@@ -190,22 +197,26 @@ public final class NodeMetrics implements AutoCloseable {
         it -> oneIf(it.shortage().isPresent()));
     gauge(
         "paxos.voters.spare",
-        "how many more voters may fail, as this node sees it; -1 without a quorum",
+        "how many more voters may fail, as this node sees it; -1 without a quorum. A voter that lags is no spare. One with a full disk counts itself as failed, but its peers may not",
         it -> node.details().spareVoters());
     gauge(
         "paxos.pacing.member",
-        "the id of the member for which this leader slows the writers; 0 if there is none",
+        "the id of the member or host for which this leader slows the writers; 0 if there is none",
         it -> node.details().pacingMember().map(peerTag::applyAsInt).orElse(0));
     meters.add(
         Gauge.builder("paxos.quorum.delay", node, it -> quorumDelay(it.details()))
-            .description("how long the node would take as the leader to reach a quorum; a mean")
+            .description(
+                "how long the node would take as the leader to reach a quorum; a mean, or NaN if it is unknown")
             .baseUnit("seconds")
             .tags(tags)
             .register(registry));
-    count("paxos.elections", "how often the node asked for votes", history::elections);
+    count(
+        "paxos.elections",
+        "how often the node asked for votes, also for changes of the members",
+        history::elections);
     count(
         "paxos.leader.changes",
-        "how often the leader changed; not counted if it continues after a membership change",
+        "how often a leader was elected; not counted if it continues after a membership change",
         history::leaderChanges);
   }
 
@@ -283,15 +294,17 @@ public final class NodeMetrics implements AutoCloseable {
     Tags ofPeer = tagsOf(peer);
     return List.of(
         Gauge.builder("paxos.peer.connected", node, it -> oneIf(isConnected(peer, it.status())))
-            .description("1 if the node can exchange messages with the peer")
+            .description(
+                "1 if the node has a direct link to the peer; the leader reports 0 for a voter that has stopped answering")
             .tags(ofPeer)
             .register(registry),
         Gauge.builder("paxos.peer.behind", node, it -> behind(peer, it.status()))
-            .description("chosen slots that the peer lacks; only the leader knows this")
+            .description(
+                "chosen slots that the peer lacks, without those that it has yet to apply; NaN unless this node leads and the peer answers")
             .tags(ofPeer)
             .register(registry),
         Gauge.builder("paxos.peer.round.trip", node, it -> seconds(it.details().roundTrips(), peer))
-            .description("the round trip to the peer; a mean")
+            .description("the round trip to the peer; a mean, or NaN without a direct link")
             .baseUnit("seconds")
             .tags(ofPeer)
             .register(registry),

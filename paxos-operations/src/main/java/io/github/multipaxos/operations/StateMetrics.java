@@ -40,13 +40,14 @@ final class StateMetrics {
     this.tags = tags;
     keep(
         Gauge.builder("paxos.snapshot.size", node, it -> statistics().snapshotBytes())
-            .description("the size of the newest snapshot")
+            .description("the size of the newest snapshot; 0 if there is none")
             .baseUnit("bytes")
             .tags(tags)
             .register(registry));
     keep(
         FunctionCounter.builder("paxos.apply.failures", node, it -> sum(addMissing(), any -> true))
-            .description("calls of a TableMachine that have thrown and were undone")
+            .description(
+                "calls of a TableMachine that have thrown and were undone, without refusals. Every replica counts them, also when it replays its log, so take the maximum of the members and not their sum")
             .tags(tags)
             .register(registry));
     keep(
@@ -105,7 +106,10 @@ final class StateMetrics {
                   "paxos." + kind + ".size",
                   node,
                   it -> sizeOf(all.apply(statistics()), name, TableSize::bytes))
-              .description("the heap that the rows of the " + kind + " take; an estimate")
+              .description(
+                  "the heap that the rows of the "
+                      + kind
+                      + " take, or would take if they were not on disk; an estimate")
               .baseUnit("bytes")
               .tags(own)
               .register(registry));
@@ -154,7 +158,8 @@ final class StateMetrics {
           it -> it.command().equals(command) && it.exception().equals(exception);
       keep(
           FunctionCounter.builder("paxos.commands.failed", node, it -> sum(statistics(), isOwn))
-              .description("commands of this class that have thrown this class of exception")
+              .description(
+                  "commands of this class that have thrown this class of exception. A series appears only after its first failure, so base alerts on paxos_apply_failures_total")
               .tags(own)
               .register(registry));
     }

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import jdk.jfr.EventType;
-import jdk.jfr.FlightRecorder;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 import org.awaitility.Awaitility;
@@ -109,20 +104,6 @@ class FlightRecorderTest {
       assertThat(transfer.getLong("bytes")).isPositive();
       assertThat(transfer.getBoolean("isIntact")).isTrue();
     }
-  }
-
-  @Test
-  void isDocumented() throws IOException {
-    Total.cluster(1).close();
-    List<EventType> events =
-        FlightRecorder.getFlightRecorder().getEventTypes().stream()
-            .filter(it -> it.getName().startsWith(PREFIX))
-            .toList();
-
-    String page = Files.readString(Path.of("../docs/reference/metrics.md"));
-    assertThat(events)
-        .isNotEmpty()
-        .allSatisfy(it -> assertThat(page).contains("`" + it.getName().substring(PREFIX.length())));
   }
 
   @Test

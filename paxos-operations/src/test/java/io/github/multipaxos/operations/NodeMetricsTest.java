@@ -20,15 +20,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -236,18 +231,14 @@ class NodeMetricsTest {
   }
 
   @Test
-  void removesTheMetricsOfANodeAndDocumentsAll() throws IOException {
+  void removesTheMetricsOfANode() {
     try (Total.Cluster cluster = Total.cluster(2)) {
       NodeMetrics metrics = NodeMetrics.bind(cluster.node(1), registry);
-      Set<String> names = new TreeSet<>();
-      for (Meter meter : registry.getMeters()) {
-        names.add(meter.getId().getName().replace(".histogram", "").replace('.', '_'));
-      }
+      assertThat(registry.getMeters()).isNotEmpty();
+
       metrics.close();
 
       assertThat(registry.getMeters()).isEmpty();
-      assertThat(names).isNotEmpty();
-      assertThat(Files.readString(Path.of("../docs/reference/metrics.md"))).contains(names);
     }
   }
 

@@ -82,9 +82,18 @@ final class ServiceStatus implements AutoCloseable {
     gauge("paxos.sessions", "open sessions", () -> sessions);
     gauge("paxos.clients.connections", "clients connected to this node", server::connections);
     gauge("paxos.clients.watches", "watches open on this node", server::watches);
-    count("paxos.clients.requests", "requests, with renewals", ClientServer::requests);
-    count("paxos.clients.refusals", "what was invalid or denied", ClientServer::refusals);
-    count("paxos.clients.overloads", "what was turned away at a limit", ClientServer::overloads);
+    count(
+        "paxos.clients.requests",
+        "commands, queries and session requests of clients, with renewals",
+        ClientServer::requests);
+    count(
+        "paxos.clients.refusals",
+        "requests, watches and connections that were invalid or denied",
+        ClientServer::refusals);
+    count(
+        "paxos.clients.overloads",
+        "requests and connections that were turned away at a limit of the client port",
+        ClientServer::overloads);
   }
 
   private void gauge(String name, String description, Supplier<Number> value) {
