@@ -51,6 +51,8 @@ public final class ErrorCodes {
   /**
    * The command uses something that the {@linkplain Codec#names codec} of a member cannot read. It
    * is rejected with the reason {@code MEMBERS_UNCHANGED}. Retry when all members are upgraded.
+   * Every command gets this code while a new cluster has yet to reach {@link
+   * StateMachine#oldestCommandVersion}.
    */
   public static final String UNREADABLE_COMMAND = "UNREADABLE_COMMAND";
 

@@ -128,8 +128,30 @@ public interface StateMachine<C, R> {
    * Moment#commandVersion} in a field in each call of {@code apply}, and use the format of that
    * version. These rules allow a rolling upgrade without downtime, during which each node can be
    * rolled back to the previous release.
+   *
+   * <p>The default is {@link #oldestCommandVersion}.
    */
   default int newestCommandVersion() {
+    return oldestCommandVersion();
+  }
+
+  /**
+   * Returns the oldest version of the commands whose code this release still has; 1 by default.
+   * Raise it in the release that deletes a migration, or the behavior of an earlier version. Only
+   * the {@linkplain #innermost innermost} state machine is asked.
+   *
+   * <p>A node then stops, with its data intact, before it applies a command of a lower version, or
+   * restores a snapshot or backup of one. So deploy this release only after every member has taken
+   * a snapshot at this version. The members of a {@code TableMachine} do that by themselves. For
+   * any other state machine, take two snapshots on each member, with a command in between, so that
+   * a new member does not get the old log.
+   *
+   * <p>A new cluster begins at this version or a later one. If that fails because a first member is
+   * down, commands are rejected until the cluster has been upgraded.
+   *
+   * @since 0.1.0
+   */
+  default int oldestCommandVersion() {
     return 1;
   }
 
@@ -137,9 +159,12 @@ public interface StateMachine<C, R> {
    * Returns the command version that a new cluster takes without waiting for {@link
    * PaxosConfig#upgradeDelay}, if all its members support it. It cannot then go back to a release
    * that does not. Only the {@linkplain #innermost innermost} state machine is asked.
+   *
+   * <p>The default is 1, or the newest version if {@link #oldestCommandVersion} is above 1. A
+   * version below the oldest one counts as the oldest.
    */
   default int foundingCommandVersion() {
-    return 1;
+    return oldestCommandVersion() > 1 ? newestCommandVersion() : 1;
   }
 
   /**

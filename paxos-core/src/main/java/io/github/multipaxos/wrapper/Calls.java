@@ -3,6 +3,7 @@ package io.github.multipaxos.wrapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,14 @@ public interface Calls {
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();
 
-    /** Returns for each migration that has begun whether it has finished. Called by any thread. */
-    SortedMap<MigrationName, Boolean> begunMigrations();
+    /** Returns the migrations that the release declares. Called by any thread. */
+    List<MigrationName> declaredMigrations();
+
+    /**
+     * Returns for each migration that has begun the slot in which it has finished, or 0. Called by
+     * any thread.
+     */
+    SortedMap<MigrationName, Long> begunMigrations();
 
     /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
     void moveToDisk(Path home, long memoryBytes) throws IOException;

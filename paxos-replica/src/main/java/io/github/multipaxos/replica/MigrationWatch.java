@@ -99,7 +99,7 @@ final class MigrationWatch {
               .formatted(name, seen.problem(), ApplyFailure.hint(seen.failure), at.slot()),
           seen.failure);
     }
-    if (migrations.begun().getOrDefault(name, false)) {
+    if (migrations.begun().getOrDefault(name, 0L) > 0) {
       LOG.info("{} has finished slot={}", name, at.slot());
     } else if (isFirst) {
       LOG.info("{} runs slot={}", name, at.slot());

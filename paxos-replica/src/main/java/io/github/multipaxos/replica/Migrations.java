@@ -79,10 +79,10 @@ final class Migrations {
     return store.migrations().rowsOf(name);
   }
 
-  /** Returns for each migration that has begun whether it has finished. */
-  SortedMap<MigrationName, Boolean> begun() {
-    SortedMap<MigrationName, Boolean> all = new TreeMap<>();
-    store.migrations().begun().forEach((name, cursor) -> all.put(name, cursor.isFinished()));
+  /** Returns for each migration that has begun the slot in which it has finished, or 0. */
+  SortedMap<MigrationName, Long> begun() {
+    SortedMap<MigrationName, Long> all = new TreeMap<>();
+    store.migrations().begun().forEach((name, cursor) -> all.put(name, cursor.finishedSlot()));
     return all;
   }
 

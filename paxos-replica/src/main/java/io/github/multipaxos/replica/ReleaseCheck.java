@@ -112,7 +112,7 @@ final class ReleaseCheck<S, C, R> {
       throw refusal(
           "newestCommandVersion() returns %d, but the saved release has used version %d"
               .formatted(replayed.newestCommandVersion(), names.commandVersion()),
-          "keep that version and its behavior, because a cluster never goes back to a lower one",
+          "keep that version and its behavior, because a cluster never goes back to a lower one. If you have deleted its migration, override oldestCommandVersion(), and return that version",
           null);
     }
     StateMachineFailure failure = null;
@@ -122,7 +122,12 @@ final class ReleaseCheck<S, C, R> {
       failure = e;
     }
     // The names come after the restore, which shows whether the release converts the state.
-    Optional<String> refusal = names.refusal();
+    Optional<String> refusal;
+    if (failure == null) {
+      refusal = names.refusalOfMigrations().or(names::refusal);
+    } else {
+      refusal = restarted.log().need().isPresent() ? Optional.empty() : names.refusal();
+    }
     if (refusal.isPresent()) {
       throw ofMember(refusal.get(), null);
     } else if (failure != null) {
@@ -258,8 +263,13 @@ final class ReleaseCheck<S, C, R> {
   }
 
   private Optional<AssertionError> givenUp(StateMachineFailure failure) {
-    return names
-        .givenUpIn(failure.summary() + " " + failure.getCause())
+    return restarted
+        .log()
+        .need()
+        .or(replayed.log()::need)
+        .filter(it -> it.isGivenUp())
+        .map(it -> it.what())
+        .or(() -> names.givenUpIn(failure.summary() + " " + failure.getCause()))
         .map(
             it ->
                 refusal(

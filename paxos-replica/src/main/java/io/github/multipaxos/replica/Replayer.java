@@ -69,18 +69,44 @@ final class Replayer<S, C, R> {
       throws IOException {
     StoredData data = StoredData.open(source, null, line -> LOG.info("{}: {}", source, line));
     long newest = data.newestSnapshot();
-    long start = options.beginsAtNewest() ? newest : data.starts().get(0);
-    requireReplayable(data, start, options.stopSlot());
-    if (start == newest) {
-      return new Replayer<>(data, machines.get(), options, start, List.of())
-          .runOrClose(options.stopSlot(), size, null);
-    }
+    List<Long> starts = options.beginsAtNewest() ? List.of(newest) : data.starts();
+    long stop = options.stopSlot();
+    requireReplayable(data, starts.get(0), stop);
+    List<Long> older = starts.stream().filter(it -> it != newest).toList();
+    Outcome<S> done = older.isEmpty() ? null : fromOlder(data, machines, options, size, older);
+    return done != null
+        ? done
+        : new Replayer<>(data, machines.get(), options, newest, List.of())
+            .runOrClose(stop, size, null);
+  }
+
+  /** Returns null if only the newest snapshot needs no code that the release has deleted. */
+  private static <S, C, R> @Nullable Outcome<S> fromOlder(
+      StoredData data,
+      Supplier<? extends RecordMachine<S, C, R>> machines,
+      ReplayOptions options,
+      int size,
+      List<Long> starts)
+      throws IOException {
+    long newest = data.newestSnapshot();
+    long stop = options.stopSlot();
     // A restart reads the newest snapshot, which also knows all commands that were skipped.
     Replayer<S, C, R> restarted = new Replayer<>(data, machines.get(), options, newest, List.of());
     try {
       List<CommandName> skipped = restarted.restore().skipped();
-      return new Replayer<S, C, R>(data, machines.get(), options, start, skipped)
-          .runOrClose(options.stopSlot(), size, restarted.machine);
+      for (int i = 0; i < starts.size(); i++) {
+        var attempt = new Replayer<S, C, R>(data, machines.get(), options, starts.get(i), skipped);
+        long next = i + 1 < starts.size() ? starts.get(i + 1) : newest;
+        try {
+          return attempt.runOrClose(stop, size, restarted.machine);
+        } catch (ReplayError e) {
+          boolean isNextOfUse = attempt.log.moment().slot() < next && (stop == 0 || stop > next);
+          if (attempt.log.need().isEmpty() || !isNextOfUse) { // rule RL10
+            throw e;
+          }
+        }
+      }
+      return null;
     } finally {
       restarted.machine.closeFiles();
     }
@@ -157,7 +183,7 @@ final class Replayer<S, C, R> {
         log.onSnapshot(machine.differenceFrom(newest));
       }
       log.applyThrough(last);
-      String refusal = log.refusal().orElse(null);
+      String refusal = log.refusalOfMigrations().or(log::refusal).orElse(null);
       if (refusal != null) {
         throw report.unreadable(refusal, null);
       }

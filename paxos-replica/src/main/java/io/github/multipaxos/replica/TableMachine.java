@@ -237,6 +237,9 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * result in the old form, or {@code RESULT_LOST}. No migration begins in a unit test that calls
    * {@code apply} itself.
    *
+   * <p>When the migration has finished in all your clusters, a later release may replace this call
+   * by an override of {@link #oldestCommandVersion} that returns its version.
+   *
    * @param version a command version that is not active yet in any of your clusters, from 2 on. A
    *     table can have one migration in each version
    * @throws IllegalStateException if a replica runs the machine already
@@ -269,7 +272,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   /**
    * {@inheritDoc}
    *
-   * <p>The default is the highest version of the {@linkplain #declareMigration migrations}, or 1.
+   * <p>The default is the highest version of the {@linkplain #declareMigration migrations}, and at
+   * least {@link #oldestCommandVersion}.
    *
    * @since 0.1.0
    */
@@ -285,7 +289,8 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
   /**
    * Returns the newest command version if the machine has a {@linkplain #declareMigration
    * migration}, or an index that is {@linkplain Index#uniqueWhen unique in only some versions}. A
-   * new cluster thus behaves as a test does.
+   * new cluster thus behaves as a test does. The same holds if {@link #oldestCommandVersion} is
+   * above 1.
    *
    * @since 0.1.0
    */

@@ -203,7 +203,12 @@ final class TableRunner<S, C>
   }
 
   @Override
-  public SortedMap<MigrationName, Boolean> begunMigrations() {
+  public List<MigrationName> declaredMigrations() {
+    return transactions.migrations().declared();
+  }
+
+  @Override
+  public SortedMap<MigrationName, Long> begunMigrations() {
     return transactions.migrations().begun();
   }
 

@@ -124,15 +124,21 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
 
   private TestCluster(Supplier<? extends RecordMachine<S, C, R>> machines, OptionalInt wanted) {
     this.machines = machines;
-    int newest = machines.get().newestCommandVersion();
+    RecordMachine<S, C, R> sample = machines.get();
+    int oldest = sample.oldestCommandVersion();
+    int newest = sample.newestCommandVersion();
     int version = wanted.orElse(newest);
-    if (wanted.isPresent() && (version < 1 || version > newest)) {
+    if (wanted.isPresent() && (version < oldest || version > newest)) {
       throw new IllegalArgumentException(
           "the state machine has no command version "
               + version
-              + "; choose one from 1 to "
+              + "; choose one from "
+              + oldest
+              + " to "
               + newest
-              + ", or raise newestCommandVersion()");
+              + (version < 1 || version > newest
+                  ? ", or raise newestCommandVersion()"
+                  : ", since oldestCommandVersion() gives up the earlier ones"));
     }
     AtomicInteger maxVersion = new AtomicInteger(version);
     nodes = Nodes.create(machines, problem, maxVersion);
@@ -199,10 +205,11 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * Replica#client() client}. Otherwise it runs on, so timers fire and stored sessions expire. An
    * outbox is delivered only if the test calls {@link Replica#deliver}.
    *
-   * <p>The replay begins at the oldest snapshot for which the log has all later commands, and also
-   * checks that the newest snapshot can be restored. It includes the last commands that the member
-   * has voted for, although production may never have applied them. An exception that a {@link
-   * TableMachine} undoes does not end the replay; see {@link Replay#firstFailure}.
+   * <p>The replay begins at the oldest snapshot for which the log has all later commands, and which
+   * needs no {@linkplain RecordMachine#oldestCommandVersion deleted code}. It also checks that the
+   * newest snapshot can be restored. It includes the last commands that the member has voted for,
+   * although production may never have applied them. An exception that a {@link TableMachine}
+   * undoes does not end the replay; see {@link Replay#firstFailure}.
    *
    * <p>The test needs room in {@code java.io.tmpdir} for three snapshots, and heap for four copies
    * of the state. With {@code paxos-tables-rocksdb}, those copies are temporary files too, and

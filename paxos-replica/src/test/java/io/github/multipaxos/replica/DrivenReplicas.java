@@ -55,17 +55,13 @@ final class DrivenReplicas implements AutoCloseable {
     Map<String, String> all = new HashMap<>(settings);
     all.putAll(further);
     kill(id);
-    MemoryDisk disk = disks.computeIfAbsent(id, any -> new MemoryDisk(id));
     RecordMachine<?, ?, ?> machine = release.get();
     if (machine instanceof TableMachine<?, ?, ?> tables && id != 2) {
       Stores.place(Transactions.of(tables).store());
     }
     Consumer<PaxosNode.Builder<?, ?>> place =
         node -> {
-          node.self(id).members(DrivenCluster.members(size)).settings(Settings.of(all));
-          node.log(driver.newLog(id, disk)).transport(driver.newTransport());
-          processes.put(id, driver.place(node));
-          processes.get(id).stopOn(SafetyViolation.class);
+          place(id, node.settings(Settings.of(all)));
         };
     try {
       replicas.put(id, served(machine).startInTest(SessionLimits.defaults(), place));
@@ -73,6 +69,30 @@ final class DrivenReplicas implements AutoCloseable {
       kill(id);
       failedStarts.put(id, e.getMessage());
     }
+  }
+
+  /** Starts a witness that joins, after killing it if it runs. */
+  PaxosNode<?, ?> startWitness(int id) throws IOException {
+    kill(id);
+    var witness = PaxosNode.witness();
+    place(id, witness);
+    return witness.start();
+  }
+
+  /** A member whose id is above the size of the cluster joins. */
+  private void place(int id, PaxosNode.Builder<?, ?> node) {
+    node.self(id).members(DrivenCluster.members(Math.max(id, size)));
+    node.log(driver.newLog(id, disk(id))).transport(driver.newTransport());
+    processes.put(id, driver.place(id > size ? node.joins() : node));
+    processes.get(id).stopOn(SafetyViolation.class);
+  }
+
+  MemoryDisk disk(int id) {
+    return disks.computeIfAbsent(id, any -> new MemoryDisk(id));
+  }
+
+  DrivenNode process(int id) {
+    return processes.get(id);
   }
 
   private static <S, C, R> ServedMachine<S, C, R> served(RecordMachine<S, C, R> machine) {
@@ -89,7 +109,7 @@ final class DrivenReplicas implements AutoCloseable {
     DrivenNode process = processes.remove(id);
     if (process != null) {
       process.kill();
-      disks.get(id).kill();
+      disk(id).kill();
     }
     replicas.remove(id);
     failedStarts.remove(id);

@@ -164,6 +164,26 @@ public record NodeSettings<C, R>(
     return Versions.supported(level, commands);
   }
 
+  /** Returns the oldest command version whose code the state machine has (rule RL10). */
+  public int oldestCommandVersion() {
+    int oldest = machine.innermost().oldestCommandVersion();
+    if (oldest < 1 || oldest > machine.newestCommandVersion()) {
+      throw new IllegalArgumentException(
+          "oldestCommandVersion() returns %d, and newestCommandVersion() returns %d; the oldest version must be from 1 to the newest, so correct one of the two"
+              .formatted(oldest, machine.newestCommandVersion()));
+    }
+    return oldest;
+  }
+
+  /** Returns why this node is too old for a cluster that uses these versions, if it is. */
+  public Optional<String> whyTooOld(Versions used) {
+    boolean mayLackMigration = level >= used.level() && tables().isPresent();
+    String advice =
+        ". If this release has deleted a migration, override oldestCommandVersion(), and return the"
+            + " version of that migration";
+    return supported().whyTooOld(self, used).map(it -> mayLackMigration ? it + advice : it);
+  }
+
   /**
    * Checks that a required setting of the node builder is not null, and returns it.
    *
@@ -217,7 +237,7 @@ public record NodeSettings<C, R>(
    * @throws IOException if the node does not support them, for example after a downgrade
    */
   public void requireSupport(Optional<ClusterConfiguration> recovered) throws IOException {
-    Optional<String> problem = recovered.flatMap(it -> supported().whyTooOld(self, it.versions()));
+    Optional<String> problem = recovered.flatMap(it -> whyTooOld(it.versions()));
     if (problem.isPresent()) {
       throw new StartRefusedException(new Stop(Stop.Kind.TOO_OLD, problem.get()));
     }
@@ -267,10 +287,10 @@ public record NodeSettings<C, R>(
         new UpgradeTerms(
             supported(),
             upgradeTicks(ticks),
-            upgradeTicks(ticks) > 0
+            (upgradeTicks(ticks) > 0 || oldestCommandVersion() > 1)
                 && transport.exchangesClusterIds()
                 && !log.firstEpoch().voters().isEmpty(),
-            machine.innermost().foundingCommandVersion(),
+            Math.max(oldestCommandVersion(), machine.innermost().foundingCommandVersion()),
             ticks.within(transport.redialTime()),
             isDevelopment()));
   }

@@ -7,6 +7,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.names.RemovedTables;
@@ -224,7 +225,8 @@ public final class MachineSnapshots {
   }
 
   /** Restores the state of the application, which follows that of the library. */
-  void restore(Checkpoint library, InputStream in) throws IOException {
+  void restore(Checkpoint library, InputStream in, DeletedCode deleted)
+      throws IOException, StateMachineFailure {
     Checkpoint.Written written = library.written();
     SnapshotContext context = SnapshotContext.ofRestore(mayDrop(own, library.names(), written));
     DataInputStream unclosable =
@@ -242,6 +244,7 @@ public final class MachineSnapshots {
               }
               return in;
             });
+    deleted.afterRestore(library); // The other checks would advise to discard its rows.
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
     converts =

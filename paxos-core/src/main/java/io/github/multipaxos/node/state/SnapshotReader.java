@@ -3,8 +3,6 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StartProgress;
@@ -28,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotReader {
 
-  private final NodeId self;
-  private final Versions supported;
+  private final NodeSettings<?, ?> settings;
   private final boolean isWitness;
   private final boolean isWrapped;
   private final StateMachine<?, ?> machine;
   private final MachineSnapshots snapshots;
   private final RecordedKind kind;
+  private final DeletedCode deleted;
   private final Activity activity;
   private final StartProgress start;
   private final @Nullable AttachedStore store;
@@ -43,16 +41,16 @@ final class SnapshotReader {
       NodeSettings<?, ?> settings,
       StateMachine<?, ?> machine,
       MachineSnapshots snapshots,
-      RecordedKind kind,
+      Guards<?> guards,
       Activity activity,
       @Nullable AttachedStore store) {
     this.isWitness = settings.isWitness();
     this.isWrapped = store != null && store.isWrapped();
-    this.self = settings.self();
-    this.supported = settings.supported();
+    this.settings = settings;
     this.machine = machine;
     this.snapshots = snapshots;
-    this.kind = kind;
+    this.kind = guards.kind();
+    this.deleted = guards.deletedCode();
     this.activity = activity;
     this.start = settings.attachments().start();
     this.store = store;
@@ -151,15 +149,17 @@ final class SnapshotReader {
     requireSupport(from.configuration());
     kind.require(from.written().kind(), "snapshot");
     requireSameClass(from.names());
+    deleted.beforeRestore(from);
     return from;
   }
 
   private void restoreMachine(
-      Checkpoint from, InputStream in, long bytes, BooleanSupplier isCancelled) throws IOException {
+      Checkpoint from, InputStream in, long bytes, BooleanSupplier isCancelled)
+      throws IOException, StateMachineFailure {
     activity.begin();
     try {
       snapshots.restore(
-          from, new RestoreInput(in, from.slot(), bytes, activity, start, isCancelled));
+          from, new RestoreInput(in, from.slot(), bytes, activity, start, isCancelled), deleted);
     } finally {
       activity.end();
     }
@@ -193,7 +193,7 @@ final class SnapshotReader {
    * upgraded.
    */
   void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
-    Optional<String> problem = supported.whyTooOld(self, next.versions());
+    Optional<String> problem = settings.whyTooOld(next.versions());
     if (problem.isPresent()) {
       throw new StateMachineFailure(new Stop(Stop.Kind.TOO_OLD, problem.get()));
     }

@@ -50,6 +50,11 @@ public final class SavedNames {
     return running.names().otherClass(all).or(() -> running.refusal(all, saved.configuration()));
   }
 
+  /** Returns why such a member would refuse the migrations of the restored state (rule RL10). */
+  public Optional<String> refusalOfMigrations() {
+    return running.refusalOfMigrations(announcedByAll());
+  }
+
   /**
    * A short test may end before all members have announced their names. A member checks less while
    * it knows only its own, and the verdict must not depend on that.

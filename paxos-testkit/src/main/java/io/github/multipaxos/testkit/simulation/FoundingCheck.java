@@ -15,11 +15,13 @@ import java.util.List;
 
 /**
  * Checks invariant I36 for one process: a leader that upgrades the cluster without the delay and
- * without a request serves nobody in that ballot, and leaves the command version alone (rule M12).
+ * without a request serves nobody in that ballot, and takes at most the founding command version
+ * (rule M12).
  */
 final class FoundingCheck {
   private final NodeId node;
   private final long delayTicks;
+  private final int foundingCommands;
   private final Coverage coverage;
   private Ballot ballot = Ballot.NONE;
   private long barrierSlot;
@@ -28,7 +30,8 @@ final class FoundingCheck {
   private boolean hasServed;
   private boolean hasFounded;
 
-  FoundingCheck(NodeId node, PaxosConfig config, Coverage coverage) {
+  FoundingCheck(NodeId node, PaxosConfig config, int foundingCommands, Coverage coverage) {
+    this.foundingCommands = foundingCommands;
     this.node = node;
     this.delayTicks = config.upgradeDelay().dividedBy(config.tick());
     this.coverage = coverage;
@@ -66,7 +69,7 @@ final class FoundingCheck {
         && tick - electedTick < delayTicks) {
       coverage.mark("cluster upgraded at its founding");
       require(
-          sign.next().versions().commands() == 1,
+          sign.next().versions().commands() <= foundingCommands,
           "I36",
           "node %s founds the cluster with versions %s, above foundingCommandVersion()",
           node,

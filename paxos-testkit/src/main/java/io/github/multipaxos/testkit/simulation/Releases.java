@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.Noop;
@@ -27,8 +28,13 @@ final class Releases {
   /** The share of runs in which logs and transports may lose that a list stays flat. */
   private static final double CUSTOM = 0.4;
 
+  /** The lowest level at which a founding can raise the command version. */
+  private static final int FOUNDING_LEVEL = 3;
+
   private final Faults faults;
   private final Versions newest;
+  private final Versions oldest;
+  private final int foundingCommands;
   private final RandomSource random;
   private final Coverage coverage;
   private final SortedMap<NodeId, Versions> running = new TreeMap<>();
@@ -40,10 +46,14 @@ final class Releases {
   /**
    * Creates an instance without nodes.
    *
-   * @param newestCommandVersion what the state machine of the newest release supports
+   * @param machine the state machine of the newest release
    */
-  Releases(Faults faults, int newestCommandVersion, RandomSource random, Coverage coverage) {
-    this.newest = new Versions(Versions.NEWEST_LEVEL, newestCommandVersion);
+  Releases(Faults faults, StateMachine<?, ?> machine, RandomSource random, Coverage coverage) {
+    int commands = machine.innermost().oldestCommandVersion();
+    this.newest =
+        new Versions(Versions.NEWEST_LEVEL, Math.max(commands, machine.newestCommandVersion()));
+    this.oldest = commands == 1 ? Versions.FIRST : new Versions(FOUNDING_LEVEL, commands);
+    this.foundingCommands = Math.max(commands, machine.innermost().foundingCommandVersion());
     this.coverage = coverage;
     this.faults = faults;
     this.random = random;
@@ -57,12 +67,17 @@ final class Releases {
     return running.computeIfAbsent(node, it -> faults.has(Fault.UPGRADE) ? draw() : newest);
   }
 
+  /** Returns the highest command version that a new cluster may take at once. */
+  int foundingCommands() {
+    return foundingCommands;
+  }
+
   private Versions draw() {
     return random.chance(NEW)
         ? newest
         : Versions.supported(
-            (int) random.between(1, newest.level() - 1),
-            (int) random.between(1, newest.commands()));
+            (int) random.between(oldest.level(), newest.level() - 1),
+            (int) random.between(oldest.commands(), newest.commands()));
   }
 
   /**

@@ -1,8 +1,11 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.text.Settings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The settings of a run. They are drawn from its seed, unless its plan contains them.
@@ -51,6 +54,16 @@ record RunSettings(Faults faults, int size, int lastId, PaxosConfig config) {
       reduced = reduced.without(fault);
     }
     return reduced;
+  }
+
+  /**
+   * A machine that has given up version 1 needs the upgrade soon if a fault spoils the founding.
+   */
+  RunSettings forMachine(StateMachine<?, ?> machine) {
+    return machine.innermost().oldestCommandVersion() == 1
+        ? this
+        : new RunSettings(
+            faults, size, lastId, config.with(Settings.of(Map.of("upgrade-delay", "1s"))));
   }
 
   /** Returns how much larger commands and snapshots are than those of the application. */

@@ -72,7 +72,9 @@ final class SimulatedProcess<C, R> {
     this.machine = machine;
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
-    this.founding = new FoundingCheck(machine.id(), world.config(), world.coverage());
+    this.founding =
+        new FoundingCheck(
+            machine.id(), world.config(), world.releases().foundingCommands(), world.coverage());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
     this.restores = new RestoreCheck(machine.id(), world.coverage());
     this.transport =

@@ -63,12 +63,12 @@ final class World<C, R> {
     this.steps = new StepOrder(plan.observer());
     this.random = new RandomSource(plan.line().seed());
     RandomSource membersRandom = new RandomSource(plan.line().seed() ^ MEMBERS_SALT);
-    this.settings = RunSettings.draw(plan, random, membersRandom);
+    Plan.Application<C, R> application = plan.application();
+    StateMachine<C, R> referenceMachine = application.machine().get();
+    this.settings = RunSettings.draw(plan, random, membersRandom).forMachine(referenceMachine);
     Faults faults = settings.faults();
     this.epochs = new EpochHistory(settings.size());
     this.times = new ReplicatedTimes(epochs, faults);
-    Plan.Application<C, R> application = plan.application();
-    StateMachine<C, R> referenceMachine = application.machine().get();
     if (referenceMachine.innermost() instanceof DiskState) {
       throw new IllegalArgumentException(
           referenceMachine.innermost().getClass().getName()
@@ -86,7 +86,7 @@ final class World<C, R> {
     Releases releases =
         new Releases(
             faults,
-            referenceMachine.newestCommandVersion(),
+            referenceMachine,
             new RandomSource(plan.line().seed() ^ RELEASES_SALT),
             coverage);
     this.machines = new Machines<>(this, membersRandom, releases);

@@ -20,6 +20,11 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
 
   public static final ReleaseNames NONE = new ReleaseNames(Set.of(), Set.of());
 
+  /** Says how to rid all members of the commands that a release can no longer apply. */
+  public static final String CLEAR_THE_LOG =
+      "Then run 'paxos snapshot' twice on every member, with a command in between, which also clears"
+          + " the log that a new member would fetch. After that, deploy this release again";
+
   /** Returns what a cluster with these members may be told of the release. */
   public ReleaseNames in(ClusterConfiguration members) {
     return members.versions().hasStateChecks() ? this : new ReleaseNames(commands, Set.of());

@@ -17,6 +17,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.TimerPolls;
 import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.skip.AppliedMark.Past;
 import io.github.multipaxos.node.state.skip.SkipAdvice.Suspect;
 import io.github.multipaxos.node.state.skip.SlotCursor.Place;
@@ -219,7 +220,10 @@ public final class BadCommands<C> {
               + command.run().origin()
               + " has proposed with another release of the application. Do not skip it: restart"
               + " this node with that release, or a later one: "
-              + bounded(thrown.toString()),
+              + bounded(thrown.toString())
+              + ". If this release has removed that command, go back to the previous one until no"
+              + " client sends the command any more. "
+              + ReleaseNames.CLEAR_THE_LOG,
           thrown);
     }
     return failure(

@@ -1,0 +1,222 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.state.names.MemberNames;
+import io.github.multipaxos.node.state.names.ReleaseNames;
+import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stops a release before it needs the code of a command version or of a migration that it has
+ * deleted (rule RL10). Used by the thread that applies, unless a method says otherwise.
+ */
+public final class DeletedCode {
+
+  private static final String FINISH =
+      ". The data is intact: start this node with the previous release, and let that finish its"
+          + " upgrade and its migrations. "
+          + ReleaseNames.CLEAR_THE_LOG;
+
+  private final NodeId self;
+  private final int oldest;
+  private final int newest;
+  private final Calls.@Nullable Maker tables;
+  private MemberNames checkedNames = MemberNames.NONE;
+  private @Nullable Need need;
+
+  /** The highest command version at which the state may have been changed. */
+  private volatile int usedVersion;
+
+  /** The migrations of the release that wrote the restored snapshot, if its names are known. */
+  private volatile @Nullable Set<MigrationName> ofSnapshot;
+
+  /**
+   * The code for lack of which a release has stopped.
+   *
+   * @param isGivenUp whether {@code oldestCommandVersion()} declares that it is deleted
+   */
+  public record Need(String what, boolean isGivenUp) {}
+
+  DeletedCode(NodeSettings<?, ?> settings) {
+    this.self = settings.self();
+    this.oldest = settings.oldestCommandVersion();
+    this.newest = settings.supported().commands();
+    this.tables = settings.tables().orElse(null);
+  }
+
+  /** Returns why this release has stopped, if this class has stopped it. */
+  public Optional<Need> need() {
+    return Optional.ofNullable(need);
+  }
+
+  /** Checks the state before a run of the application's commands. */
+  @SuppressWarnings("ReferenceEquality") // the names are immutable, and replaced when they change
+  void beforeRun(MemberNames names, ClusterConfiguration members) throws StateMachineFailure {
+    int version = members.versions().commands();
+    if (version != usedVersion || names != checkedNames) {
+      requireVersion(version, "the log has a command");
+      requireMigrations(listedByAll(names), version);
+      usedVersion = version;
+      checkedNames = names;
+    }
+  }
+
+  /** Checks the library's part of a snapshot. Before the first command, a state has no rows. */
+  void beforeRestore(Checkpoint from) throws StateMachineFailure {
+    int version = from.configuration().versions().commands();
+    if (from.applied().highestOrigin() > 0) {
+      requireVersion(version, "the snapshot of slot " + from.slot() + " has a state");
+      usedVersion = version;
+    }
+  }
+
+  /** Checks the migrations of a state that has just been restored. */
+  void afterRestore(Checkpoint from) throws StateMachineFailure {
+    Set<String> written = from.written().names();
+    Set<MigrationName> ofWriter = MigrationName.listedIn(written);
+    ofSnapshot = written.isEmpty() ? null : ofWriter;
+    Set<MigrationName> listed = listedByAll(from.names());
+    // A backup knows no members. With members, the writer may be the only one to declare it.
+    listed.addAll(listsOf(from.names()).isEmpty() ? ofWriter : Set.of());
+    requireMigrations(listed, from.configuration().versions().commands());
+  }
+
+  private void requireVersion(int version, String place) throws StateMachineFailure {
+    if (version < oldest) {
+      need = new Need("command version " + version, /* isGivenUp= */ true);
+      throw new StateMachineFailure(
+          "%s of command version %d, but this release has deleted the code of that version: oldestCommandVersion() returns %d%s"
+              .formatted(place, version, oldest, FINISH),
+          null);
+    }
+  }
+
+  private void requireMigrations(Set<MigrationName> listed, int version)
+      throws StateMachineFailure {
+    SortedMap<MigrationName, Long> begun = begun();
+    for (MigrationName name : lacking(listed, begun)) {
+      if (name.version() <= version && begun.getOrDefault(name, 0L) == 0) {
+        need = new Need(name.toString(), name.version() <= oldest);
+        throw new StateMachineFailure(
+            "this release lacks " + name + ", which has not finished in this node's data" + FINISH,
+            null);
+      }
+    }
+  }
+
+  /**
+   * Returns why a member that has applied the log must not go on with this release. Called by any
+   * thread.
+   */
+  public Optional<String> refusal(NodeId member, MemberNames known) {
+    SortedMap<NodeId, Set<MigrationName>> lists = listsOf(known);
+    Set<MigrationName> written = ofSnapshot;
+    SortedMap<MigrationName, Long> begun = begun();
+    Set<MigrationName> anywhere = union(lists.values());
+    anywhere.addAll(written == null ? Set.of() : written);
+    boolean isAnyKnown = written != null || !lists.isEmpty();
+    for (MigrationName name : declared()) {
+      // A version that the members reach before their announcements has had no command yet.
+      if (isAnyKnown
+          && name.version() <= usedVersion
+          && !begun.containsKey(name)
+          && !anywhere.contains(name)) {
+        return Optional.of(added(name));
+      }
+    }
+    if (lists.size() > 1) { // A migration that only this member has had may be withdrawn.
+      lists.remove(member);
+    }
+    return refusalOfRemoval(lists.isEmpty() ? anywhere : union(lists.values()), begun);
+  }
+
+  private String added(MigrationName name) {
+    return ("this release adds %s, but the cluster has already used version %d without it. The data"
+            + " is intact. If the migration is new, give it command version %d. If a later release"
+            + " has deleted it, the rows already have the new form: start node %s with that release")
+        .formatted(name, usedVersion, usedVersion + 1, self);
+  }
+
+  private Optional<String> refusalOfRemoval(
+      Set<MigrationName> listed, Map<MigrationName, Long> begun) {
+    // A release from before a migration keeps its version from becoming active.
+    List<MigrationName> removed =
+        lacking(listed, begun).stream().filter(it -> it.version() <= newest).toList();
+    for (MigrationName name : removed) {
+      if (begun.getOrDefault(name, 0L) == 0) {
+        return Optional.of(
+            ("this release lacks %s, which the cluster has declared and has not finished%s. To"
+                    + " withdraw a migration whose version is not active, first roll all members"
+                    + " back to a release without that version")
+                .formatted(name, FINISH));
+      }
+    }
+    return removed.stream()
+        .filter(it -> it.version() > oldest)
+        .max(MigrationName::compareTo)
+        .map(
+            it ->
+                ("this release has deleted %s, so it would use an older backup without migrating"
+                        + " its rows. The data is intact: override oldestCommandVersion() in the"
+                        + " state machine, and return %d")
+                    .formatted(it, it.version()));
+  }
+
+  private Set<MigrationName> lacking(Set<MigrationName> listed, Map<MigrationName, Long> begun) {
+    Set<MigrationName> all = new TreeSet<>();
+    if (tables != null) { // Rule TB11 refuses another class, and a witness needs no code.
+      all.addAll(listed);
+      all.addAll(begun.keySet());
+      declared().forEach(all::remove);
+    }
+    return all;
+  }
+
+  private List<MigrationName> declared() {
+    return tables == null ? List.of() : tables.declaredMigrations();
+  }
+
+  private SortedMap<MigrationName, Long> begun() {
+    return tables == null ? new TreeMap<>() : tables.begunMigrations();
+  }
+
+  /** No step is proposed before all members declare its migration, so one cannot stop the rest. */
+  private static Set<MigrationName> listedByAll(MemberNames names) {
+    Collection<Set<MigrationName>> lists = listsOf(names).values();
+    Set<MigrationName> common = union(lists);
+    lists.forEach(common::retainAll);
+    return common;
+  }
+
+  /** Returns the migrations of each member whose names of the state are known. */
+  private static SortedMap<NodeId, Set<MigrationName>> listsOf(MemberNames names) {
+    SortedMap<NodeId, Set<MigrationName>> lists = new TreeMap<>();
+    names
+        .releases()
+        .forEach(
+            (member, release) -> {
+              if (!release.state().isEmpty()) {
+                lists.put(member, MigrationName.listedIn(release.state()));
+              }
+            });
+    return lists;
+  }
+
+  private static Set<MigrationName> union(Collection<Set<MigrationName>> lists) {
+    Set<MigrationName> all = new TreeSet<>();
+    lists.forEach(all::addAll);
+    return all;
+  }
+}
