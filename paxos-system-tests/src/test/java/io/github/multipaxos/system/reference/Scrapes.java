@@ -46,11 +46,6 @@ final class Scrapes {
     }
 
     @Override
-    public int newestCommandVersion() {
-      return 2;
-    }
-
-    @Override
     public Long apply(Put put, Moment at) {
       if (put.amount() < 0) {
         throw new IllegalStateException("negative");
