@@ -24,6 +24,12 @@ public sealed interface Consistency {
    * <p>Falls back to a {@link #LINEARIZABLE} read if the leader holds no lease at the moment, or if
    * {@link PaxosConfig#leaseDuration()} is zero, which is the default. If the lease expires while
    * the query runs, the query runs a second time.
+   *
+   * <p>The promise of a member with a shorter lease duration than the leader's does not count
+   * towards the lease. A restarted member waits for the lease duration before it takes part in an
+   * election, because it may have given a lease just before. If a transfer of its leadership fails
+   * after it has told the target to take over, a leader stops using leases until it is elected
+   * again.
    */
   Consistency LEASE = Level.LEASE;
 

@@ -8,7 +8,41 @@ import java.util.Locale;
 /**
  * The configuration of one node. Immutable; all values are validated when it is built. {@link
  * #defaults()} suits a local network; {@code docs/use/configuration.md} explains when to change
- * which setting.
+ * which setting. All members should use the same durations.
+ *
+ * <h2>Memory</h2>
+ *
+ * <p>To estimate the library's peak memory for one replica, add up these parts:
+ *
+ * <ul>
+ *   <li>twice {@code maxPendingBytes}, for this member's commands and, on the leader, those of
+ *       others
+ *   <li>half a KiB for each of {@code maxPendingOperations}
+ *   <li>{@code windowBytes}, for the slots that the leader has in flight
+ *   <li>twice {@code windowBytes}, or four times after a restart, for the votes in slots that are
+ *       not yet known to be chosen
+ *   <li>{@code inboxBytes} and {@code applyQueueBytes}
+ *   <li>the setting {@code unwritten-bytes}, and {@code outbound-bytes} for each other member
+ * </ul>
+ *
+ * <p>The sum is an upper bound for these parts. It also holds for a member that has fallen far
+ * behind, except in a rare case during an election. With the defaults, the sum is about 400 MiB.
+ * For a smaller heap, reduce all these settings and {@code max-frame-bytes} in the same proportion,
+ * and test your service under overload.
+ *
+ * <h2>Snapshots</h2>
+ *
+ * <p>The members usually write their snapshots at different times, so that they do not all slow
+ * down at once. While commands arrive, a member writes its snapshot at a quarter of the possible
+ * speed. It switches to full speed if the log grows so much that the next snapshot is already due.
+ *
+ * <p>A snapshot that is larger than {@code snapshotBytes} postpones the next one. With tables on
+ * disk, a quarter of its size counts. With another state on disk, the files that the snapshot only
+ * links to do not count.
+ *
+ * <p>Do not expect a data directory to shrink much, because the member keeps old files for reuse.
+ * While a peer downloads a snapshot, the member may keep that snapshot and all later commands for
+ * longer than usual.
  *
  * @param tick the resolution of all protocol timers; the other intervals are rounded up to whole
  *     ticks

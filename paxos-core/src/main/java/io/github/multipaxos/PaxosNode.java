@@ -651,6 +651,25 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * replaces a frozen leader. The default is true, unless the election timeout is above its own
      * default.
      *
+     * <p>The members adapt their timeout to the round trip and to the leader's recent pauses, and
+     * wait for at least three heartbeats. After a pause that is shorter than the election timeout,
+     * they tolerate pauses of that length for several minutes. In a series of such pauses, usually
+     * only the first causes an election.
+     *
+     * <p>The following holds with either value:
+     *
+     * <ul>
+     *   <li>The members conclude that the leader's process has ended if its connections close and
+     *       its port refuses new ones. They draw the same conclusion if a proxy in front of the
+     *       leader goes down while they can still reach each other.
+     *   <li>A member starts an election after a random silence of one to two election timeouts. It
+     *       waits longer if it is far behind, slow or badly connected, or after a failed election.
+     *       The election takes three round trips and three disk syncs.
+     *   <li>The leader stays the leader if a link breaks and it still has links with a quorum, or
+     *       if all connections are reset. If a link is silent for half of the election timeout,
+     *       other members relay the messages. Relaying is slower, so repair the link.
+     * </ul>
+     *
      * @since 0.1.0
      */
     public Builder<C, R> suspectSilence(boolean isSuspected) {

@@ -65,7 +65,7 @@ final class ServerInput {
             .description(
                 "A setting of docs/reference/settings.md, such as election-timeout=2s or"
                     + " serve.max-connections=500. Default: its environment variable, such as"
-                    + " PAXOS_ELECTION_TIMEOUT.")
+                    + " PAXOS_ELECTION_TIMEOUT. With --id or --fleet-self, the variables for the members' key files, for ports and bind addresses, and PAXOS_TRUSTED_NETWORK are ignored, because they may be meant for a client or a script.")
             .build());
   }
 

@@ -44,7 +44,7 @@ class BallotRunsTest {
     assertThat(numberOf(runs)).isEqualTo(1);
   }
 
-  /** As docs/use/configuration.md says. Each vote is read with a ballot object of its own. */
+  /** As PaxosConfig says. Each vote is read with a ballot object of its own. */
   @Test
   @Tag("full")
   void takesAboutAHundredBytesForEachRun() {

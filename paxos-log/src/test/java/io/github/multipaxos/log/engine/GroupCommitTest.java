@@ -143,7 +143,7 @@ class GroupCommitTest {
         .containsExactly(promised(1), promised(2));
   }
 
-  /** As docs/use/configuration.md and docs/internals/storage.md say. */
+  /** As docs/reference/settings.md and docs/internals/storage.md say. */
   @Test
   void aNewSegmentTakesFiveSyncs() throws IOException {
     CheckedLog small = new CheckedLog(new SimulatedDirectory());

@@ -50,9 +50,7 @@ class PendingMemoryTest {
     return usedBytes() - before;
   }
 
-  /**
-   * As docs/use/configuration.md says. No leader takes the commands, because the others are down.
-   */
+  /** As PaxosConfig says. No leader takes the commands, because the others are down. */
   @Test
   void isAtMostHalfAKibibyte() throws Exception {
     try (PaxosNode<Long, Long> node =
