@@ -170,6 +170,9 @@ public final class NodeWarning {
    * catching up. The writers are not {@linkplain NodeDetails#pacingMember slowed} for it, and it is
    * no spare voter. This node stays ready.
    *
+   * <p>A member that lags leads only if no other member can. Only its own status shows how much it
+   * has yet to apply.
+   *
    * @since 0.1.0
    */
   public static final String LAGGING_PEER = "LAGGING_PEER";

@@ -32,6 +32,11 @@ import java.util.function.Supplier;
  * command {@code paxos} to do so. It answers 16 requests at the same time. A client has ten seconds
  * to send its request, and ten to take the answer. Of more than 80 slow or 200 idle connections,
  * the oldest is closed: slow clients cannot keep a probe from its answer.
+ *
+ * <p>The probes omit their reasons if a request lacks the password. A healthy witness is ready
+ * although it serves no request, because a witness that was never ready would block rolling
+ * restarts and raise alerts. With TLS, neither the server nor the {@code paxos} command checks the
+ * host name in a certificate, because a node's certificate may identify the node only by its id.
  */
 public final class OperationsServer implements AutoCloseable {
 
