@@ -35,6 +35,36 @@ import org.jspecify.annotations.Nullable;
  * as those of pods do, set the security properties {@code networkaddress.cache.ttl} and {@code
  * networkaddress.cache.negative.ttl} to 0 before the JVM's first lookup. Otherwise a peer that has
  * moved is unreachable for up to 30 seconds.
+ *
+ * <h2>Versions of Netty and protobuf-java</h2>
+ *
+ * <p>All jars of Netty should have the same version. The library is tested with those of Spring
+ * Boot 3.5, Spring Boot 4 and Quarkus 3.33. Its BOM does not set the versions of dependencies. In
+ * Gradle, import the BOM of your framework or of Netty with {@code enforcedPlatform}, or with
+ * Spring's dependency management plugin.
+ *
+ * <p>Use protobuf-java 3.25.5 or a later 3.25, or 4.28.2 or later. Most other versions have known
+ * vulnerabilities in the parser, and 4.26 and the first releases of 4.27 cannot load the library's
+ * generated classes. Maven picks the nearest version, which may be the library's 3.25.5. A
+ * dependency whose classes were generated for version 4 then fails with a {@code
+ * NoClassDefFoundError} for {@code RuntimeVersion}.
+ *
+ * <p>{@code jlink} does not accept protobuf-java, because that jar is an automatic module. Link
+ * only the modules of the JDK into the image, and put the jars on the module path.
+ *
+ * <h2>Options of the JVM</h2>
+ *
+ * <p>JDK 24 and later warn that Netty loads a native library. On the module path, add {@code
+ * --enable-native-access=io.netty.common}, and {@code rocksdbjni} for tables on disk. They also
+ * warn that protobuf-java uses {@code sun.misc.Unsafe}. Use protobuf-java 4.36.2, or add {@code
+ * --sun-misc-unsafe-memory-access=allow}.
+ *
+ * <p>The library does not change the JVM's cache of host names, because that affects the whole
+ * process. The JVM reads the security properties {@code networkaddress.cache.ttl} and {@code
+ * networkaddress.cache.negative.ttl} only once, at its first lookup. If a Java agent or a framework
+ * looks up a name before your code can set them, put both into a file, and start the JVM with
+ * {@code -Djava.security.properties=FILE}. The option {@code -Dsun.net.inetaddr.ttl=0} leaves the
+ * cache of failed lookups on.
  */
 public final class NettyTransport implements Transport {
 
