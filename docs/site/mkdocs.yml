@@ -51,7 +51,6 @@ nav:
       - operate/zones.md
       - operate/data.md
       - operate/erase.md
-      - operate/command.md
   - Example servers:
       - source/paxos-examples/README.md
       - operate/coordination-server.md

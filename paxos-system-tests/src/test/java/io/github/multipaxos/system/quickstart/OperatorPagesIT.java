@@ -40,7 +40,6 @@ class OperatorPagesIT {
 
   private static final String DEPLOYING = "docs/operate/deploying.md";
   private static final String MONITORING = "docs/operate/operations.md";
-  private static final String COMMAND = "docs/operate/command.md";
   private static final String DATA = "docs/operate/data.md";
   private static final String ERASE = "docs/operate/erase.md";
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -88,7 +87,7 @@ class OperatorPagesIT {
     hosts.get(0).propose(new Deposit("ann", 50), PATIENCE).join();
     hosts.get(0).propose(new Deposit("joanna", 1), PATIENCE).join();
 
-    assertThat(run(COMMAND, 0)).startsWith(firstLine(COMMAND));
+    assertThat(run(MONITORING, 0)).startsWith(firstLine(MONITORING));
     assertThat(run(DATA, 0)).contains("\"account\":\"ann\"").doesNotContain("joanna");
     run(DATA, 1);
     assertThat(directory.resolve("bank.jsonl"))
@@ -115,7 +114,7 @@ class OperatorPagesIT {
     Path password = Files.writeString(directory.resolve("password"), "for the operators\n");
     List<String> blocks = QuickStart.blocks(MONITORING, "properties");
     String remote =
-        (blocks.get(1) + blocks.get(2) + QuickStart.block(COMMAND, "properties"))
+        (blocks.get(1) + blocks.get(2) + blocks.get(3))
             .replace("/etc/bank/status-password", password.toString());
     SSLContext context = SSLContext.getDefault();
 
