@@ -110,6 +110,42 @@ import org.jspecify.annotations.Nullable;
  * <p>Another rolling restart takes you back to lone nodes. Only the main group then runs, and the
  * files of the other groups stay untouched. If you plan to return to hosts later, do not add or
  * remove members meanwhile.
+ *
+ * <h2>Fleets</h2>
+ *
+ * <p>Hosts with the settings {@code fleet.*} manage their members by themselves. A host starts only
+ * if its data directory contains data or the file {@code .volume}. Without this check, a host whose
+ * volume you forgot to mount would act as if its disk were lost. A host whose volume is lost joins
+ * with a new generation, and sets outdated data aside in the subdirectory {@code .retired}.
+ *
+ * <p>Before the hosts found a cluster, all of them must answer and report an empty volume. Fewer
+ * than three found one only with {@code bootstrap=true}. The check has two limits:
+ *
+ * <ul>
+ *   <li>If a volume has failed to mount, but the mount point itself contains {@code .volume}, the
+ *       host reports an empty volume.
+ *   <li>The check covers only the hosts within the size. With a size of 3, data on the fourth host
+ *       can go unnoticed.
+ * </ul>
+ *
+ * <p>A fleet does not shrink below three members by itself. It stops managing the members of a
+ * group that has learners, witnesses or custom quorums. In both cases, you must change the members
+ * by hand.
+ *
+ * <p>A cluster with the setting {@code members} can become a fleet if each member's id is its
+ * host's ordinal plus one, or higher by a multiple of 10,000. First replace any member whose id
+ * does not fit. Set the new server's {@code id} to its ordinal plus one. In the command, add a
+ * multiple of 10,000 that makes this id higher than all earlier ones, as in {@code paxos members
+ * --all replace 4 10003 bank-2:7001}.
+ *
+ * <h2>Two histories</h2>
+ *
+ * <p>The hosts of a fleet refuse clients while they belong to two clusters of the same name that
+ * both have a leader. No data is deleted. But the clocks of both clusters keep running, so timers
+ * fire, and sessions expire. If you stop the hosts of one cluster, the other accepts queries and
+ * writes again after 25 to 50 seconds, until those hosts return. A host whose fleet size leaves out
+ * the other cluster's leader goes on serving. If one cluster has too few running hosts to elect a
+ * leader, only its own hosts stay unready. Give them new volumes, unless you need their data.
  */
 public final class PaxosHost implements AutoCloseable {
 

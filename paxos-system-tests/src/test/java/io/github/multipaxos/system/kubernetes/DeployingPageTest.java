@@ -77,8 +77,7 @@ class DeployingPageTest {
 
   @Test
   void showsTheCommandsOfKubectlThatTheTestsRun() throws IOException {
-    String page = read(DEPLOYING);
-    String procedures = page.substring(0, page.indexOf("\n## Recover\n")).replace("bank", "kv");
+    String procedures = read(DEPLOYING).replace("bank", "kv");
     StringBuilder tests = new StringBuilder();
     for (String name : List.of("Procedures", "Release", "ChartRepairsIT")) {
       tests.append(Files.readString(TESTS.resolve(name + ".java")));
