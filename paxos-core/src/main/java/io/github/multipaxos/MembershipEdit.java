@@ -20,6 +20,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * An editable list of members, for {@link PaxosNode#changeMembers}. It initially contains the
  * current members. All edits take effect together, as one change. Not thread-safe.
+ *
+ * <h2>While a change waits</h2>
+ *
+ * <p>New members that join in one change begin to vote together. If one of them never starts, the
+ * others keep waiting. If you send another request during that time, its edits are applied on top
+ * of the waiting change. The caller of the first request gets an {@link OutcomeUnknownException}.
+ * {@link #remove} says how to cancel a replacement.
+ *
+ * <p>Each step of a change begins with an election, so a {@link NodeListener} usually sees a moment
+ * without a leader. A removed member still serves local reads in its own process. Once it has
+ * learnt of its removal, it rejects all other operations with the code {@code REMOVED}.
+ *
+ * <h2>Change an address</h2>
+ *
+ * <ol>
+ *   <li>If the member's certificate has no {@code paxos://} URI, replace it by one that has both
+ *       the old and the new host name.
+ *   <li>Write the new address into the setting {@code members}, on every server where it lists the
+ *       member. If the member that moves uses {@code join-as}, write its new address there.
+ *   <li>Restart the members one at a time, beginning with the moved member.
+ *   <li>Request {@link #add} with the member's id and its new address. For a learner or a witness,
+ *       request {@link #addLearner} or {@link #addWitness} instead.
+ * </ol>
+ *
+ * <p>To reach a peer, a member prefers the address in its own settings to the one that the cluster
+ * has recorded. If the peer announces a different address, the member tries both in turn. So even
+ * if your settings name a proxy, the member may connect to the peer directly.
+ *
+ * <h2>Change a role</h2>
+ *
+ * <p>To turn a voter into a witness, request {@link #addWitness} at a time when no other voter is
+ * joining. If the voter is one of the cluster's first members, keep its setting {@code members}
+ * when you restart it. To turn a witness into a full member, restart it with a state machine, and
+ * then request {@link #add}. A preview does not check whether that member runs a state machine.
  */
 public final class MembershipEdit {
 

@@ -577,6 +577,15 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * Makes the node join an existing cluster. Unlike {@link #joinsAs}, this requires {@code self}
      * and {@code members}, which must list this node and some current members. The node connects to
      * those members at once, but votes only after {@link PaxosNode#changeMembers} has added it.
+     *
+     * <p>The settings for this are {@code join=true} and {@code members}. A node may switch between
+     * them and {@code join-as} at any restart. You need the member list if the certificates contain
+     * host names and no {@code paxos://} URIs, if the cluster has more than 16 members, or if the
+     * node cannot use the addresses that the cluster has recorded.
+     *
+     * <p>A new node recognizes its cluster only by name, and joins the first one that it connects
+     * with. That can be the empty cluster of a member that was started on an empty directory by
+     * mistake. Stop that member, and start the new node again on an empty directory.
      */
     public Builder<C, R> joins() {
       this.isJoining = true;

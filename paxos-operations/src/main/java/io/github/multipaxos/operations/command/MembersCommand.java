@@ -45,7 +45,14 @@ import picocli.CommandLine.Spec;
       "  paxos members",
       "  paxos members add 4 host-d:7001 add 5 host-e:7001",
       "  paxos members --all replace 3 4 host-d:7001",
-      "  paxos members --dry-run remove 3"
+      "  paxos members --dry-run remove 3",
+      "",
+      "Ending this command does not cancel the change. While 'replace 3 4 host-d:7001'"
+          + " waits, these edits amend it:",
+      "  remove 4 add 3 host-c:7001        cancel it, and keep 3",
+      "  remove 4 remove 3                 go on without 3 and without 4",
+      "  replace 4 5 host-e:7001           use 5 in place of 4",
+      "  replace 3 4 HOST:PORT             correct the address of 4"
     })
 final class MembersCommand implements Callable<Integer> {
 

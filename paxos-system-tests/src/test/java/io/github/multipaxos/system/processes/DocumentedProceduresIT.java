@@ -219,10 +219,9 @@ class DocumentedProceduresIT {
   @Test
   void growsAndShrinks() throws IOException {
     found();
+    String withAList = "-join-as=d:7001\n+join=true\n+members=1=a:7001,2=b:7001,4=d:7001\n";
     joining("d", 4);
-    try (Section steps = new Section(MEMBERS, "Join with a member list")) {
-      start(d.edit(steps.next("diff")), joining("e", 5));
-    }
+    start(d.edit(withAList), joining("e", 5));
 
     try (Section steps = new Section(MEMBERS, "Add or remove members")) {
       assertThat(a.run(steps.next("sh"))).contains("3 (voter), 4 (voter), 5 (voter)");
