@@ -46,7 +46,33 @@ import picocli.CommandLine.Option;
       "Examples for a node without a host, such as kv-server with --members:",
       "  paxos recover /data/kv --keep-unproved",
       "  paxos recover /data/kv --in-place \\",
-      "      --cluster shop-2 --accept-data-loss --keep-unproved"
+      "      --cluster shop-2 --accept-data-loss --keep-unproved",
+      "",
+      "What is kept:",
+      "Use the latest directory of each member. With an older copy, the report may wrongly"
+          + " say that nothing is lost. Every acknowledged command is kept if the missing members"
+          + " could not have committed a command by themselves; with --json, the field complete"
+          + " says so. Otherwise the commands are kept up to the first one without proof, which"
+          + " gives a state that the old cluster really had. A command has proof if a member has"
+          + " recorded it as committed, or if the directories have enough votes of one ballot for"
+          + " it. With --keep-unproved, you risk keeping a command that was never committed.",
+      "",
+      "Before and after:",
+      "Stop the servers first, because this command cannot always detect them. It needs"
+          + " room for a second copy of the data. Restart every client that uses a session,"
+          + " because the new cluster reuses the slots by which sessions are identified. Move the"
+          + " files of your own store on disk away before you start the recovered member.",
+      "",
+      "A forgotten survivor or option:",
+      "As long as no server has started on the result of --in-place, run the corrected"
+          + " command with the same --cluster. It refuses, and says how to go on. After an"
+          + " interruption, do not run this command of an earlier release on the directory.",
+      "",
+      "Groups:",
+      "If a group is on another disk, make DIR/groups/NAME a symbolic link to it before you"
+          + " use --all. If that group is main, first recover the others with --without main, and"
+          + " then name its own directory with --group main. For the steps to recover only one"
+          + " group, see 'paxos restore --help'."
     })
 final class RecoverCommand extends SurvivorsCommand {
 
