@@ -476,6 +476,28 @@ public record PaxosConfig(
      * Sets how long the cluster waits before it activates versions that all members support;
      * default 5 minutes; zero disables automatic upgrades. A longer delay leaves more time to roll
      * back to the previous release, but postpones new features.
+     *
+     * <p>The leader also waits while a member is down or restores a snapshot, while a voter is
+     * joining or lags, and while the state is disputed. {@link NodeStatus#delayingUpgrade} lists
+     * the members for which it waits. If you roll a member back just after the activation has
+     * begun, it may still complete. That member then stops with its data intact, so restart it with
+     * the new release.
+     *
+     * <p>Until the activation, you can roll back to any of the last 16 releases of the application
+     * that can read all stored commands and snapshots. A group that a host creates meanwhile begins
+     * at the lowest level of the host's other groups, so it does not prevent a rollback.
+     *
+     * <p>A new cluster does not wait. Before it becomes ready, it moves to the highest level that
+     * all its members support, and to its {@linkplain StateMachine#foundingCommandVersion founding
+     * command version}. There are three exceptions:
+     *
+     * <ul>
+     *   <li>With a delay of zero, the level rises only on request.
+     *   <li>If a custom transport does not exchange cluster ids, the level rises only after the
+     *       delay.
+     *   <li>If a member fails before the level has risen, the others start working at level 1. The
+     *       leader raises the level later, as after a rolling upgrade.
+     * </ul>
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

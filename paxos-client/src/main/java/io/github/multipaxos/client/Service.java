@@ -88,6 +88,18 @@ public final class Service<C, R, E> {
    * Returns a copy whose members refuse a request of a {@linkplain
    * io.github.multipaxos.StateMachine#newestCommandVersion command version} that is not active yet.
    *
+   * <p>For example, a query {@code Fee} would give a wrong answer until version 2 introduces the
+   * fee. A {@code TableMachine} holds it back like this:
+   *
+   * <pre>{@code
+   * public Service<Request, Object, Object> service() {
+   *   return super.service().withVersions(request -> request instanceof Fee ? 2 : 1);
+   * }
+   * }</pre>
+   *
+   * <p>The client gets a refusal with the code {@code INVALID}. {@code Replica.propose} skips this
+   * check, so code that calls it must look at {@code node().commandVersion()} itself.
+   *
    * @param versions returns the version that introduced a request
    */
   public Service<C, R, E> withVersions(ToIntFunction<? super C> versions) {

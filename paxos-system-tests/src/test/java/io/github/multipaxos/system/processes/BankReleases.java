@@ -20,11 +20,30 @@ public final class BankReleases {
 
   private static final Pattern CLASS = Pattern.compile("(?m)^class (\\w+)");
 
+  /** The last change, which the Javadoc of {@code Service.withVersions} describes. */
+  private static final String FEE_QUERY =
+      """
+      +import io.github.multipaxos.client.Service;
+       import io.github.multipaxos.replica.TableMachine;
+       // ...
+         sealed interface Request {}
+      +
+      +  record Fee() implements Request, Query<State, Long> {
+      +    public Long readFrom(State state, Moment at) { return 1L; }
+      +  }
+      +
+      +  public Service<Request, Object, Object> service() {
+      +    return super.service().withVersions(request -> request instanceof Fee ? 2 : 1);
+      +  }
+      """;
+
   private BankReleases() {}
 
   /** Returns the changes of the bank, each of which builds on those before it. */
   static List<String> changes() throws IOException {
-    return Section.blocks("operate/upgrading.md", "diff");
+    List<String> changes = new ArrayList<>(Section.blocks("operate/upgrading.md", "diff"));
+    changes.add(FEE_QUERY);
+    return changes;
   }
 
   /** Compiles the tutorial's programs with so many changes, and with further classes. */
