@@ -28,6 +28,15 @@ import java.util.zip.CRC32C;
  * state. {@link PaxosNode#backup} takes a backup, and {@code paxos restore} creates a new cluster
  * from a backup.
  *
+ * <p>A session that is in the backup stays in the restored cluster until it expires, but a client
+ * of a {@code Replica} or of another {@code Endpoint} cannot continue it. A client of your own
+ * {@code SessionMachine} can. If that client repeats a command from before the backup, the command
+ * is not applied again. The new cluster does not know a session that was opened after the backup.
+ *
+ * <p>Slots and {@link Tokens} jump ahead of those that the old cluster used after the backup, so
+ * that fencing tokens keep rising. Each member gets a new node id, so that the commands of old and
+ * new members are never confused.
+ *
  * @param cluster the cluster that the backup belongs to
  * @param node the node that took the backup
  * @param slot the last slot whose commands are reflected in the backup

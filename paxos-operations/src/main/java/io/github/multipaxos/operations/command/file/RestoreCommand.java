@@ -47,7 +47,37 @@ import picocli.CommandLine.Spec;
       "  paxos restore monday --all --to /var/lib/bank-2 --host 1 --cluster bank-2",
       "",
       "Example for a node without a host, such as kv-server with --members:",
-      "  paxos restore shop.backup --to /data/kv-2 --cluster shop-2"
+      "  paxos restore shop.backup --to /data/kv-2 --cluster shop-2",
+      "",
+      "Without a host, start the first member with the new id that the command prints, and"
+          + " give the other members higher ids.",
+      "",
+      "To restore or recover one group, and leave a host's other groups as they are:",
+      "1. Stop the hosts. A group's files are in DATA/groups/NAME. Those of main are"
+          + " everything in DATA except groups and host.",
+      "2. On every host, move the group's files to a new directory outside DATA. For a"
+          + " recovery, leave them in place on the first host.",
+      "3. On the first host, run 'paxos restore FILE --group NAME --to DATA', or 'paxos"
+          + " recover DATA --group NAME --in-place --accept-data-loss --keep-unproved' with copies"
+          + " of the other survivors' files after DATA. Add --host, and --cluster with a new"
+          + " name.",
+      "4. On every host, set groups.NAME.cluster to the value that the command prints."
+          + " Remove this setting if you later restore or recover all groups.",
+      "5. On the other hosts, delete the file DATA/host/NAME.group, and set"
+          + " groups.NAME.join=true. If that was a host's only group, leave out existing=true for"
+          + " its next start.",
+      "6. Start the hosts. On the first host, add the others with 'paxos members --all add"
+          + " ID HOST:PORT', or with the edit learner or witness.",
+      "In a fleet, skip step 5 and the command in step 6.",
+      "",
+      "To add a missing group from another backup, stop the host, and restore that group"
+          + " with the same --host and --cluster as before. Outside a fleet, also restart the"
+          + " other hosts with the setting groups.NAME.join=true, and add them as in step 6.",
+      "",
+      "To let the group begin empty instead, set groups.NAME.new-in to the new cluster name"
+          + " on every host, also on those that join later. If a host has already begun to join"
+          + " the missing group, first remove the group there. A backup of an earlier release may"
+          + " lack backup-list.txt, so check that the command prints all your groups."
     })
 final class RestoreCommand implements Callable<Integer> {
 
