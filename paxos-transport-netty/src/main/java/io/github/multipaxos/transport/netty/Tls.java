@@ -22,6 +22,43 @@ import javax.net.ssl.TrustManager;
  * Encrypts the connections between members with TLS 1.3, and authenticates both ends by their
  * certificates. All members must use TLS, or none. Immutable.
  *
+ * <h2>Names in a certificate</h2>
+ *
+ * <p>When two members connect, each states its id. The other checks the subject alternative names
+ * of the certificate, and ignores the address from which the connection comes.
+ *
+ * <ul>
+ *   <li>A URI {@code paxos://CLUSTER/ID} belongs to the member with that id, at any address. Unless
+ *       the setting {@code cluster} overrides it, {@code CLUSTER} is the {@code name()} of the
+ *       state machine for a {@code Replica}, {@code coordination} for the coordination server, and
+ *       {@code default} for {@code kv-server} and for a node or a host that you build yourself.
+ *   <li>Without such a URI, a DNS name or an IP address belongs to each member whose address has it
+ *       as its host. Outside a fleet, a new member must then join with a member list. If all other
+ *       members are replaced while one is down, edit its setting {@code members} to list only
+ *       itself and the new members.
+ *   <li>Without such a URI, a wildcard such as {@code *.kv.shop.svc} belongs to every host of a
+ *       fleet whose {@code fleet.address} matches. Use one only if your CA issues that wildcard to
+ *       your fleet alone.
+ * </ul>
+ *
+ * <p>If a member's certificate lists extended key usages, it needs both {@code serverAuth} and
+ * {@code clientAuth}. A certificate for the {@code paxos} command needs only {@code clientAuth}.
+ *
+ * <p>A host needs only one certificate for all its groups, with the id of the host. A node without
+ * a host expects a replica's exact id. If your cluster includes such a node, host 1 with the
+ * replica 10001 needs both {@code paxos://bank/1} and {@code paxos://bank/10001}.
+ *
+ * <h2>Files and their renewal</h2>
+ *
+ * <p>{@link #fromPem} has the formats of {@code tls.cert-file} and {@code tls.key-file}, which may
+ * also be DER files. {@link #fromKeyStore} has those of {@code tls.key-store}. A member uses
+ * changed files for new connections once it has read the same contents twice in a row, and the
+ * certificate is valid and still names it.
+ *
+ * <p>The members replace each open connection once, in the last third of the certificate's
+ * lifetime, without losing a message. Neither the expiry of a certificate nor the removal of a CA
+ * closes an open connection.
+ *
  * @param files the certificate, its private key, and the trusted CA certificates; empty paths if
  *     the application supplies a context
  * @param names decides whether a certificate belongs to the node that a peer claims to be. Called
