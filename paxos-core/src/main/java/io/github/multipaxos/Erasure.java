@@ -11,6 +11,41 @@ import java.util.TreeSet;
  * The answer of {@link PaxosNode#erase}: which members have erased their old data, and what is not
  * erased. Immutable. Later releases may add methods.
  *
+ * <h2>What each member does</h2>
+ *
+ * <ol>
+ *   <li>It checks that a majority of the replicas has its state, because a wrong state can no
+ *       longer be repaired once the log is erased. For a state machine without a digest, this check
+ *       sees at most the commands and their results. A witness waits until a replica has finished.
+ *   <li>It starts a new log file, writes two snapshots, and reads both back. Until the last step,
+ *       the disk holds up to four snapshots. A member that lacks the space keeps serving, and tries
+ *       again later.
+ *   <li>It deletes the older snapshots, the log before the new ones, and all spare files. With
+ *       tables on disk, it then rewrites their database.
+ * </ol>
+ *
+ * <p>A member that joins after an erasure also erases its own log. So does the first member of a
+ * recovered cluster. Each snapshot and each check copies the state of a {@code RecordMachine},
+ * which pauses {@code apply}, so erase a large one when the cluster is not busy.
+ *
+ * <h2>Stored results</h2>
+ *
+ * <p>An erasure drops the results that the sessions of a {@code Replica} keep, so a retry across
+ * the erasure gets {@code RESULT_LOST}. So does a repeated idempotency key whose command had
+ * succeeded. Of a key, only hashes and any error code stay. A {@code SessionMachine} or an {@code
+ * Endpoint} of your own keeps its results until the client sends another command or its session
+ * ends. So does a member whose library does not support level 11.
+ *
+ * <h2>During an upgrade</h2>
+ *
+ * <p>Old and new members cannot compare their states if a release changes {@code digestVersion()},
+ * or removes a component from the state of a {@code Replica}. They are {@linkplain
+ * Remainder#BLOCKED blocked} until the deployment is complete. A large {@code RecordMachine} also
+ * waits until a majority has a library that can erase.
+ *
+ * <p>An erasure needs level 7 or higher. At levels 7 to 9, a member that restarts may forget an
+ * unfinished erasure, so erase again until the answer is complete.
+ *
  * @since 0.1.0
  */
 public final class Erasure {
@@ -78,7 +113,14 @@ public final class Erasure {
     /** A check or the disk of the member has failed. It tries again by itself. */
     public static final String BLOCKED = "BLOCKED";
 
-    /** The member has a {@link DiskState}, whose files the library does not change. */
+    /**
+     * The member has a {@link DiskState}, whose files the library does not change.
+     *
+     * <p>Make the store rewrite its files, for example with a full compaction, and erase again.
+     * Delete the directories {@code .NAME.retired}, {@code .NAME.retired-2} and so on beside the
+     * store's directory {@code NAME}. The answer has this code even then, because the library
+     * cannot look inside the store.
+     */
     public static final String STORE_ON_DISK = "STORE_ON_DISK";
 
     /**
