@@ -73,6 +73,45 @@ import org.jspecify.annotations.Nullable;
  * call {@code node().awaitStop()} on the {@link #endpoint} at the end of {@code main}, and throw an
  * exception if it returns a failure. To serve remote clients, pass the endpoint to {@code
  * ClientServer.builder}.
+ *
+ * <h2>Restrict clients to their own names</h2>
+ *
+ * <p>Give the {@code ClientServer} an {@code Authorizer}. With this one, the user {@code ann} can
+ * use only the locks and keys that begin with {@code ann/}:
+ *
+ * <pre>{@code
+ * class OwnNames implements Authorizer<Request> {
+ *   public boolean mayExec(String user, Request request) {
+ *     return request.getName().startsWith(user + "/");
+ *   }
+ *   public boolean mayQuery(String user, Request request) {
+ *     return mayExec(user, request) || request.hasListGrants() || request.hasCheckToken();
+ *   }
+ *   public boolean mayWatch(String user, String prefix) {
+ *     return prefix.startsWith("session/");
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>An authorizer must allow the queries and watches that its clients' operations need:
+ *
+ * <ul>
+ *   <li>Taking a lock needs the query {@code ListGrants}, and watches with the prefix {@code
+ *       session/}.
+ *   <li>{@code isHeld}, {@code paxos lock}, {@code paxos revoke}, and {@code paxos config} with
+ *       {@code put}, {@code delete} or {@code watch} need the query {@code CheckToken}. {@code
+ *       paxos lock} also needs {@code ListLocks}.
+ *   <li>{@code paxos elect} needs the query {@code GetLeader}. A candidate also needs {@code
+ *       ListLocks}, and takes a lock.
+ *   <li>Watching entries needs the query {@code ListEntries}, and watches with the prefix {@code
+ *       config/KEY}. Watching an election needs {@code GetLeader}, and the prefix {@code
+ *       leader/NAME}.
+ * </ul>
+ *
+ * <p>With these permissions, a client can see the fencing tokens of all other clients, so do not
+ * treat a token as a secret. {@code reserveIds} and {@code paxos revoke} without {@code --name}
+ * contain no name for an authorizer to check. Allow the latter only to operators, because it can
+ * take away any user's lock.
  */
 public final class Coordination implements AutoCloseable {
 

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Locks under the rules that coordination-server.md gives for an authorizer. */
+/** Locks under the rules that the Javadoc of {@link Coordination} gives for an authorizer. */
 class AuthorizerTest {
 
   private static final Duration LONG = Duration.ofMinutes(1);

@@ -39,7 +39,23 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  paxos lock billing --servers a:7101,b:7101 --ttl 4s -- ./nightly.sh",
       "  paxos lock billing --wait 0 -- ./nightly.sh   only if nobody else runs it",
-      "  paxos lock exports --permits 4 -- ./export    at most four at a time"
+      "  paxos lock exports --permits 4 -- ./export    at most four at a time",
+      "",
+      "The command inherits the standard streams, no other file descriptor, and the whole"
+          + " environment, including PAXOS_PASSWORD. It also gets PAXOS_LOCK_NAME and"
+          + " PAXOS_SERVERS. In a container, add an init process, because orphaned processes are"
+          + " not reaped.",
+      "",
+      "TERM, INT, HUP, QUIT, USR1, USR2, ALRM and WINCH are passed on to the command, but"
+          + " not to its descendants. QUIT is passed on only on Linux, and before JDK 20 only with"
+          + " GNU env 8.31 or later. If the command ends after one of the first four, or with a"
+          + " code from 129 to 192, its descendants get SIGTERM, and the lock is held until they"
+          + " have ended.",
+      "",
+      "After Ctrl-Z, all these processes are suspended, and the lock expires. After"
+          + " SIGKILL, a watchdog kills the command and its descendants. Descendants are looked"
+          + " for twice a second. One that detaches itself sooner is found only on Linux, by the"
+          + " variable MULTIPAXOS_JOBS."
     },
     exitCodeListHeading = "%nExit codes: that of the command, or%n",
     exitCodeList = {

@@ -173,7 +173,7 @@ class ServiceCommandsTest {
     assertThat(hold("stuck").token()).isGreaterThan(Long.parseLong(token));
   }
 
-  /** The rules of docs/operate/coordination-server.md. */
+  /** The rules in the Javadoc of {@code Coordination}. */
   private static final class OwnNames implements Authorizer<Request> {
     @Override
     public boolean mayExec(String user, Request request) {

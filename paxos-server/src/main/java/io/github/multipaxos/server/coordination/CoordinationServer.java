@@ -14,7 +14,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The main class of the coordination server. Each process runs one member. */
+/**
+ * The main class of the coordination server. Each process runs one member.
+ *
+ * <p>A heap of 1,536 MiB is enough even if clients reach all the default limits at once. The
+ * estimates in MiB are 180 for configuration entries, 64 for holders and waiters, 104 for sessions,
+ * 320 for data that changes while a snapshot is written, 32 for events, 360 for connections and
+ * their requests, and 256 for internal queues. Replies that clients have not read also take up to
+ * 96 MiB of direct memory. Until the lock service has command version 2, the results in sessions
+ * may take 192 MB in place of 16 MiB.
+ */
 @Command(
     name = "coordination-server",
     sortOptions = false,
