@@ -71,6 +71,22 @@ import java.util.Set;
  * adds {@code .damaged} to the name of a file that it considers damaged. If that file turns out to
  * be intact, remove the suffix instead.
  *
+ * <p>If the store itself is damaged, stop the node, move the store's files away, and restart it. If
+ * the error returns, the node's snapshots may be damaged too, and it needs the state of another
+ * member:
+ *
+ * <ol>
+ *   <li>Stop every member whose store is damaged, and make sure that the healthy members are
+ *       running. Otherwise the node could fetch a damaged snapshot.
+ *   <li>On the damaged node, move the store's files away again. Move the files {@code snapshot-*}
+ *       and {@code file-*} out of its data directory, and restart it.
+ *   <li>Repeat that for each other member that you have stopped.
+ * </ol>
+ *
+ * <p>A node that logs {@code leaves the store on disk untouched} is waiting for disk space, or for
+ * a snapshot or lost records from another member. If no member has a healthy store, move the
+ * store's files to a safe place, and restore a backup from before the damage.
+ *
  * <h2>Limits</h2>
  *
  * <p>Snapshots with files need level 5 of the cluster. At a lower level, the log keeps growing, and

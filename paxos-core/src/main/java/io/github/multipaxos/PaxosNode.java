@@ -809,6 +809,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * backups that get its snapshots. In a session, retries fail with {@link
      * ErrorCodes#COMMAND_SKIPPED}.
      *
+     * <p>If a member stays down, the others wait for it for 30 election timeouts, and then skip
+     * without it if they have a quorum. Every member that has stopped at the command must be
+     * started once with the setting. After a skip, never go back to a release of the library that
+     * lacks it.
+     *
      * @param names such as {@code 812-3f9c01d2a47be650}; several with commas, or none
      * @throws IllegalArgumentException if a name is malformed
      * @since 0.1.0
