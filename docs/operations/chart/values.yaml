@@ -1,6 +1,7 @@
 # ../../operate/deploying.md has the procedures.
 
-# For a parent chart whose dependency has "condition: multipaxos.enabled".
+# For a parent chart whose dependency has "condition: multipaxos.enabled". If you disable a running fleet, its pods stop,
+# and its volumes and secrets stay.
 enabled: true
 
 # Takes the place of the release's name in all names, and of RELEASE below. It also names the volumes, so it cannot change.
@@ -23,6 +24,9 @@ port: null
 awaitPort: true
 
 # More arguments and variables. A variable is a text, or a valueFrom such as {secretKeyRef: {name: a, key: b}}.
+# If an application sets JDK_JAVA_OPTIONS, the chart no longer turns off the JVM's name cache, so the pods find a restarted
+# pod up to 30 seconds later. Add -Djava.security.properties=/etc/paxos/java.security, or use JAVA_TOOL_OPTIONS instead.
+# A garbage collector in JAVA_TOOL_OPTIONS can keep the script "paxos" from starting, so choose one with collector.
 args: []
 env: {}
 
@@ -36,7 +40,8 @@ passwordsSecret: ""
 caSecret: ""
 
 # Both are stored with the data. Default: RELEASE.NAMESPACE and RELEASE-{}.RELEASE.NAMESPACE.svc:7001.
-# Each pod puts its own namespace into the address.
+# Each pod puts its own namespace into the address, so the pods of a copied namespace connect only to each other, and need
+# a certificate for it. But if address names another namespace than the release's own, the copies keep calling that one.
 cluster: ""
 address: ""
 
