@@ -28,6 +28,7 @@ nav:
       - use/outbox.md
       - use/tables-on-disk.md
       - use/records.md
+      - use/migrations.md
       - use/errors.md
       - use/clients.md
       - use/embedding.md

@@ -292,7 +292,7 @@ final class TableTypes {
           place,
           "a key cannot lose a component, because two rows could become one; keep the components of "
               + type.getSimpleName()
-              + ", or fill a table with another key by a command");
+              + ", or move the rows to a new table with declareMigration(…) (docs/use/migrations.md)");
     }
     List<Class<?>> within = new ArrayList<>(outer);
     within.add(type);

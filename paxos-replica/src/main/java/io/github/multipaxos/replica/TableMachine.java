@@ -235,7 +235,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    *
    * <p>The stored replies of idempotency keys are not migrated, so a repeated command gets its
    * result in the old form, or {@code RESULT_LOST}. No migration begins in a unit test that calls
-   * {@code apply} itself.
+   * {@code apply} itself. The guide is docs/use/migrations.md.
    *
    * <p>When the migration has finished in all your clusters, a later release may replace this call
    * by an override of {@link #oldestCommandVersion} that returns its version.

@@ -131,30 +131,9 @@ class ReplayPageTest {
       }
       """;
 
-  /** Uses an account that has moved, one that has not, and a new one. */
-  private static final String HALF_MIGRATED =
-      """
-      import io.github.multipaxos.replica.*;
-      import java.nio.file.Path;
-
-      class HalfMigrated {
-        void run() {
-          try (var cluster = TestCluster.from(Path.of("copy/bank"), Bank::new)) {
-            cluster.propose(new Bank.Migrate(1)).join();
-            cluster.propose(new Bank.Transfer("bob", "a0", 10)).join();
-            cluster.propose(new Bank.Transfer("bob", "zoe", 5)).join();
-            System.out.println(cluster.read(it -> it.accounts() + " " + it.balances().get("bob")).join());
-            cluster.propose(new Bank.Transfer("a0", "zoe", 11)).join();
-            System.out.println(cluster.replica(1).client().call(new Bank.EmptyAccounts("")).join());
-          }
-        }
-      }
-      """;
-
   @TempDir private static Path directory;
   private static String bank;
   private static String importingBank;
-  private static String migratingBank;
   private static List<String> blocks;
   private static String slot = "";
 
@@ -162,11 +141,8 @@ class ReplayPageTest {
   static void runProduction() throws Exception {
     bank = QuickStart.block("docs/use/tutorial.md", "java");
     blocks = QuickStart.blocks(PAGE, "java");
-    assertThat(blocks).hasSize(5);
-    List<String> diffs = QuickStart.blocks(PAGE, "diff");
-    assertThat(diffs).hasSize(2);
-    importingBank = BankReleases.patch(bank, diffs.get(0));
-    migratingBank = BankReleases.patch(bank, diffs.get(1));
+    assertThat(blocks).hasSize(4);
+    importingBank = BankReleases.patch(bank, QuickStart.block(PAGE, "diff"));
     slot = run(PRODUCTION, bank).strip();
   }
 
@@ -243,17 +219,5 @@ class ReplayPageTest {
   void importsEachRowOnceDespiteAFailure() throws Exception {
     assertThat(run(IMPORT, importingBank, blocks.get(3)).lines())
         .containsExactly("4000", "2500", "2500", "{bob=50, carl=4998, dora=7, eve=8}");
-  }
-
-  @Test
-  void migratesEveryRow() throws Exception {
-    assertThat(run(blocks.get(4), migratingBank)).isEmpty();
-  }
-
-  @Test
-  void servesWhileItMigrates() throws Exception {
-    assertThat(run(HALF_MIGRATED, migratingBank))
-        .isEqualTo(
-            "{a0=Account[balance=11, currency=EUR], zoe=Account[balance=5, currency=EUR]} 35\n[a0, ann]\n");
   }
 }

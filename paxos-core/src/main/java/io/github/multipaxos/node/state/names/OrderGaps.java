@@ -9,7 +9,7 @@ import java.util.Map;
 /** Finds the keys and indexes that sort the same rows in another way (rules BD10 and RL1). */
 final class OrderGaps {
 
-  private static final String NEW_TABLE = "move the rows to a new table with another key";
+  private static final String NEW_TABLE = "move the rows to a new table" + TypeGaps.BY_MIGRATION;
 
   private static final String NEW_INDEX =
       "declare the changed index under another name. If commands read the old index or it is"

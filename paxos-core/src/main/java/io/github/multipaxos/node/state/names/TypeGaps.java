@@ -32,8 +32,10 @@ public final class TypeGaps {
       "keep the type, and add an optional component with another name for the new type. Keep the"
           + " old component as long as you need its stored values, which the new one does not get";
 
+  static final String BY_MIGRATION = " with declareMigration(…) (docs/use/migrations.md)";
+
   private static final String NEW_TABLE =
-      "keep the type, or add a table with another name and move the rows into it";
+      "keep the type, or add a table with another name and move the rows into it" + BY_MIGRATION;
 
   /** The component of a key cannot be replaced, because it cannot be removed. */
   private static final String NEW_KEY =
@@ -173,16 +175,22 @@ public final class TypeGaps {
           place,
           " with the constants of %s in the order %s, which sorts a set or a map differently"
               .formatted(to.name, read),
-          "keep the order " + written + ", or " + NEW_KEY);
+          "keep the order " + written + ", or " + newKey());
     }
   }
 
   /** Returns what to do in place of changing the type of a component. */
-  private static String replacement(Composite from, Composite to, String name) {
+  private String replacement(Composite from, Composite to, String name) {
     if (from.isInKey && to.isInKey) {
-      return "keep the type, or " + NEW_KEY;
+      return "keep the type, or " + newKey();
+    } else if (from.forms.getOrDefault(name, "").startsWith("Table")) {
+      return NEW_TABLE;
     }
-    return from.forms.getOrDefault(name, "").startsWith("Table") ? NEW_TABLE : NEW_COMPONENT;
+    return NEW_COMPONENT + (reader.hasTables() ? " unless you copy them" + BY_MIGRATION : "");
+  }
+
+  private String newKey() {
+    return NEW_KEY + (reader.hasTables() ? "," + BY_MIGRATION : "");
   }
 
   private static boolean reads(String read, String written, @Nullable Composite from) {
@@ -212,7 +220,7 @@ public final class TypeGaps {
       misread(
           place,
           " as a removed component" + IN_KEY + ", which reorders or merges the entries",
-          "keep the component, or " + NEW_KEY);
+          "keep the component, or " + newKey());
     } else if (isRecord && label.equals(ANY)) {
       if (!to.parts.getOrDefault(name, ANY).equals(ANY)) {
         gaps.add(new Gap(Kind.EMPTIED, place, "the component " + place, removal(to, name)));
@@ -238,7 +246,7 @@ public final class TypeGaps {
               "keep it; if it was renamed, put @StoredName(\""
                   + name
                   + "\") on it; if it is obsolete, "
-                  + (isPartOfKey ? NEW_KEY : removal(to, name) + lossByRemoval(from, name))));
+                  + (isPartOfKey ? newKey() : removal(to, name) + lossByRemoval(from, name))));
     }
   }
 
@@ -268,7 +276,7 @@ public final class TypeGaps {
         misread(
             place,
             change + IN_KEY + ", which changes the bytes that identify and order the entries",
-            (hasDefault ? "leave the annotation out" : "keep the type") + ", or " + NEW_KEY);
+            (hasDefault ? "leave the annotation out" : "keep the type") + ", or " + newKey());
       } else if (areBytesCompared) {
         misread(
             place,
