@@ -245,6 +245,9 @@ public final class Settings {
   /**
    * Reads a properties file, which may be any {@link TextFile}; see {@link #of(Map, String)}.
    *
+   * <p>It ignores environment variables. To let them override the file, write {@code
+   * Settings.of(System.getenv(), "paxos").or(Settings.read(file, ""))}.
+   *
    * @throws IOException if the file cannot be read
    */
   public static Settings read(Path file, String prefix) throws IOException {

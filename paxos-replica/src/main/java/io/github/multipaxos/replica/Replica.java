@@ -633,6 +633,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
   /**
    * Waits until the replica stops. Its threads do not keep the process alive.
    *
+   * <p>End the process after a failure, so that its supervisor restarts it. With systemd, set
+   * {@code Restart=on-failure}. Also set {@code SuccessExitStatus=143}, because a JVM exits with
+   * that code after SIGTERM.
+   *
    * @return the reason of a failure; empty if it was closed
    */
   public Optional<String> awaitStop() throws InterruptedException {
