@@ -25,6 +25,39 @@ import java.util.NavigableMap;
  * read, is a read-only version of that moment. It costs no copy, and any thread may use it. An
  * event, and an answer to a client, is also encoded.
  *
+ * <h2>Decimals in keys</h2>
+ *
+ * <p>A decimal may have 1,000 digits, so check one that a caller sends. The key 100.0 comes back as
+ * 1E+2. To keep the scale of a decimal in a record, call {@code setScale} in its constructor. A
+ * constructor that rejects other scales is much slower, and works only with one scale of up to 18
+ * for all its decimals.
+ *
+ * <h2>Values that put rejects or changes</h2>
+ *
+ * <p>A value can use the same types as a command, but cannot itself be an {@code Optional}. A
+ * collection in a value must be declared as {@code List}, {@code Set}, {@code Map}, {@code
+ * SortedSet}, {@code SortedMap} or their navigable forms. Arrays in a decoded value can be
+ * modified. {@code put} rejects a value with any of these:
+ *
+ * <ul>
+ *   <li>an undeclared null, or invalid text
+ *   <li>more than 97 levels of nesting
+ *   <li>a {@code SortedSet} or {@code SortedMap} with a comparator of your own
+ *   <li>a record whose constructor would not accept its stored components unchanged
+ * </ul>
+ *
+ * <p>In two cases {@code put} succeeds, but {@code get} returns something else than you have put.
+ * All replicas store the same value, so they keep running, and warn {@code UNSAFE_STATE} until they
+ * restart.
+ *
+ * <ul>
+ *   <li>A set or map loses its order. A row keeps it in the order of the encoded keys, even if you
+ *       pass a {@code LinkedHashSet}, a {@code TreeMap} or an {@code EnumSet}. If the order
+ *       matters, use a {@code List}, a {@code SortedSet}, a {@code SortedMap} or a table. If it
+ *       does not, pass a {@code HashSet} or a {@code HashMap}, which causes no warning.
+ *   <li>An accessor masks its component. The library stores what the accessor returns.
+ * </ul>
+ *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @since 0.1.0

@@ -61,6 +61,89 @@ import org.jspecify.annotations.Nullable;
  * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
  * or {@code nextDeadlineMillis}.
  *
+ * <p>You can add timers, events, an outbox or queries to a cluster that already has data. If an
+ * existing command is to use them, that needs a new {@linkplain #newestCommandVersion command
+ * version}.
+ *
+ * <h2>Failed calls</h2>
+ *
+ * <p>If the caller runs in a member's process, its {@code OutcomeUnknownException} has the original
+ * exception as its cause, unless it answers a retry of a {@code call}. Each replica logs the stack
+ * trace, at most once a minute for each combination of command class and exception class. Remote
+ * clients built with a library of level 8 report {@code APPLY_FAILED} as a {@code
+ * RefusedException}.
+ *
+ * <p>If all members run the same release, a command that fails with {@code APPLY_FAILED} has had no
+ * effect, unless it has overflowed the stack on only some of them. During a deployment, the bug may
+ * be in only one of the two releases. The other members then apply the command, and the member on
+ * which it has failed stops.
+ *
+ * <h2>Stack overflows</h2>
+ *
+ * <p>A recursion or a regular expression can overflow the stack on a long input. The library then
+ * undoes the call, and runs it again on a thread whose stack has the size {@code tables.stack}. If
+ * that stack overflows too, the call fails with {@code APPLY_FAILED}. Other commands wait
+ * meanwhile. A remote request whose constructor overflows the stack gets no second run, and is
+ * refused.
+ *
+ * <p>Limit the length of your inputs all the same. Compiled code needs less stack than the code of
+ * a new process. So near the second limit, a call can succeed on one member and fail on another,
+ * and the member that differs stops. Also run all members with the same {@code -ea} flags. If the
+ * stack overflows while the JVM initializes a class, that class stays unusable, and the member
+ * stops with a {@code NoClassDefFoundError}.
+ *
+ * <h2>Other threads</h2>
+ *
+ * <p>A parallel stream may read tables, but must not change them. If another thread reads them
+ * during a call, the replica warns {@code UNSAFE_STATE} until it restarts, and logs the stack trace
+ * of the first such read. It does not notice a thread of a {@code ForkJoinPool}, because that could
+ * belong to a parallel stream.
+ *
+ * <h2>How results are copied</h2>
+ *
+ * <p>A caller may still be using a result while later commands change the state. The library
+ * therefore copies the collections, arrays and records in results, events and the answers of reads.
+ * It also copies an object whose {@code Converter} stores all its fields. The caller gets any other
+ * object of your own class as it is, so make that class immutable.
+ *
+ * <p>A table in a result is encoded when it is sent to a client. Every replica also encodes each
+ * event, and the result of each command of a client. The encoding reads one row at a time, and
+ * stops when the answer is too large to send, or the event too large to keep. A caller in the
+ * member's own process still gets the whole result. Return the table or its range itself, because
+ * no limit applies to a copy such as the result of {@code toList()}. The library also makes such a
+ * copy if you wrap the table, as with {@code Collections.unmodifiableMap}.
+ *
+ * <h2>Full tables</h2>
+ *
+ * <p>The heap holds the old values of changed rows until a snapshot is written, and while your
+ * program keeps a version of a table.
+ *
+ * <p>By default, the tables are full when the heap is still about 85 % full after a garbage
+ * collection, or about 65 % with the parallel collector. All groups of a process are then full
+ * together, unless all their tables take less than 5 % of the heap. Near that limit, the member
+ * calls {@code System.gc()} to tell garbage from live objects. The setting {@code tables.max-bytes}
+ * replaces this with a fixed limit on the estimated size for one state machine. Tables on disk are
+ * full when the disk is short of room.
+ *
+ * <p>While the tables of a voter are full, a member tries each command before it proposes it: it
+ * runs {@code apply}, and undoes the call. If the tables had grown, by even one byte, the command
+ * is rejected with {@code STATE_FULL}. That can also hit an update, such as one to a larger number.
+ *
+ * <ul>
+ *   <li>A clean-up may have to add a row first, or take seconds, which a trial would double. Mark
+ *       its command as {@linkplain io.github.multipaxos.client.Service#withUrgent urgent}, which
+ *       exempts it from the trial.
+ *   <li>Timers, and commands that were already under way, can take the tables past the limit. So
+ *       can a command that adds a row only because of another that was sent at the same time. If
+ *       full tables go on growing by a tenth and by 1 MiB, only urgent commands and those that
+ *       shrink the tables pass, until you have removed that excess. Each member measures this
+ *       growth itself, and begins anew when it restarts.
+ *   <li>Commands keep their order, so one may outlast its timeout if it waits behind a command with
+ *       a longer timeout.
+ *   <li>After a deletion, another member may reject commands for a moment longer.
+ *   <li>Below level 11, a member knows only its own limit.
+ * </ul>
+ *
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type; {@code Object} if each request declares its own

@@ -24,6 +24,15 @@ import org.jspecify.annotations.Nullable;
  * <p>If commands use the index, or if it is unique, its function is a part of {@code apply}. To
  * change such a function, declare a second index, and switch to it with a command version.
  *
+ * <p>A row has at most one entry in an index. Each index makes the start of a replica longer, and
+ * counts towards the size of the tables. If only reads use an index, you may change its function
+ * freely.
+ *
+ * <p>If the function throws an exception, the row is stored all the same, because a member without
+ * the index would store it too. The index lacks that row, and the status warns {@code
+ * UNSAFE_STATE}. A record with a null component counts as an exception, so return null in its
+ * place.
+ *
  * @param <V> the type of the table's values
  * @param <I> the type of the indexed values
  * @since 0.1.0
@@ -70,6 +79,9 @@ public final class Index<V, I> {
   /**
    * Returns this index as {@linkplain #uniqueWhen unique} in every command version. Use it only for
    * a new table, because replicas also run old commands again, and must not refuse those.
+   *
+   * <p>Before this call, a lambda needs the type of its parameter, as in {@code (User it) ->
+   * it.mail()}.
    */
   public Index<V, I> unique() {
     return uniqueWhen(version -> true);
@@ -80,6 +92,14 @@ public final class Index<V, I> {
    * indexed value of another row changes nothing, and throws a {@code RefusedException} with the
    * code {@link io.github.multipaxos.ErrorCodes#DUPLICATE}. An exception of the function then fails
    * the put too. Earlier duplicates stay, and can be updated.
+   *
+   * <p>Each put is checked at once, so to swap the values of two rows, remove one of the rows
+   * first. The warning {@code UNSAFE_STATE} counts the earlier duplicates. If a unit test calls
+   * {@code apply} without a cluster, the newest command version counts.
+   *
+   * <p>Ending the uniqueness needs a command version too, as in {@code version -> version == 2}.
+   * The index must then stay declared while a log has commands that it has refused. An erasure
+   * removes those from all members.
    *
    * @param versions gets the {@linkplain io.github.multipaxos.Moment#commandVersion() command
    *     version} of the call, as in {@code version -> version >= 2}
