@@ -120,6 +120,22 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    * command with the same key is refused as {@link ClientCodes#KEY_REUSED}. A class that decorates
    * a client must forward this method, because its default throws.
    *
+   * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
+   * so its repeat is a normal run. A release that encodes a command differently, for example one
+   * that fills a new component, causes {@code KEY_REUSED}.
+   *
+   * <p>A result can be lost, although its command still never runs twice. The repeat then fails
+   * with {@code RESULT_LOST}. That happens if the result is larger than {@code
+   * SessionLimits.maxResultBytes}, if a later release cannot read it, and after an erasure. An
+   * erased refusal keeps its code.
+   *
+   * <p>The status shows the keys as the tables {@code paxos:keys}, {@code paxos:codes} and {@code
+   * paxos:replies}. A full cluster still answers repeats, but takes a new key only for a command
+   * that shrinks your own tables or is urgent.
+   *
+   * <p>Validators, authorizers and the state machine see only the command. The log has the key
+   * itself, and the state has only hashes of the key and the command.
+   *
    * @param key 1 to 255 characters. All clients of a group share the keys, so let it begin with the
    *     tenant, and make the rest random
    * @param retention for how long after its first use the cluster knows the key; at most 30 days

@@ -6,6 +6,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that reads the state of a {@code TableMachine}. A client sends it with {@code call}.
  *
+ * <p>If a query throws, changes a table or draws a token, its caller gets a {@code
+ * RefusedException} with the code {@code INVALID}, and the member logs the cause, at most once a
+ * minute. A {@code RefusedException} of your own keeps its code, and is not logged. A query with an
+ * undeclared null works on the client of a member, but fails on a remote client and in a {@code
+ * TestCluster}.
+ *
+ * <p>All groups of a host share {@code query-threads} threads. If 1,024 queries wait for one, the
+ * member rejects further ones as {@code OVERLOADED}. Urgent queries have 64 further places, and get
+ * the next free thread.
+ *
+ * <p>When a query has timed out, or its connection or its replica has closed, its tables throw an
+ * exception. That ends a scan. Nothing ends a loop that reads no table.
+ *
  * @param <S> the type of the state
  * @param <T> the result: a record, a scalar, a collection, an {@code Optional} or {@code Void}
  * @since 0.1.0
