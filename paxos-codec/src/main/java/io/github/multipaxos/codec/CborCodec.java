@@ -111,6 +111,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The format is CBOR (RFC 8949), which tools for many languages can read. Instances are
  * thread-safe.
  *
+ * <p><b>Text.</b> Strings must be valid Unicode, and {@code substring} can cut an emoji in the
+ * middle. The library refuses a command or a row with such a string. For a result, a remote client
+ * gets the error {@code CODEC_FAILED}.
+ *
+ * <p><b>Secrets.</b> A replica logs the {@code toString()} of a command that causes a fatal error,
+ * so override it to leave a secret out. Do not mask a secret in an accessor, because the library
+ * stores what the accessor returns.
+ *
  * @param <T> the command type
  */
 public final class CborCodec<T> implements Codec<T> {
