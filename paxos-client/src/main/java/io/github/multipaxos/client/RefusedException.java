@@ -88,6 +88,8 @@ public final class RefusedException extends RuntimeException implements Coded {
    * The call is undone, and the timer is due again after the pause, instead of being parked.
    * Anywhere else the pause has no effect, and remote clients do not receive it.
    *
+   * <p>In a cluster that already has data, add this call to a handler under a new command version.
+   *
    * @param pause by the replicated clock; it is rounded to at least one millisecond
    * @throws IllegalArgumentException if the pause is not positive
    * @since 0.1.0

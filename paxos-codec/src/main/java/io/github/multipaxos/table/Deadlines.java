@@ -13,6 +13,20 @@ import java.util.OptionalLong;
  * <p>If the handler throws, its changes are undone and the timer is <em>parked</em>: it stays, with
  * the deadline {@link Timers#NONE}, until a command schedules or cancels it.
  *
+ * <p>So do not schedule a timer for {@code Long.MAX_VALUE}, which would count as parked. If a timer
+ * should never fire, cancel it.
+ *
+ * <p>A timer fires once, and at the same position in the log on every replica. If the cluster has
+ * no leader at the deadline, the timer fires late. The library fires at most 1,000 timers before it
+ * runs the next command. To check whether a timer is already due, a command can compare {@link
+ * #deadlineMillis} with {@code at.timeMillis()}.
+ *
+ * <p>A handler may schedule its own timer for the present time again, to continue a long job. The
+ * timer then fires behind the other due timers, and pauses for at least a millisecond after 256
+ * repeats. Two timers can still schedule each other without a pause, and then delay all other work.
+ * If due timers are left over for ten seconds, the replicas show the warning {@code
+ * TIMERS_OVERDUE}.
+ *
  * @param <K> the type of the keys, which are those of a {@link Table}
  * @since 0.1.0
  */

@@ -8,6 +8,12 @@ import io.github.multipaxos.Timers;
  * A state machine in which sessions own things, such as locks, and lose them when they end. Wrap it
  * in {@link OwningSessions}. All methods follow the rules of {@link StateMachine#apply}.
  *
+ * <p>An outage of the cluster, or a jump of its clocks, uses up only half a second of a session's
+ * time to live. In a test, you therefore cannot expire a session with {@code
+ * TestCluster.advanceTime}. Give the client a short time to live, and {@code isolate} its member,
+ * so that it cannot renew the session. Create such a client with {@code
+ * replica.endpoint().client(ClientOptions.defaults().withTtl(ttl))}.
+ *
  * @param <C> the command type
  * @param <R> the result type
  */

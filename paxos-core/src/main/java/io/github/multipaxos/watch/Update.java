@@ -5,6 +5,21 @@ import java.util.List;
 /**
  * What a watch delivers. Slots arrive whole, once and in order.
  *
+ * <p>To resume watching later, save the slot of the latest {@link Events} or {@link Progress}. A
+ * watch gets a {@link Gap} in these cases:
+ *
+ * <ul>
+ *   <li>The subscriber is too far behind. It needs an event that the replica has already dropped
+ *       from its buffer.
+ *   <li>The replica restarted or fell behind, and loaded a snapshot that is ahead of the watch.
+ *       Events come from {@code apply}, so this replica lacks the events before the snapshot.
+ *   <li>A remote client finds that its servers now belong to another cluster, such as a restored
+ *       one.
+ *   <li>The library failed to copy an event. The replica logs why.
+ *   <li>The events are too large for a remote client.
+ *   <li>The state was disputed.
+ * </ul>
+ *
  * @param <E> the event type
  */
 public sealed interface Update<E> {
