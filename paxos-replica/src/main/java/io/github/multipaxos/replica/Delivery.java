@@ -6,6 +6,29 @@ import java.util.NavigableMap;
 /**
  * Passes the rows of an outbox to another system; see {@link Replica#deliver}.
  *
+ * <p>After a failure the batch is halved, and each success doubles it again. A batch whose consumer
+ * was interrupted counts as not delivered. The next leader begins with the first row that is still
+ * in the outbox, and may repeat up to 33 batches. A leader that was paused or cut off may deliver
+ * old rows during or after the deliveries of the next leader.
+ *
+ * <p>A row waits until a majority of the voting replicas has confirmed the leader's state, which
+ * keeps a leader whose state is wrong from delivering wrong rows.
+ *
+ * <ul>
+ *   <li>In an idle cluster, the wait can take two seconds plus one {@code election-timeout}.
+ *   <li>If the other members lag by more than about 30,000 slots or eight minutes, all rows wait
+ *       until the lag is smaller.
+ *   <li>Members cannot compare their states while they deploy a release that raises {@code
+ *       digestVersion()}, or removes a component of the state or of a row. The delivery pauses
+ *       while the leader's release has no majority of the replicas.
+ *   <li>In a cluster with a witness, the leader delivers without a confirmation if it can commit
+ *       commands, but cannot reach a majority of the replicas. A leader whose state is wrong then
+ *       delivers wrong rows.
+ * </ul>
+ *
+ * <p>A consumer that needs several statements in one transaction of PostgreSQL should set {@code
+ * idle_in_transaction_session_timeout}, which ends the transaction of a frozen leader.
+ *
  * @param <V> the type of the rows
  * @since 0.1.0
  */

@@ -265,6 +265,9 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
    * <p>The key of each new row must then come from these tokens, and be drawn in the call that puts
    * the row. Any other key could have been delivered, or be below one that was, so {@code put}
    * throws an {@link IllegalArgumentException} for it.
+   *
+   * <p>Removing a row is allowed, but does not reliably cancel its delivery, because the leader may
+   * already have read the row.
    */
   protected void declareOutbox(
       Function<? super S, ? extends Table<Long, ?>> table, Function<? super S, Tokens> keys) {

@@ -408,7 +408,11 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     nodes.kill(id);
   }
 
-  /** Starts a killed replica again, with a new state machine and with what its disk has kept. */
+  /**
+   * Starts a killed replica again, with a new state machine and with what its disk has kept.
+   *
+   * <p>It is a new {@link Replica}, so register its deliveries and leader tasks again.
+   */
   public void restart(int id) {
     if (!nodes.ids().contains(id)) {
       throw new IllegalArgumentException("the replicas are " + nodes.ids() + ", not " + id);
