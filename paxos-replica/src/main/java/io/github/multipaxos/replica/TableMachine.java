@@ -55,8 +55,8 @@ import org.jspecify.annotations.Nullable;
  * throws between its calls. During a call any thread can read it, as a parallel stream must, and
  * sees changes that may still be undone. So other code must use {@link Replica#read}.
  *
- * <p>In a unit test you can call {@code apply} and {@code onTime} yourself, but then an exception
- * in an override of {@code apply} undoes nothing.
+ * <p>In a unit test you can call {@code apply}, {@code query} and {@code onTime} yourself, but then
+ * an exception in an override of {@code apply} undoes nothing.
  *
  * <p>A subclass cannot override {@code snapshot}, {@code restore}, {@code digest}, {@code onTime}
  * or {@code nextDeadlineMillis}.

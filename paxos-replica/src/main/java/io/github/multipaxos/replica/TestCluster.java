@@ -57,6 +57,13 @@ import org.slf4j.Logger;
  * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
  * cluster. Its replicas may be used by any thread.
  *
+ * <p>The checks miss what has the same effect on a replica and on its copies, which run only
+ * milliseconds apart in one JVM: a coarse reading of the system clock, and the iteration order of a
+ * hash collection that {@code apply} creates.
+ *
+ * <p>After a kill of the leader, the next command waits for a new one: up to 30 seconds with {@code
+ * propose}, and 5 with a client.
+ *
  * @param <S> the type of the state
  * @param <C> the command type
  * @param <R> the result type

@@ -116,7 +116,12 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
         new Parts<>(List.of(), List.of(), null, null, null));
   }
 
-  /** Sets the codec and the commands that clients propose. Required. */
+  /**
+   * Sets the codec and the commands that clients propose. Required.
+   *
+   * <p>If a command of a {@code TableMachine} throws an exception, the library undoes it as in
+   * production. The run does not fail, and null is recorded as the result.
+   */
   public Simulation<M, C, R> commands(Codec<C> codec, Function<RandomSource, C> command) {
     return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
@@ -280,6 +285,9 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
 
   /**
    * Runs the simulation.
+   *
+   * <p>To repeat a run that has failed, replace {@code seed(…)} with the call {@code
+   * like(SeedLine.parse("…"))} from its description.
    *
    * @throws SimulationFailure if an invariant is violated; its message has the line that replays
    *     the run, a smaller run that fails in the same way, and the last events
