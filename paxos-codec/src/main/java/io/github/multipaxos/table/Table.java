@@ -58,6 +58,27 @@ import java.util.NavigableMap;
  *   <li>An accessor masks its component. The library stores what the accessor returns.
  * </ul>
  *
+ * <h2>Tables on disk</h2>
+ *
+ * <p>With {@code tables.store=disk}, these things differ. A command that depends on {@code ==} or
+ * on side effects of a stream makes the members differ, which stops the minority.
+ *
+ * <ul>
+ *   <li>A version of a table can end, and then throws an {@link IllegalStateException}. That can
+ *       happen after ten minutes without a read, a minute after an erasure has begun, and when its
+ *       replica closes. A table in the result of {@code propose} or of an embedded client is a
+ *       version too. Until a version ends, it keeps its old rows on the disk. Nothing needs a
+ *       {@code close()}.
+ *   <li>{@code size()} of a range reads the whole range, and so does a command that returns the
+ *       range. {@code size()} of a whole table, {@code isEmpty()}, {@code firstEntry()} and a
+ *       stream with a {@code limit} are fast.
+ *   <li>{@code clear()} of a range must fit the heap, but that of a whole table needs no room.
+ *   <li>Keys are copies, so compare them with {@code equals}, and never with {@code ==}.
+ *   <li>{@code count()} runs the side effects of a range's stream, such as those of {@code peek}.
+ *       In the heap, Java may skip them.
+ *   <li>The function of an index also runs when the index is read, on the thread that reads.
+ * </ul>
+ *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @since 0.1.0

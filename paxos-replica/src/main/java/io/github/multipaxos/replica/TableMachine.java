@@ -144,6 +144,19 @@ import org.jspecify.annotations.Nullable;
  *   <li>Below level 11, a member knows only its own limit.
  * </ul>
  *
+ * <h2>Tables on disk</h2>
+ *
+ * <p>The setting {@code tables.store=disk} applies to every {@code TableMachine} of a host. Their
+ * tables, indexes, timers, outboxes and idempotency keys move to disk. Cells, tokens, sessions and
+ * recent events stay in the heap, and so does about 1 MiB of recent changes for each group. Allow
+ * at least 1 MiB of {@code tables.memory} for each group.
+ *
+ * <p>The database is in {@code tables/} within the directory of each group. Backups do not need it,
+ * and an erasure rewrites it. A member keeps room for its next snapshots, for the log until then,
+ * and for compactions. One that catches up from the snapshot of a peer has both its old and its new
+ * rows for some minutes. Removing rows frees a full cluster at once, although their files shrink
+ * only later. If {@code paxos_tables_stalled_seconds_total} keeps rising, the disk is too slow.
+ *
  * @param <S> the type of the state
  * @param <C> the type of commands, and of the queries of clients
  * @param <R> the result type; {@code Object} if each request declares its own
