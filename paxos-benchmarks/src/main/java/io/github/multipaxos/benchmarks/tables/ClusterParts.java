@@ -24,6 +24,7 @@ final class ClusterParts {
   private final Progress progress;
   private final long turnMillis;
   private final Map<Integer, ReplicaProcess> processes = new HashMap<>();
+  private int migrations;
 
   ClusterParts(Site site, Report report, Progress progress, double turnSeconds) {
     this.site = site;
@@ -138,8 +139,7 @@ final class ClusterParts {
     }
   }
 
-  /** Compares typed requests with untyped ones, and an outbox's consumer with its callers. */
-  void service(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
+  private void startServices() throws IOException, InterruptedException {
     String members = "1=%s,2=%s,3=%s".formatted(freeAddress(), freeAddress(), freeAddress());
     for (int id = 1; id <= 3; id++) {
       processes.put(
@@ -149,6 +149,11 @@ final class ClusterParts {
       process.bePatient();
       process.awaitReady();
     }
+  }
+
+  /** Compares typed requests with untyped ones, and an outbox's consumer with its callers. */
+  void service(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
+    startServices();
     call(1, Line.of("fill").with("rows", rows));
     long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
     while (warm - System.nanoTime() > 0) {
@@ -187,6 +192,47 @@ final class ClusterParts {
 
   private Line load(String kind, int window, int turns) throws IOException, InterruptedException {
     return call(1, Line.of(kind).with("window", window).with("millis", turns * turnMillis));
+  }
+
+  /** Compares a load during a migration with that before it, and two sizes of the table. */
+  void migration(int rows, int warmupSeconds, int repeat) throws IOException, InterruptedException {
+    startServices();
+    long warm = System.nanoTime() + TimeUnit.SECONDS.toNanos(warmupSeconds);
+    while (warm - System.nanoTime() > 0) {
+      progress.say("warm-up");
+      migrate(rows / 10, 256);
+    }
+    for (int turn = 1; turn <= repeat; turn++) {
+      progress.say("migration, turn " + turn + " of " + repeat);
+      double tenth = figure(migrate(rows / 10, 16), "nanos") / 1e6;
+      double whole = reportMigration(rows, 16);
+      report.add("W = 16: migrating " + rows + " rows, ms", whole, rows / 10 + " rows", tenth);
+      report.add("W = 256: migrating " + rows + " rows, ms", reportMigration(rows, 256));
+    }
+  }
+
+  /** Reports what a migration costs the callers, and returns its milliseconds. */
+  private double reportMigration(int rows, int window) throws IOException, InterruptedException {
+    Line it = migrate(rows, window);
+    String at = "W = " + window + ": ";
+    report.add(
+        at + "call/s during a migration",
+        figure(it, "migrating-rate"),
+        "before",
+        figure(it, "rate"));
+    report.add(
+        at + "p99 during a migration, ms",
+        figure(it, "migrating-p99") / 1e6,
+        "before",
+        figure(it, "p99") / 1e6);
+    return figure(it, "nanos") / 1e6;
+  }
+
+  private Line migrate(int rows, int window) throws IOException, InterruptedException {
+    callAll(Line.of("renew").with("group", "migration-" + ++migrations));
+    callAll(Line.of("yield"));
+    return call(
+        1, Line.of("migrate").with("rows", rows).with("window", window).with("millis", turnMillis));
   }
 
   /** Measures the pauses under load alone, during snapshots, and while a fourth member joins. */

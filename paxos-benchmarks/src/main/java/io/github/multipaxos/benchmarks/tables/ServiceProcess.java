@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.tables;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.Replica;
@@ -10,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ final class ServiceProcess implements Answers {
   private final Replica<Services.State, Services.Request, Object> typed;
   private final Replica<Services.State, Services.Old, Long> untyped;
   private final AtomicLong delivered = new AtomicLong();
+  private @Nullable Replica<Services.State, Services.Deposit, Long> migrating;
 
   private ServiceProcess(Path directory, int id, String members) throws IOException {
     this.id = id;
@@ -52,8 +56,17 @@ final class ServiceProcess implements Answers {
   }
 
   @Override
-  public Line answer(Line request) throws InterruptedException {
-    for (Replica<?, ?, ?> replica : List.of(typed, untyped)) {
+  public Line answer(Line request) throws IOException, InterruptedException {
+    if (request.verb().equals("renew")) { // A group can migrate only once.
+      if (migrating != null) {
+        migrating.close();
+      }
+      migrating =
+          Replica.start(new Services.Migrating(), typed.host().group(request.text("group")));
+      return Line.of("figures");
+    }
+    for (Replica<?, ?, ?> replica :
+        migrating == null ? List.of(typed, untyped) : List.of(migrating)) {
       replica.whenReady().join();
       if (id != 1 && replica.node().status().role() == Role.LEADER) {
         replica.node().transferLeadership(NodeId.of(1)).join();
@@ -77,6 +90,7 @@ final class ServiceProcess implements Answers {
       case "scan" ->
           run(request, exec, () -> untyped.client().query(new Services.Old(0, 0, false)));
       case "typed-scan" -> run(request, call, () -> typed.client().call(new Services.Sum()));
+      case "migrate" -> migrate(request, Objects.requireNonNull(migrating));
       default -> throw new IllegalArgumentException("unknown request " + request);
     };
   }
@@ -95,6 +109,44 @@ final class ServiceProcess implements Answers {
     return Line.of("figures");
   }
 
+  /** Fills a table, and runs a load first alone, and then for as long as the migration takes. */
+  private Line migrate(Line request, Replica<Services.State, Services.Deposit, Long> replica)
+      throws InterruptedException {
+    int rows = request.count("rows");
+    for (int first = 0; first < rows; first += ROWS_PER_COMMAND) {
+      replica.propose(new Services.Deposit(first, Math.min(ROWS_PER_COMMAND, rows - first))).join();
+    }
+    Supplier<CompletableFuture<?>> write =
+        () ->
+            replica
+                .client()
+                .call(new Services.Deposit(ThreadLocalRandom.current().nextInt(rows), 1));
+    Line alone = run(request, unused -> write.get(), null);
+
+    replica.node().changeMembers(MembershipEdit::upgrade).join();
+    long began = System.nanoTime();
+    CompletableFuture<Long> ended = new CompletableFuture<>();
+    LongStream.Builder latencies = LongStream.builder();
+    List<CompletableFuture<?>> loops = new ArrayList<>();
+    for (int i = 0; i < request.count("window"); i++) {
+      loops.add(repeat(write, now -> ended.isDone(), latencies, new CompletableFuture<>()));
+    }
+    while (!replica.read(it -> it.balances().hasMigrated(2, rows - 1)).join()) {
+      Thread.sleep(10);
+    }
+    ended.complete(System.nanoTime() - began);
+    loops.forEach(CompletableFuture::join);
+    long[] sorted = latencies.build().sorted().toArray();
+    return alone
+        .with("nanos", ended.join())
+        .with("migrating-rate", sorted.length * 1_000_000_000L / ended.join())
+        .with("migrating-p99", p99(sorted));
+  }
+
+  private static long p99(long[] sorted) {
+    return sorted[(int) (sorted.length * 0.99)];
+  }
+
   private Line run(
       Line request,
       IntFunction<CompletableFuture<?>> write,
@@ -102,17 +154,18 @@ final class ServiceProcess implements Answers {
       throws InterruptedException {
     long millis = request.number("millis");
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    LongPredicate isOver = now -> now - endNanos >= 0;
     LongStream.Builder latencies = LongStream.builder();
     List<CompletableFuture<?>> loops = new ArrayList<>();
     delivered.set(0);
     if (scan != null) {
-      loops.add(repeat(scan, endNanos, LongStream.builder(), new CompletableFuture<>()));
+      loops.add(repeat(scan, isOver, LongStream.builder(), new CompletableFuture<>()));
     }
     for (int i = 0; i < request.count("window"); i++) {
       loops.add(
           repeat(
               () -> write.apply(ThreadLocalRandom.current().nextInt(ACCOUNTS)),
-              endNanos,
+              isOver,
               latencies,
               new CompletableFuture<>()));
     }
@@ -128,13 +181,13 @@ final class ServiceProcess implements Answers {
     return Line.of("figures")
         .with("rate", sorted.length * 1000L / millis)
         .with("delivered", rows * 1000 / millis)
-        .with("p99", sorted[(int) (sorted.length * 0.99)]);
+        .with("p99", p99(sorted));
   }
 
   /** Sends one request after the other until the end, and notes their latencies. */
   private static CompletableFuture<?> repeat(
       Supplier<CompletableFuture<?>> send,
-      long endNanos,
+      LongPredicate isOver,
       LongStream.Builder latencies,
       CompletableFuture<Boolean> done) {
     long began = System.nanoTime();
@@ -149,9 +202,9 @@ final class ServiceProcess implements Answers {
                   if (failure != null) {
                     return done.completeExceptionally(failure);
                   }
-                  return now - endNanos >= 0
+                  return isOver.test(now)
                       ? done.complete(true)
-                      : repeat(send, endNanos, latencies, done);
+                      : repeat(send, isOver, latencies, done);
                 });
     return done;
   }

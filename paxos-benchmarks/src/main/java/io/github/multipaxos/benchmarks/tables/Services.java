@@ -7,7 +7,7 @@ import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
 
-/** The same service with typed requests, and with {@code apply} and {@code query}. */
+/** One service with typed requests, with {@code apply} and {@code query}, and with a migration. */
 final class Services {
 
   record State(Table<Integer, Long> balances, Table<Long, Integer> outbox, Tokens keys) {}
@@ -56,6 +56,37 @@ final class Services {
     @Override
     public Long query(Old query, Moment at) {
       return new Sum().readFrom(state(), at);
+    }
+  }
+
+  /** Adds a euro to some accounts. */
+  record Deposit(int first, int count) implements Command<Migrating, Long> {
+    @Override
+    public Long applyTo(Migrating machine, Moment at) {
+      Table<Integer, Long> balances = machine.state().balances;
+      long balance = 0;
+      for (int account = first; account < first + count; account++) {
+        balance = balances.merge(account, balances.hasMigrated(2, account) ? 100L : 1L, Long::sum);
+      }
+      return balance;
+    }
+  }
+
+  /** Converts its balances from euros to cents when the cluster is upgraded. */
+  static final class Migrating extends TableMachine<State, Deposit, Long> {
+    Migrating() {
+      declareMigration(
+          2, State::balances, (account, euros, at) -> state().balances.put(account, 100 * euros));
+    }
+
+    @Override
+    public int foundingCommandVersion() {
+      return 1;
+    }
+
+    @Override
+    protected State state() {
+      return super.state();
     }
   }
 

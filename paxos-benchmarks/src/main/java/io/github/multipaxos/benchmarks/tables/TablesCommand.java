@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
       "propose: three members against a RecordMachine with a map; ten times the rows; 10,000"
           + " failing commands a second.",
       "service: call against exec, with and without a key; writes beside scans; an outbox.",
+      "migration: calls during a migration against those before it; its time against a tenth of the"
+          + " rows.",
       "jobs: pauses and elections with a timer for each job, while snapshots are taken and a"
           + " member joins. By default it starts four processes of up to 4 GiB.",
       "disk: transactions, a restore and a snapshot on disk against the heap, and against a tenth"
@@ -43,7 +45,16 @@ public final class TablesCommand implements Callable<Integer> {
 
   private static final List<String> PARTS =
       List.of(
-          "rows", "index", "codec", "growth", "propose", "service", "jobs", "disk", "disk-cluster");
+          "rows",
+          "index",
+          "codec",
+          "growth",
+          "propose",
+          "service",
+          "migration",
+          "jobs",
+          "disk",
+          "disk-cluster");
 
   @Option(
       names = "--parts",
@@ -64,7 +75,7 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--large-rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a large table, in rows, index, growth, service and disk."
+          "The rows of a large table, in rows, index, growth, service, migration and disk."
               + " Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
@@ -86,15 +97,15 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "TIME",
       description =
-          "The duration of one load in propose, service and disk-cluster. In jobs, the load runs"
-              + " alone for five times as long. Default: ${DEFAULT-VALUE}.")
+          "The duration of one load in propose, service, migration and disk-cluster. In jobs, the"
+              + " load runs alone for five times as long. Default: ${DEFAULT-VALUE}.")
   private double seconds = 1.5;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The seconds of warm-up in propose, service, jobs and disk-cluster."
+          "The seconds of warm-up in propose, service, migration, jobs and disk-cluster."
               + " Default: ${DEFAULT-VALUE}.")
   private int warmupSeconds = 90;
 
@@ -180,6 +191,7 @@ public final class TablesCommand implements Callable<Integer> {
         case "growth" -> local.growth(largeRows);
         case "propose" -> cluster.propose(rows, warmupSeconds, repeat);
         case "service" -> cluster.service(largeRows, warmupSeconds, repeat);
+        case "migration" -> cluster.migration(largeRows, warmupSeconds, repeat);
         case "disk" ->
             new StorePart(site, report, progress, repeat, heapOptions, heap)
                 .run(largeRows, operations / 4);

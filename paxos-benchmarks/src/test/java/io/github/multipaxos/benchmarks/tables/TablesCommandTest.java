@@ -153,6 +153,7 @@ class TablesCommandTest {
             "elections",
             "no index",
             "with a key",
+            "during a migration",
             "delivered rows");
     assertThat(directory).isEmptyDirectory();
   }
