@@ -22,9 +22,15 @@ import java.util.function.Supplier;
  */
 final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
 
+  /**
+   * No snapshot may replace the log of a test, because {@link TestCluster#saveRelease} needs it.
+   */
+  static final PaxosConfig WITHOUT_SNAPSHOTS =
+      CONFIG.with(Settings.of(Map.of("snapshot-bytes", "0")));
+
   /** The command version of the data stays until the test raises it. */
   static final PaxosConfig WITHOUT_UPGRADES =
-      CONFIG.with(Settings.of(Map.of("upgrade-delay", "0s")));
+      WITHOUT_SNAPSHOTS.with(Settings.of(Map.of("upgrade-delay", "0s")));
 
   private final Supplier<? extends RecordMachine<S, C, R>> machines;
   private final SessionLimits limits;

@@ -54,8 +54,8 @@ import org.slf4j.Logger;
  * <p>The {@linkplain Replica#client() client} of a replica encodes each query and its result, so a
  * query fails here if it would fail for a remote client.
  *
- * <p>The replicas have no {@linkplain Replica#host host}. One thread at a time controls the
- * cluster. Its replicas may be used by any thread.
+ * <p>The replicas have no {@linkplain Replica#host host}, and take snapshots only on request. One
+ * thread at a time controls the cluster. Its replicas may be used by any thread.
  *
  * <p>The checks miss what has the same effect on a replica and on its copies, which run only
  * milliseconds apart in one JVM: a coarse reading of the system clock, and the iteration order of a
@@ -120,7 +120,10 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
       boolean isHeld = maxVersion.get() == HELD;
       return checked.startInTest(
           SessionLimits.defaults(),
-          isHeld ? place.andThen(it -> it.config(ReplayedNodes.WITHOUT_UPGRADES)) : place);
+          place.andThen(
+              it ->
+                  it.config(
+                      isHeld ? ReplayedNodes.WITHOUT_UPGRADES : ReplayedNodes.WITHOUT_SNAPSHOTS)));
     }
 
     @Override

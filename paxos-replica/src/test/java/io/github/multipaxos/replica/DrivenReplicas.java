@@ -74,7 +74,7 @@ final class DrivenReplicas implements AutoCloseable {
   /** Starts a witness that joins, after killing it if it runs. */
   PaxosNode<?, ?> startWitness(int id) throws IOException {
     kill(id);
-    var witness = PaxosNode.witness();
+    var witness = PaxosNode.witness().cluster(node(1).status().identity().cluster().name());
     place(id, witness);
     return witness.start();
   }

@@ -115,6 +115,11 @@ public final class ReplayCheck {
     return Math.max(expected.slot(), storedKeys.lastSlot());
   }
 
+  /** Returns whether a replay that has reached this slot has passed all checks. */
+  public boolean hasPassedAt(long slot) {
+    return slot >= lastSlot() && contradiction == null;
+  }
+
   StateHash expected() {
     return expected;
   }

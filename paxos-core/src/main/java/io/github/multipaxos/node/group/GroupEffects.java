@@ -186,7 +186,7 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void readBack(Effects.ReadBack request) {
-    readBacks.serve(request);
+    readBacks.serve(state.guards().milestones().limit(request, snapshots.newest().slot()));
   }
 
   @Override

@@ -21,6 +21,7 @@ public record ClusterNote(Kind kind, long value, long detail) {
 
   private static final long BOOT = Long.MIN_VALUE + 1;
   private static final byte FORMAT = 3;
+  private static final byte MILESTONE_FORMAT = 4;
   private static final int BYTES = 2 + 2 * Long.BYTES;
 
   /** What a note says. Its letter is stored. */
@@ -32,12 +33,18 @@ public record ClusterNote(Kind kind, long value, long detail) {
     /** The replicas are to compare a new sample. The value is the slot of the tie. */
     COMPARE('C'),
     /** The dispute is over. The value is the slot of its tie, the detail that of the agreement. */
-    SETTLED('S');
+    SETTLED('S'),
+    /** The leader has a snapshot of the milestone in the value, from level 12 on (rule RL11). */
+    MILESTONE('M');
 
     private final char letter;
 
     Kind(char letter) {
       this.letter = letter;
+    }
+
+    private byte format() {
+      return this == MILESTONE ? MILESTONE_FORMAT : FORMAT;
     }
   }
 
@@ -75,13 +82,14 @@ public record ClusterNote(Kind kind, long value, long detail) {
           case COMPARE -> "the replicas that differed at slot " + value + " compare again";
           case SETTLED ->
               "the replicas that differed at slot " + value + " agree at slot " + detail;
+          case MILESTONE -> "a snapshot takes the place of the decrees up to slot " + value;
         };
     return kind + ": " + meaning;
   }
 
   public byte[] encode() {
     return ByteBuffer.allocate(BYTES)
-        .put(FORMAT)
+        .put(kind.format())
         .put((byte) kind.letter)
         .putLong(value)
         .putLong(detail)
@@ -89,10 +97,11 @@ public record ClusterNote(Kind kind, long value, long detail) {
   }
 
   public static ClusterNote decode(ByteBuffer in) {
-    if (in.remaining() == BYTES && in.get() == FORMAT) {
+    if (in.remaining() == BYTES) {
+      byte format = in.get();
       byte letter = in.get();
       for (Kind kind : Kind.values()) {
-        if (kind.letter == letter) {
+        if (kind.format() == format && kind.letter == letter) {
           return new ClusterNote(kind, in.getLong(), in.getLong());
         }
       }

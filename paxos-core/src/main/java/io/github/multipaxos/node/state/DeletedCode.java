@@ -176,7 +176,7 @@ public final class DeletedCode {
 
   private Set<MigrationName> lacking(Set<MigrationName> listed, Map<MigrationName, Long> begun) {
     Set<MigrationName> all = new TreeSet<>();
-    if (tables != null) { // Rule TB11 refuses another class, and a witness needs no code.
+    if (tables != null) { // Another class is refused elsewhere, and a witness needs no code.
       all.addAll(listed);
       all.addAll(begun.keySet());
       declared().forEach(all::remove);

@@ -122,6 +122,12 @@ public final class MachineSnapshots {
     return converts;
   }
 
+  /** Returns whether a member has announced other names of the state. Called by any thread. */
+  public boolean isMixed(MemberNames members) {
+    return members.releases().values().stream()
+        .anyMatch(it -> !it.state().isEmpty() && !it.state().equals(own.state()));
+  }
+
   /** Says whether the next snapshot must free the log, even if a member cannot read it. */
   public void setNeedsRoom(boolean needsRoom) {
     this.needsRoom = needsRoom;
@@ -134,9 +140,7 @@ public final class MachineSnapshots {
    */
   Checkpoint capture(Checkpoint library) {
     boolean hasChecks = library.configuration().versions().hasStateChecks();
-    boolean isMixed =
-        library.names().releases().values().stream()
-            .anyMatch(it -> !it.state().isEmpty() && !it.state().equals(own.state()));
+    boolean isMixed = isMixed(library.names());
     SnapshotContext context =
         SnapshotContext.ofCapture(library.configuration().versions(), isMixed);
     Snapshot application = context.around(machine::snapshot);

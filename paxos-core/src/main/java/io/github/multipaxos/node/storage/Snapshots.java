@@ -78,6 +78,7 @@ public final class Snapshots {
   private final Set<SnapshotId> unreadable = ConcurrentHashMap.newKeySet();
 
   private volatile SnapshotId newest = SnapshotId.NONE;
+  private volatile long lastWriteNanos;
 
   /** How many callers of {@link #keepOlder} wait for a snapshot. */
   private final AtomicInteger keepers = new AtomicInteger();
@@ -120,6 +121,11 @@ public final class Snapshots {
   /** Returns the newest snapshot, or {@link SnapshotId#NONE}. */
   public SnapshotId newest() {
     return newest;
+  }
+
+  /** Returns how long the last snapshot of this process has taken; 0 if it has written none. */
+  public long lastWriteNanos() {
+    return lastWriteNanos;
   }
 
   /** Notes an attempt to take a snapshot. Called by the apply thread. */
@@ -213,6 +219,7 @@ public final class Snapshots {
             files,
             out ->
                 new PacedStream(out, state::slot, readsFast, ticks::nanos, LockSupport::parkNanos));
+    long beganNanos = ticks.nanos();
     boolean isHandedOver = false;
     try {
       Path path = work.path();
@@ -224,7 +231,7 @@ public final class Snapshots {
       isHandedOver =
           run(
               writer,
-              () -> writeNow(checkpoint, work, pace, written),
+              () -> writeNow(checkpoint, work, pace, beganNanos, written),
               "the node is closing",
               written);
     } finally {
@@ -255,10 +262,12 @@ public final class Snapshots {
       Checkpoint checkpoint,
       SnapshotFiles work,
       UnaryOperator<OutputStream> pace,
+      long beganNanos,
       CompletableFuture<Long> written) {
     FlightEvents.SnapshotWrite event = recording.snapshotWrite();
     try {
       SnapshotId snapshot = store(checkpoint, work, pace);
+      lastWriteNanos = ticks.nanos() - beganNanos;
       if (event != null) {
         event.end(snapshot);
       }

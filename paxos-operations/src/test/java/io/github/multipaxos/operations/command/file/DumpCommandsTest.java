@@ -121,7 +121,8 @@ class DumpCommandsTest {
             "FULL: the tables have reached 5 bytes",
             "DISPUTED: the replicas differ at slot 5 in the digest and the results",
             "COMPARE: the replicas that differed at slot 5 compare again",
-            "SETTLED: the replicas that differed at slot 5 agree at slot 6");
+            "SETTLED: the replicas that differed at slot 5 agree at slot 6",
+            "MILESTONE: a snapshot takes the place of the decrees up to slot 5");
   }
 
   @Test
