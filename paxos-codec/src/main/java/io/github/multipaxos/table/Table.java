@@ -139,13 +139,26 @@ public interface Table<K, V> extends NavigableMap<K, V> {
    *
    * <p>It is false for every key until the migration begins. From then on it is true for the keys
    * that the migration has passed, and for those beyond the last key that the table had at that
-   * moment, whether or not they have a row. It never becomes false again.
+   * moment, whether or not they have a row. It never becomes false again. A high key thus says
+   * nothing about the end of the migration; see {@link #hasMigratedAll}.
    *
    * @throws IllegalArgumentException if no such migration is declared, or this is a view of an
    *     index
    * @since 0.1.0
    */
   default boolean hasMigrated(int version, K key) {
+    throw new UnsupportedOperationException("only a table of the state has migrations");
+  }
+
+  /**
+   * Returns whether {@link #hasMigrated} is true for every key. Ask this before you rely on what a
+   * migration collects from all rows, such as a count. A range answers for its whole table.
+   *
+   * @throws IllegalArgumentException if no such migration is declared, or this is a view of an
+   *     index
+   * @since 0.1.0
+   */
+  default boolean hasMigratedAll(int version) {
     throw new UnsupportedOperationException("only a table of the state has migrations");
   }
 

@@ -42,7 +42,8 @@ final class Migrator implements LeaderTask {
   private final Function<MigrationStep, CompletableFuture<?>> propose;
   private final Predicate<MigrationStep> isSkipped;
 
-  // Only the task uses these four.
+  // Only the task uses these five.
+  private boolean wasSlow;
   private @Nullable MigrationName present;
   private int rows = 1;
   private long retryNanos = POLL_NANOS;
@@ -125,7 +126,11 @@ final class Migrator implements LeaderTask {
     }
     onProgress();
     long fitting = seen.rows() * STEP_NANOS / Math.max(1, seen.nanos());
-    rows = (int) Math.max(1, Math.min(fitting, Math.min(2L * rows, MAX_ROWS)));
+    // A single slow step has often only waited for a core or a collection.
+    boolean isSlow = seen.nanos() > 2 * STEP_NANOS;
+    long least = isSlow && !wasSlow ? rows * 3L / 4 : 0;
+    wasSlow = isSlow;
+    rows = (int) Math.max(1, Math.min(Math.max(fitting, least), Math.min(2L * rows, MAX_ROWS)));
     return seen.nanos();
   }
 

@@ -90,6 +90,19 @@ class MigrationTest {
   }
 
   @Test
+  void saysThatAllKeysAreMigratedOnlyAfterTheLastRow() {
+    try (var cluster = upgraded(MigratedJobs::new, new Fill(3))) {
+      List<Boolean> seen = new ArrayList<>();
+      Runnable look = () -> seen.add(cluster.read(it -> it.jobs().hasMigratedAll(2)).join());
+
+      look.run();
+      cluster.finishMigrations(look);
+
+      assertThat(seen).startsWith(false, false, false, true);
+    }
+  }
+
+  @Test
   void endsAlthoughCommandsGoOnAppending() {
     try (var cluster = upgraded(MigratedJobs::new, new Fill(3))) {
       AtomicLong next = new AtomicLong(100);

@@ -3,8 +3,8 @@
  * on disk. The subpackages own the announced names, the hashes and the skipped commands.
  *
  * <p>The rules that this package cites are in {@code docs/internals/protocol.md}, {@code
- * docs/internals/identity.md}, {@code docs/internals/bounds.md}, {@code
- * docs/internals/comparing-states.md}, {@code docs/internals/names.md} and {@code
+ * docs/internals/identity.md}, {@code docs/internals/bounds.md}, {@code docs/internals/tables.md},
+ * {@code docs/internals/comparing-states.md}, {@code docs/internals/names.md} and {@code
  * docs/internals/releases.md}.
  */
 @NullMarked

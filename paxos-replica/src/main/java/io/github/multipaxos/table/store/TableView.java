@@ -325,13 +325,22 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public boolean hasMigrated(int version, K key) {
+    return !pendingOf(version).contains(keys().checked(key), keys());
+  }
+
+  @Override
+  public boolean hasMigratedAll(int version) {
+    return pendingOf(version).range(keys()) == null;
+  }
+
+  private PendingKeys pendingOf(int version) {
     PendingKeys pending = place.rows().pending().get(version);
     if (pending == null) {
       throw new IllegalArgumentException(
           "the constructor declares no migration of '%s' for command version %d; ask the table that declareMigration(…) names, and none of its indexes. If the migration was deleted, delete this call too"
               .formatted(place.format().name(), version));
     }
-    return !pending.contains(keys().checked(key), keys());
+    return pending;
   }
 
   @Override
