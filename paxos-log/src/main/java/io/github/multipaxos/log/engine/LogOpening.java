@@ -128,7 +128,7 @@ final class LogOpening {
     resources.push(allocator::close);
 
     RecoveredLog found =
-        new LogRecovery(directory, options, identity, allocator, replay).recover(firstBytes());
+        new LogRecovery(directory, options, identity, allocator, replay).recover(shortBytes());
     if (found.maxima().isFirstEpoch()) {
       identity.requireVoters();
     }
@@ -153,14 +153,9 @@ final class LogOpening {
   }
 
   /**
-   * Returns the length of the first segment, for whose zeros the start waits. A host starts
-   * hundreds of logs, many of which stay almost empty.
+   * Returns the length of a segment that is quick to prepare. A new log and an erasure wait for the
+   * zeros of such a segment.
    */
-  private long firstBytes() {
-    return setup.shared() == null ? options.segmentBytes() : shortBytes();
-  }
-
-  /** Returns the length of a segment that is quick to prepare. */
   private long shortBytes() {
     long usual = options.segmentBytes();
     long eighth = usual / 8 / options.blockBytes() * options.blockBytes();

@@ -108,8 +108,9 @@ final class SegmentWriter implements Closeable {
   }
 
   private void requestReserveInTime() {
-    allocator.setUsedBytes(end);
     long bytes = active.header().segmentBytes();
+    // The next segment must be ready when this one is full, however short this one is.
+    allocator.setUsedBytes((long) ((double) end / bytes * options.segmentBytes()));
     // The founding of an idle group can fill an eighth of its short first segment.
     if (!isReserveRequested && end > bytes / (bytes < options.segmentBytes() ? 4 : 8)) {
       isReserveRequested = true;

@@ -254,9 +254,9 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Sets the number of bytes of the current segment that are in use. Zero-filling of the next
-   * segment uses this value to adjust its speed, so that it finishes before the current segment is
-   * full.
+   * Sets the number of bytes of the current segment that are in use, scaled to the usual length.
+   * Zero-filling of the next segment uses this value to adjust its speed, so that it finishes
+   * before the current segment is full.
    */
   public void setUsedBytes(long bytes) {
     filler.setUsedBytes(bytes);

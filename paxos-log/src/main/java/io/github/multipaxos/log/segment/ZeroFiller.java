@@ -37,8 +37,8 @@ final class ZeroFiller {
   }
 
   /**
-   * Sets the number of bytes of the current segment that are in use. Called by the thread that
-   * writes the segment.
+   * Sets the number of bytes of the current segment that are in use, scaled to the usual length.
+   * Called by the thread that writes the segment.
    */
   void setUsedBytes(long bytes) {
     usedBytes = bytes;

@@ -172,7 +172,8 @@ class GroupCommitTest {
 
     assertThat(happened).hasSizeBetween(5, 25);
     node.threads().turns();
-    assertThat(happened.stream().filter(FORCE::equals).count()).isBetween(3L, 9L);
+    assertThat(happened.stream().filter(it -> it.startsWith("force segment-")).count())
+        .isBetween(3L, 9L);
   }
 
   /** Otherwise each lone write costs two fences, of two blocks each. */

@@ -81,10 +81,23 @@ class NewSharedLogTest {
   }
 
   @Test
-  void leavesALoneLogItsWholeFirstSegment() throws IOException {
+  void givesALoneLogAShortFirstSegmentToo() throws IOException {
     new CheckedLog(directory, OPTIONS).open();
 
-    assertThat(directory.bytes(LogFormat.segmentName(1))).hasSize(4096 * KIB);
+    assertThat(directory.bytes(LogFormat.segmentName(1))).hasSize(512 * KIB);
+  }
+
+  @Test
+  void fillsTheNextSegmentWithoutAPauseWhenTheShortOneIsNearlyFull() throws IOException {
+    CheckedLog lone = new CheckedLog(directory, OPTIONS);
+    lone.open();
+    long opened = directory.bytes();
+
+    lone.persist(voted(1, 1, "x".repeat(460 * KIB)));
+    lone.threads().tasks();
+
+    assertThat(directory.bytes()).isEqualTo(opened + OPTIONS.segmentBytes());
+    assertThat(lone.threads().pauses()).isZero();
   }
 
   @Test

@@ -321,9 +321,7 @@ class LogInspectionTest {
   @Test
   void looksAgainAtALogThatIsWrittenToMeanwhile() throws IOException {
     for (boolean inUse : new boolean[] {true, false}) {
-      CheckedLog writer =
-          new CheckedLog(
-              new SimulatedDirectory(), FileLogOptions.DEFAULT.withSegmentBytes(8 << 20));
+      CheckedLog writer = new CheckedLog(new SimulatedDirectory(), FileLogOptions.DEFAULT);
       writer.open();
       writer.persist(voted(1, 1, "one"));
       RecordingVisitor seen = new RecordingVisitor();
