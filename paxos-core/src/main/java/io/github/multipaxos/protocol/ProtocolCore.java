@@ -166,8 +166,7 @@ public final class ProtocolCore {
     } else if (event instanceof Event.Restarted) {
       roles.elections().onRestart();
     } else if (event instanceof Event.Admitted) {
-      votingRight.grant();
-      campaignIfSuccessor();
+      onAdmitted();
     } else if (event instanceof Event.StateHashed hashed) {
       roles.states().onHashed(hashed.state());
     } else if (event instanceof Event.StateInDoubt doubt) {
@@ -198,6 +197,14 @@ public final class ProtocolCore {
     } else if (event instanceof Event.LogClosing) {
       learner.onClosing();
     }
+  }
+
+  private void onAdmitted() {
+    votingRight.grant();
+    if (acceptor.promised().equals(Ballot.NONE) && leader().equals(Ballot.NONE)) {
+      roles.elections().onRestart(); // a new cluster has no leader to wait for (rule E10)
+    }
+    campaignIfSuccessor();
   }
 
   private void onRestore(Event.Restore next) {

@@ -109,6 +109,31 @@ class ProtocolAdmissionTest {
     assertThat(solo.vowed).anyMatch(vow -> vow.message() instanceof Accepted);
   }
 
+  /** Rule E10. */
+  @Test
+  void needsEveryVoterForItsFirstEarlyPreVote() {
+    solo.step(new Event.Admitted());
+    solo.ticks(5);
+    PreVoteRequest asked = solo.saidTo(2, PreVoteRequest.class).get(0);
+    PreVoteResponse grant = new PreVoteResponse(asked.ballot(), asked.attempt(), true, Ballot.NONE);
+
+    solo.receive(2, grant);
+    assertThat(solo.core.promised()).isEqualTo(Ballot.NONE);
+    solo.receive(3, grant);
+
+    assertThat(solo.core.promised()).isEqualTo(asked.ballot());
+  }
+
+  @Test
+  void startsNoEarlyPreVoteIfItKnowsALeader() {
+    solo.receive(2, new Heartbeat(LEADER, 1, 1, 0));
+
+    solo.step(new Event.Admitted());
+    solo.ticks(5);
+
+    assertThat(solo.said(PreVoteRequest.class)).isEmpty();
+  }
+
   @Test
   void startsPreVotesWhenItIsAdmitted() {
     solo.ticks(500);

@@ -101,7 +101,7 @@ public final class Elections {
     }
   }
 
-  /** Plans the pre-vote with which a cluster that restarts as a whole elects at once (rule E10). */
+  /** Plans the pre-vote with which a cluster that starts as a whole elects at once (rule E10). */
   public void onRestart() {
     early.plan(PreVoteCause.RESTART, NodeId.NOBODY, clock.tick());
   }

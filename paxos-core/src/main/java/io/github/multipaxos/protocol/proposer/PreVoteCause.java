@@ -11,6 +11,6 @@ public enum PreVoteCause {
   /** The leader is unusually silent (rule E12). This node still follows it. */
   LEADER_SILENT,
 
-  /** This node has restarted, and needs the grant of every voter (rule E10). */
+  /** This node has restarted or is new, and needs the grant of every voter (rule E10). */
   RESTART
 }

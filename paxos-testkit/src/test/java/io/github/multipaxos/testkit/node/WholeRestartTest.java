@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import java.time.Duration;
@@ -37,5 +39,39 @@ class WholeRestartTest {
     cluster.advance(Duration.ofMillis(200));
 
     assertThat(cluster.leader()).isPositive();
+  }
+
+  /** Everything happens within the first election timeout, which is one second. */
+  @Test
+  void electsInANewClusterAsSoonAsTheLastMemberHasListened() {
+    DrivenCluster<String, String> cluster =
+        new DrivenCluster<>(3, id -> PaxosNode.builder(new Echo(), Codec.strings()));
+    for (int id = 1; id <= 3; id++) {
+      cluster.wrapTransport(id, Redialled::new);
+    }
+    cluster.start(1);
+    cluster.start(2);
+    cluster.advance(Duration.ofMillis(200));
+
+    cluster.start(3);
+    cluster.advance(Redialled.TIME.minusMillis(40));
+    assertThat(cluster.leader()).isZero();
+    cluster.advance(Duration.ofMillis(200));
+
+    assertThat(cluster.leader()).isPositive();
+    assertThat(cluster.node(3).whenReady()).isCompleted();
+  }
+
+  private static final class Redialled extends ForwardingTransport {
+    static final Duration TIME = Duration.ofMillis(500);
+
+    Redialled(Transport transport) {
+      super(transport);
+    }
+
+    @Override
+    public Duration redialTime() {
+      return TIME;
+    }
   }
 }
