@@ -9,6 +9,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.net.URI;
@@ -25,6 +26,10 @@ final class DemoCluster implements AutoCloseable {
 
   private static final PaxosConfig CONFIG =
       PaxosConfig.builder().closeTimeout(Duration.ZERO).build();
+
+  /** New members listen for five times this long before they vote. */
+  private static final NettyOptions NETWORK =
+      NettyOptions.builder().maxReconnect(Duration.ofMillis(100)).build();
 
   private final Members members;
   private final Path directory;
@@ -46,7 +51,7 @@ final class DemoCluster implements AutoCloseable {
   /** Starts a node. A restarted node recovers from its existing log. */
   KvNode start(NodeId id) throws IOException {
     Path data = directory.resolve("node-" + id);
-    CuttableTransport transport = new CuttableTransport(NettyTransport.create());
+    CuttableTransport transport = new CuttableTransport(NettyTransport.create(NETWORK));
     KvNode.Settings settings = new KvNode.Settings("demo", id.value(), members, CONFIG);
     KvNode node = KvNode.start(settings, FileLog.in(data), transport, event -> {});
     URI before = pages.get(id);
