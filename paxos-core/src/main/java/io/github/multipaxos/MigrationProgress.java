@@ -90,7 +90,10 @@ public final class MigrationProgress {
     return rowsLeft;
   }
 
-  /** Returns an estimate from the rate of the last seconds; empty while no steps succeed. */
+  /**
+   * Returns an estimate from the rate of the last seconds. It is empty while no steps succeed, and
+   * once the migration has done as many rows as the table had at the first step.
+   */
   public Optional<Duration> timeLeft() {
     return Optional.ofNullable(timeLeft);
   }

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -44,8 +46,14 @@ final class MigrationWatch {
     String problem() {
       return (key == null
               ? "a step fails with a "
-              : "its function fails for the row " + Replay.Failure.quote(key) + " with a ")
+              : "its function fails for the row " + quoted(key) + " with a ")
           + Objects.requireNonNull(failure).getClass().getName();
+    }
+
+    /** A text gets quotation marks, because it may be empty or end with a space. */
+    private static String quoted(Object key) {
+      String text = Replay.Failure.quote(key);
+      return key instanceof String ? "'" + text + "'" : text;
     }
   }
 
@@ -56,20 +64,32 @@ final class MigrationWatch {
   private static final long WINDOW_MILLIS = 10_000;
   private static final long SAMPLE_MILLIS = 100;
 
+  /** The next step is missing if it comes this much later than the leader's pause explains. */
+  private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private static final String REPAIR =
       "; the log has a stack trace. The row is tried again, so repair or remove it with a command."
           + " A repair of the function needs a new command version (docs/use/migrations.md)";
 
   private final Migrations migrations;
+  private final Supplier<@Nullable Capacity> capacity;
   private final RareWarning failures = new RareWarning(Replica.class);
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
   private long rows;
+  private long lastNanos;
   private long advancedNanos;
   private boolean isRunning;
 
-  MigrationWatch(Migrations migrations) {
+  MigrationWatch(Migrations migrations, Supplier<@Nullable Capacity> capacity) {
     this.migrations = migrations;
+    this.capacity = capacity;
+  }
+
+  /** Reads the node's clock. A copy of a machine has no node. */
+  private long nanos() {
+    Capacity node = capacity.get();
+    return node == null ? 0 : node.nanos();
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */
@@ -86,7 +106,8 @@ final class MigrationWatch {
     boolean isFirst = samples.isEmpty();
     last = seen;
     rows += seen.rows;
-    advancedNanos = seen.rows > 0 ? System.nanoTime() : advancedNanos;
+    lastNanos = nanos();
+    advancedNanos = seen.rows > 0 ? lastNanos : advancedNanos;
     if (isFirst || at.timeMillis() - samples.getLast().millis >= SAMPLE_MILLIS) {
       samples.add(new Sample(at.timeMillis(), rows));
       samples.removeIf(it -> at.timeMillis() - it.millis > WINDOW_MILLIS);
@@ -111,6 +132,23 @@ final class MigrationWatch {
     return Optional.ofNullable(last).filter(it -> it.step.migration().equals(name));
   }
 
+  /**
+   * Returns whether the tables are full, and the steps have ceased. Only the leader sees that a
+   * step is rejected, and steps that add nothing go on, so every member judges by these two signs.
+   */
+  boolean lacksRoom() {
+    Capacity node = capacity.get();
+    return node != null && node.whyFull() != null && isStepMissing();
+  }
+
+  private synchronized boolean isStepMissing() {
+    if (last == null) {
+      return true;
+    }
+    long pause = last.failure == null ? 0 : Migrator.MAX_PAUSE_NANOS;
+    return nanos() - lastNanos > pause + LATE_NANOS;
+  }
+
   /** Returns the warning about the last step of an unfinished migration, if that has failed. */
   Optional<NodeWarning> warningAbout(MigrationName name) {
     return lastOf(name)
@@ -128,11 +166,12 @@ final class MigrationWatch {
   }
 
   private MigrationProgress withTimeLeft(MigrationProgress its) {
-    if (its.finishedSlot() > 0
+    // One row is left for as long as it migrates more rows than the table had at the first step.
+    if (its.rowsLeft() <= 1
         || lastOf(new MigrationName(its.version(), its.table()))
             .filter(it -> it.failure == null)
             .isEmpty()
-        || System.nanoTime() - advancedNanos > TimeUnit.MILLISECONDS.toNanos(WINDOW_MILLIS)) {
+        || nanos() - advancedNanos > TimeUnit.MILLISECONDS.toNanos(WINDOW_MILLIS)) {
       return its;
     }
     long done = samples.getLast().rows - samples.getFirst().rows;

@@ -27,10 +27,15 @@ final class Migrator implements LeaderTask {
 
   static final int MAX_ROWS = 10_000;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** A rejected step does not reach the log, so it is cheap to try it again soon. */
+  private static final long FULL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** An obstacle that usually passes, such as an overload, causes a warning after this time. */
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private static final String FULL = "it adds to tables that are full; see the warning STATE_FULL";
 
   private static final String SKIPPED =
       "one of its steps was skipped. It goes on with the next command version: repair the function"
@@ -106,8 +111,8 @@ final class Migrator implements LeaderTask {
       String code = e.getCause() instanceof Coded coded ? coded.code() : "";
       if (code.equals(ErrorCodes.STATE_FULL)) {
         rows = 1; // The next row alone may not make the tables grow.
-        obstacle = "it adds to tables that are full; see the warning STATE_FULL";
-        return nextRetry();
+        obstacle = FULL;
+        return FULL_PAUSE_NANOS;
       } else if (!code.equals(ErrorCodes.APPLY_FAILED)) {
         return waitFor("its steps fail: " + e.getCause());
       }
@@ -171,7 +176,9 @@ final class Migrator implements LeaderTask {
   /** Returns why a migration does not get on. Called by any thread of any member. */
   Optional<NodeWarning> warning() {
     int version = node.commandVersion();
-    String why = obstacle;
+    boolean mayRun = node.status().members().versions().hasReleaseChecks();
+    String known = obstacle;
+    String why = known == null && mayRun && watch.lacksRoom() ? FULL : known;
     return migrations
         .due(version)
         .flatMap(

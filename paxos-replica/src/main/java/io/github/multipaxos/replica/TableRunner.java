@@ -73,7 +73,7 @@ final class TableRunner<S, C>
   TableRunner(TableMachine<S, C, ?> machine, MachineTypes<S, C, ?> types, LongSupplier digest) {
     this.machine = machine;
     this.transactions = Transactions.of(machine);
-    this.migrationWatch = new MigrationWatch(transactions.migrations());
+    this.migrationWatch = new MigrationWatch(transactions.migrations(), this::capacity);
     this.digest = digest;
     this.results = types.results();
     boolean takesKeys = IdempotencyKeys.areKeptIn(transactions.store());

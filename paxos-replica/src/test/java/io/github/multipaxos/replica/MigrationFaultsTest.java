@@ -138,10 +138,10 @@ class MigrationFaultsTest {
       migrateOnce(cluster, 1);
       cluster.rest();
 
-      assertThat(cluster.warnings(1, NodeWarning.MIGRATION_STALLED))
-          .singleElement()
-          .asString()
-          .contains("full");
+      for (int id = 1; id <= 3; id++) {
+        assertThat(stall(cluster, id)).contains("full");
+      }
+      assertThat(migrateOnce(cluster, 1)).as("the pause does not grow").isEqualTo(1_000_000_000L);
       assertThat(stateOf(cluster, 1).jobs().hasMigrated(2, 10L)).isFalse();
 
       cluster.start(3, MigratedJobs::new);
@@ -151,8 +151,78 @@ class MigrationFaultsTest {
       cluster.rest();
 
       assertThat(stateOf(cluster, 1).jobs().hasMigrated(2, 10L)).isTrue();
-      assertThat(cluster.warnings(1, NodeWarning.MIGRATION_STALLED)).isEmpty();
+      for (int id = 1; id <= 3; id++) {
+        assertThat(stall(cluster, id)).isEmpty();
+      }
     }
+  }
+
+  private static String stall(DrivenReplicas cluster, int id) {
+    return String.join("\n", cluster.warnings(id, NodeWarning.MIGRATION_STALLED));
+  }
+
+  @Test
+  void blamesFullTablesOnAFollowerOnlyOnceTheFailingRowIsRepaired() throws InterruptedException {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.propose(1, new Put(10, MigratedJobs.BAD));
+      cluster.start(3, MigratedJobs::new, Map.of("tables.max-bytes", "1000"));
+      cluster.rest();
+      migrateOnce(cluster, 1);
+      cluster.driver.advance(Duration.ofNanos(Migrator.MAX_PAUSE_NANOS));
+      assertThat(stall(cluster, 2)).contains("the row 10 ");
+
+      cluster.propose(1, new Delete(10));
+      migrateOnce(cluster, 1);
+      cluster.rest();
+
+      assertThat(stall(cluster, 2)).contains("full").doesNotContain("the row 10 ");
+    }
+  }
+
+  private static final class Shrinking extends MigratedJobs {
+    @Override
+    void moveBody(long id, Job job, Moment at) {
+      state().jobs().remove(id);
+    }
+  }
+
+  @Test
+  void doesNotWarnWhileStepsGoOnInFullTables() throws InterruptedException {
+    try (var cluster = filled(Shrinking::new)) {
+      cluster.start(3, Shrinking::new, Map.of("tables.max-bytes", "1000"));
+      cluster.rest();
+
+      migrateOnce(cluster, 1);
+      cluster.driver.advance(Duration.ofSeconds(1));
+
+      assertThat(cluster.warnings(2, NodeWarning.STATE_FULL)).hasSize(1);
+      assertThat(stall(cluster, 2)).isEmpty();
+    }
+  }
+
+  @Test
+  void promisesNoEndWhileItMigratesRowsThatWereAddedAheadOfIt() {
+    try (var cluster = filled(MigratedJobs::new)) {
+      for (int step = 0; step < 2; step++) {
+        cluster.driver.advance(Duration.ofSeconds(1));
+        cluster.propose(1, new MigrationStep(FIRST, 3, 10));
+      }
+      assertThat(progress(cluster, 1).get(0).timeLeft()).isPresent();
+
+      LongStream.range(501, 520).forEach(it -> cluster.propose(1, new Put(it, "new")));
+      cluster.propose(1, new MigrationStep(FIRST, 3, JOBS - 20));
+
+      assertThat(progress(cluster, 1).get(0).finishedSlot()).isZero();
+      assertThat(progress(cluster, 1).get(0).timeLeft()).isEmpty();
+    }
+  }
+
+  @Test
+  void showsAnEmptyKeyOfAFailingRow() {
+    var step = new MigrationStep(FIRST, 3, 1);
+    var seen = new MigrationWatch.Seen(step, 0, 0, new IllegalStateException(), "", true);
+
+    assertThat(seen.problem()).contains("the row '' with");
   }
 
   @Test
