@@ -274,7 +274,8 @@ final class ReleaseCheck<S, C, R> {
             it ->
                 refusal(
                     "this release has given up " + it + ", which the saved release has used",
-                    "make sure that no state, log or backup in production has it any more. Then"
+                    "make sure that no state, log or backup in production has it any more; of a"
+                        + " migration, 'paxos status' says when its code may be deleted. Then"
                         + " save this release under a new name, and delete "
                         + file,
                     failure.getCause()));

@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -111,7 +112,11 @@ record SavedReleases<S, C, R>(
     Set<Class<?>> covered = new HashSet<>();
     List<Path> withoutResults = new ArrayList<>();
     Set<String> otherResults = new LinkedHashSet<>();
-    for (var release : releases.entrySet()) {
+    // Code that lacks the newest version also fails older releases, but with a misleading remedy.
+    int own = machines.get().newestCommandVersion();
+    var newerFirst = new ArrayList<>(releases.entrySet());
+    newerFirst.sort(Comparator.comparing(it -> it.getValue().newestVersion() <= own));
+    for (var release : newerFirst) {
       ReleaseCheck.Passed passed = check(release.getKey(), release.getValue(), newest + 1);
       covered.addAll(passed.commands());
       if (!passed.hasComparedResults()) {

@@ -14,6 +14,7 @@ import io.github.multipaxos.table.Table;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -240,11 +241,13 @@ class MigrationsPageTest {
   void migratesEveryRowWhileCommandsRun() {
     try (var cluster = TestCluster.start(Shop::new, 1)) {
       var shop = cluster.replica(1).client();
+      var held = new HashMap<String, Integer>();
       Consumer<String> write =
           key -> {
             shop.call(new Shop.Register(key, key + "@example.org")).join();
             shop.call(new Shop.SetPrice(key, 250)).join();
-            shop.call(new Shop.Hold(key, "tea")).join();
+            int count = shop.call(new Shop.Hold(key, "tea")).join();
+            assertEquals(held.merge(key, 1, Integer::sum), count);
           };
       List.of("a", "m", "z").forEach(write); // rows in the old form
 
@@ -260,6 +263,31 @@ class MigrationsPageTest {
       assertEquals(3, state.itemExpiries().size());
       assertEquals(0, state.cents().size() + state.holds().size() + state.expiries().size());
     }
+  }
+
+  @Test
+  void namesTheOverrideThatTheLastReleaseHasForgotten(@TempDir Path releases) {
+    class Careless extends Last.Shop {
+      @Override
+      public int oldestCommandVersion() {
+        return 1;
+      }
+    }
+    try (var cluster = TestCluster.start(First.Shop::new)) {
+      cluster.propose(new First.Shop.Hold("ann", "tea")).join();
+      cluster.saveRelease(releases.resolve("1"));
+    }
+    try (var cluster = TestCluster.start(Shop::new)) {
+      cluster.propose(new Shop.Hold("ann", "tea")).join();
+      cluster.saveRelease(releases.resolve("2"));
+    }
+
+    assertThatThrownBy(() -> TestCluster.checkReleases(releases, Careless::new))
+        .hasMessageContaining("override oldestCommandVersion()")
+        .hasMessageNotContaining("discard");
+    assertThatThrownBy(() -> TestCluster.checkReleases(releases, Last.Shop::new))
+        .hasMessageContaining("'paxos status' says when its code may be deleted")
+        .hasMessageContaining("delete " + releases.resolve("1"));
   }
 
   @Test
