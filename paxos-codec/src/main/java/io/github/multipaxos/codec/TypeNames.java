@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * meaning-key TYPE    meaning-sorted TYPE    meaning-constant TYPE POSITION NAME
  * meaning-nullable TYPE - NAME    meaning-hashed
  * meaning-queries    meaning-query TYPE - NAME
- * meaning-migration VERSION TABLE
+ * meaning-migration VERSION TABLE    meaning-oldest VERSION
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}

@@ -31,6 +31,15 @@ public interface Calls {
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();
 
+    /**
+     * Returns the highest command version at which a request has found the state empty, so that the
+     * migrations up to it have nothing to do. Called by any thread.
+     */
+    int emptyVersion();
+
+    /** Returns whether the application has no rows. Called by any thread. */
+    boolean isEmpty();
+
     /** Returns the migrations that the release declares. Called by any thread. */
     List<MigrationName> declaredMigrations();
 

@@ -28,6 +28,8 @@ public record MigrationName(int version, String table) implements Comparable<Mig
 
   private static final String FACT = CodecNames.MEANING + "-migration ";
 
+  private static final String OLDEST = CodecNames.MEANING + "-oldest ";
+
   /** In the names of a state, the number of a part precedes each fact. */
   private static final Pattern STATED =
       Pattern.compile("(?:0 )?" + FACT + "([0-9]{1,10}) (.*)", Pattern.DOTALL);
@@ -55,6 +57,20 @@ public record MigrationName(int version, String table) implements Comparable<Mig
       }
     }
     return listed;
+  }
+
+  /** Returns the fact that states the oldest command version in the names of a state. */
+  public static String oldestFact(int version) {
+    return OLDEST + version;
+  }
+
+  /** Returns the oldest command version that the names of a state give, or 1. */
+  public static int oldestIn(Collection<String> names) {
+    return names.stream()
+        .filter(it -> it.matches("0 " + OLDEST + "[0-9]{1,9}"))
+        .mapToInt(it -> Integer.parseInt(it.substring(it.lastIndexOf(' ') + 1)))
+        .max()
+        .orElse(1);
   }
 
   /** Returns the migration whose steps a variant of the commands stands for, if it does. */

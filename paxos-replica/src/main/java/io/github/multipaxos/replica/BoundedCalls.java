@@ -56,6 +56,11 @@ final class BoundedCalls {
     return node.mayTimersRepeat();
   }
 
+  /** Returns whether the present slot has level 12, which is also when timers may repeat. */
+  boolean hasReleaseChecks() {
+    return node.mayTimersRepeat();
+  }
+
   boolean isSkipped(ByteBuffer retryKey) {
     return node.isSkipped(retryKey);
   }

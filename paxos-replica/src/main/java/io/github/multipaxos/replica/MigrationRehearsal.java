@@ -14,6 +14,8 @@ final class MigrationRehearsal {
   /** A large table gets about so many steps. */
   private static final int STEPS = 100;
 
+  private static final int MAX_ROWS = 10_000;
+
   /** The test may kill a replica between two steps, so each step asks for a running one. */
   private final Supplier<Replica<?, ?, ?>> replicas;
 
@@ -29,7 +31,7 @@ final class MigrationRehearsal {
       MigrationName name = due.get();
       int rows = Math.max(1, migratorOf(replicas.get()).migrations().rowsOf(name) / STEPS);
       for (int steps = 1; due.equals(Optional.of(name)); steps++) {
-        rows = Math.min(rows, Migrator.MAX_ROWS);
+        rows = Math.min(rows, MAX_ROWS);
         step(replicas.get(), name, rows);
         betweenSteps.run();
         rows *= steps % STEPS == 0 ? 2 : 1; // Commands that add pending rows must not outrun it.

@@ -35,6 +35,7 @@ final class Migrations {
   private final Feed.Driver events;
   private final Map<MigrationName, Migration<Object, Object>> declared = new LinkedHashMap<>();
   private @Nullable FailedRow failure;
+  private int oldestVersion = 1;
 
   Migrations(Store<?> store, Feed.Driver events) {
     this.store = store;
@@ -43,6 +44,28 @@ final class Migrations {
 
   void declare(int version, Object table, Migration<Object, Object> function) {
     declared.put(store.declareMigration(version, table), function);
+  }
+
+  void setOldestVersion(int version) {
+    oldestVersion = version;
+    if (version > 1) {
+      store.addName(MigrationName.oldestFact(version));
+    }
+  }
+
+  /**
+   * Ends the migrations of the active version without a step if the state is empty, as in a new
+   * cluster. A release that has deleted them then writes the same form as one that has not. Called
+   * before each request from level 12 on.
+   */
+  void endIfEmpty(Moment at) {
+    if (at.commandVersion() > store.migrations().emptyVersion()
+        && (oldestVersion > 1 || !declared.isEmpty())
+        && store.isEmpty()) {
+      store.begin(/* mayWrite= */ true);
+      store.migrations().onEmpty(at.commandVersion(), at.slot());
+      store.commit();
+    }
   }
 
   /** Returns the declared migrations in the order in which they run. */
@@ -73,6 +96,12 @@ final class Migrations {
   private boolean isFinished(MigrationName name) {
     PaxosCursor cursor = store.migrations().begun().get(name);
     return cursor != null && cursor.isFinished();
+  }
+
+  /** Returns how many times a migration has passed its first number of rows, or a least number. */
+  long rounds(MigrationName name, int leastRows) {
+    PaxosCursor cursor = store.migrations().begun().get(name);
+    return cursor == null ? 0 : cursor.rows() / Math.max(leastRows, cursor.total());
   }
 
   int rowsOf(MigrationName name) {

@@ -22,10 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** The leader task that proposes the steps of the migrations, one at a time (rule RL9). */
 final class Migrator implements LeaderTask {
 
-  /** A step should take this long, because commands wait behind it. */
-  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
-  static final int MAX_ROWS = 10_000;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -47,10 +43,9 @@ final class Migrator implements LeaderTask {
   private final Function<MigrationStep, CompletableFuture<?>> propose;
   private final Predicate<MigrationStep> isSkipped;
 
-  // Only the task uses these five.
-  private boolean wasSlow;
+  // Only the task uses these four.
   private @Nullable MigrationName present;
-  private int rows = 1;
+  private StepSize size = new StepSize();
   private long retryNanos = POLL_NANOS;
   private long waitedNanos;
 
@@ -96,7 +91,7 @@ final class Migrator implements LeaderTask {
       return POLL_NANOS;
     } else if (!due.equals(present)) {
       present = due;
-      rows = 1;
+      size = new StepSize();
       onProgress();
     }
     List<NodeId> lagging =
@@ -104,13 +99,13 @@ final class Migrator implements LeaderTask {
     if (!lagging.isEmpty()) {
       return waitFor("the members " + lagging + " are not up to date");
     }
-    MigrationStep step = new MigrationStep(due, version, rows);
+    MigrationStep step = new MigrationStep(due, version, size.rows());
     try {
       propose.apply(step).get();
     } catch (ExecutionException e) {
       String code = e.getCause() instanceof Coded coded ? coded.code() : "";
       if (code.equals(ErrorCodes.STATE_FULL)) {
-        rows = 1; // The next row alone may not make the tables grow.
+        size = new StepSize(); // The next row alone may not make the tables grow.
         obstacle = FULL;
         return FULL_PAUSE_NANOS;
       } else if (!code.equals(ErrorCodes.APPLY_FAILED)) {
@@ -123,20 +118,15 @@ final class Migrator implements LeaderTask {
   private long restAfter(MigrationWatch.Seen seen) {
     if (seen.failure() != null) {
       obstacle = null;
-      rows = 1;
+      size = new StepSize();
       if (seen.rows() > 0) {
         onProgress();
       }
       return nextRetry();
     }
     onProgress();
-    long fitting = seen.rows() * STEP_NANOS / Math.max(1, seen.nanos());
-    // A single slow step has often only waited for a core or a collection.
-    boolean isSlow = seen.nanos() > 2 * STEP_NANOS;
-    long least = isSlow && !wasSlow ? rows * 3L / 4 : 0;
-    wasSlow = isSlow;
-    rows = (int) Math.max(1, Math.min(Math.max(fitting, least), Math.min(2L * rows, MAX_ROWS)));
-    return seen.nanos();
+    return size.onStep(
+        seen.rows(), seen.nanos(), migrations.rounds(seen.step().migration(), StepSize.MAX_ROWS));
   }
 
   private void onProgress() {

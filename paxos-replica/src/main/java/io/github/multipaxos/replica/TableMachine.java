@@ -474,6 +474,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
               feed(),
               handlers,
               this::newestCommandVersion);
+      transactions.migrations().setOldestVersion(oldestCommandVersion());
     }
     while (!declarations.isEmpty()) {
       declarations.get(0).accept(transactions);

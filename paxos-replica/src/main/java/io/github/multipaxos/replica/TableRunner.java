@@ -203,6 +203,16 @@ final class TableRunner<S, C>
   }
 
   @Override
+  public int emptyVersion() {
+    return transactions.store().migrations().emptyVersion();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return transactions.store().isEmpty();
+  }
+
+  @Override
   public List<MigrationName> declaredMigrations() {
     return transactions.migrations().declared();
   }
@@ -232,6 +242,9 @@ final class TableRunner<S, C>
 
   @Override
   public void onTime(Moment at) {
+    if (transactions.calls().hasReleaseChecks()) {
+      transactions.migrations().endIfEmpty(at);
+    }
     machine.onTime(at);
     if (keys != null) { // It follows the timers, since a second run repeats what precedes them.
       keys.expire(at);

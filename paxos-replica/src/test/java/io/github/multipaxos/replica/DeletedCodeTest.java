@@ -110,7 +110,11 @@ class DeletedCodeTest {
 
   @Test
   void stopsBeforeAStepOfTheLogAlthoughTheMigrationHasFinishedLater() {
-    try (var cluster = new DrivenReplicas(3, Migrating::new, Map.of("snapshot-bytes", "0"))) {
+    try (var cluster = JobReleases.filled(3, Map.of("snapshot-bytes", "0"))) {
+      JobReleases.deploy(cluster, Migrating::new, 1, 2, 3);
+      upgrade(cluster);
+      cluster.propose(1, step(JobReleases.JOBS - 1));
+      cluster.node(3).snapshot().join();
       cluster.propose(1, step(1));
       cluster.propose(1, 1L);
 
@@ -205,12 +209,17 @@ class DeletedCodeTest {
   }
 
   @Test
-  void refusesToGoBackToAMigrationThatWasDeletedBeforeTheFounding() {
+  void runsNoMigrationThatWasDeletedBeforeTheFoundingAfterARollback() {
     try (var cluster = new DrivenReplicas(3, KeepsTable::new)) {
       cluster.propose(1, 1L);
       cluster.node(3).snapshot().join();
 
-      assertThat(failureOf(cluster, 3, Migrating::new)).contains("already have the new form");
+      JobReleases.deploy(cluster, Migrating::new, 3);
+
+      assertThat(cluster.propose(3, 2L)).isEqualTo(2);
+      assertThat(cluster.<Migrating.State>replica(3).read(Migrating.State::jobs).join()).isEmpty();
+      assertThat(cluster.replica(3).migrator().orElseThrow().migrations().due(2)).isEmpty();
+      assertThat(cluster.failed()).isEmpty();
     }
   }
 
@@ -468,8 +477,7 @@ class DeletedCodeTest {
     assertThatThrownBy(() -> TestCluster.checkReleases(root, Deleted::new))
         .hasMessageContainingAll("given up command version 1", "delete " + root.resolve("1"));
     Files.delete(root.resolve("1"));
-    assertThatThrownBy(() -> TestCluster.checkReleases(root, Deleted::new))
-        .hasMessageContainingAll("given up " + MIGRATION, "delete " + root.resolve("2"));
+    TestCluster.checkReleases(root, Deleted::new); // That test began without old rows.
     for (Supplier<Forgetful> release :
         List.<Supplier<Forgetful>>of(Forgetful::new, WithoutOldest::new)) {
       assertThatThrownBy(() -> TestCluster.checkReleases(root, release))

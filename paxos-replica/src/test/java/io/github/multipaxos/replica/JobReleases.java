@@ -7,6 +7,7 @@ import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -112,7 +113,13 @@ final class JobReleases {
 
   /** Returns a cluster of the first release with some jobs, which upgrades only on request. */
   static DrivenReplicas filled(int size) {
-    var cluster = new DrivenReplicas(size, First::new, Map.of("upgrade-delay", "0s"));
+    return filled(size, Map.of());
+  }
+
+  static DrivenReplicas filled(int size, Map<String, String> further) {
+    Map<String, String> settings = new HashMap<>(further);
+    settings.put("upgrade-delay", "0s");
+    var cluster = new DrivenReplicas(size, First::new, settings);
     cluster.rest();
     upgrade(cluster);
     for (long id = 1; id <= JOBS; id++) {

@@ -14,7 +14,10 @@ import io.github.multipaxos.replica.JobReleases.Jobs;
 import io.github.multipaxos.replica.JobReleases.Migrating;
 import io.github.multipaxos.table.Table;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deployments during an unfinished migration, in virtual time (rules RL8 and RL9). */
 @SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
@@ -110,6 +113,36 @@ class MigrationReleasesTest {
 
       deploy(cluster, Migrating::new, 2, 3);
       assertThat(cluster.propose(1, step(1))).isEqualTo(0L);
+      assertThat(cluster.failed()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void foundsAGroupWhileOnlySomeMembersHaveDeletedAMigration(int migrating) {
+    AtomicInteger started = new AtomicInteger();
+    try (var cluster =
+        new DrivenReplicas(
+            3,
+            () ->
+                started.incrementAndGet() <= migrating
+                    ? new JobReleases.Migrating()
+                    : new JobReleases.Deleted())) {
+      cluster.rest();
+      for (int id = 1; id <= 3; id++) {
+        assertThat(cluster.propose(id, (long) id)).isEqualTo(id);
+      }
+      cluster.rest();
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(
+              cluster.<JobReleases.Migrating.State>replica(1).read(it -> it.byName().size()).join())
+          .isEqualTo(3);
+
+      JobReleases.deploy(cluster, JobReleases.Deleted::new, 1, 2, 3);
+      assertThat(cluster.propose(1, 4L)).isEqualTo(4);
+      JobReleases.deploy(cluster, JobReleases.Migrating::new, 2);
+
+      assertThat(cluster.propose(2, 5L)).as("a rollback migrates nothing").isEqualTo(5);
       assertThat(cluster.failed()).isEmpty();
     }
   }

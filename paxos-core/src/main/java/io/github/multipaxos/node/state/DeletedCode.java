@@ -67,8 +67,14 @@ public final class DeletedCode {
     int version = members.versions().commands();
     if (version != usedVersion || names != checkedNames) {
       requireVersion(version, "the log has a command");
-      requireMigrations(listedByAll(names), version);
+      boolean endsMigrations =
+          members.versions().hasReleaseChecks() && tables != null && tables.isEmpty();
+      requireMigrations(listedByAll(names), version, endsMigrations);
       usedVersion = version;
+      Optional<String> added = endsMigrations ? refusalOfAddition(names) : Optional.empty();
+      if (added.isPresent()) { // The commands would write another form than they first did.
+        throw new StateMachineFailure(added.get(), null);
+      }
       checkedNames = names;
     }
   }
@@ -90,7 +96,8 @@ public final class DeletedCode {
     Set<MigrationName> listed = listedByAll(from.names());
     // A backup knows no members. With members, the writer may be the only one to declare it.
     listed.addAll(listsOf(from.names()).isEmpty() ? ofWriter : Set.of());
-    requireMigrations(listed, from.configuration().versions().commands());
+    requireMigrations(
+        listed, from.configuration().versions().commands(), from.applied().highestOrigin() == 0);
   }
 
   private void requireVersion(int version, String place) throws StateMachineFailure {
@@ -103,14 +110,18 @@ public final class DeletedCode {
     }
   }
 
-  private void requireMigrations(Set<MigrationName> listed, int version)
+  private void requireMigrations(Set<MigrationName> listed, int version, boolean isEmpty)
       throws StateMachineFailure {
     SortedMap<MigrationName, Long> begun = begun();
     for (MigrationName name : lacking(listed, begun)) {
-      if (name.version() <= version && begun.getOrDefault(name, 0L) == 0) {
+      if (name.version() <= version && !isOver(name, begun, isEmpty)) {
         need = new Need(name.toString(), name.version() <= oldest);
         throw new StateMachineFailure(
-            "this release lacks " + name + ", which has not finished in this node's data" + FINISH,
+            "this release lacks "
+                + name
+                + ", which has not finished in this node's data"
+                + FINISH
+                + adviceOnOldest(name),
             null);
       }
     }
@@ -122,24 +133,73 @@ public final class DeletedCode {
    */
   public Optional<String> refusal(NodeId member, MemberNames known) {
     SortedMap<NodeId, Set<MigrationName>> lists = listsOf(known);
-    Set<MigrationName> written = ofSnapshot;
-    SortedMap<MigrationName, Long> begun = begun();
-    Set<MigrationName> anywhere = union(lists.values());
-    anywhere.addAll(written == null ? Set.of() : written);
-    boolean isAnyKnown = written != null || !lists.isEmpty();
-    for (MigrationName name : declared()) {
-      // A version that the members reach before their announcements has had no command yet.
-      if (isAnyKnown
-          && name.version() <= usedVersion
-          && !begun.containsKey(name)
-          && !anywhere.contains(name)) {
-        return Optional.of(added(name));
-      }
-    }
     if (lists.size() > 1) { // A migration that only this member has had may be withdrawn.
       lists.remove(member);
     }
-    return refusalOfRemoval(lists.isEmpty() ? anywhere : union(lists.values()), begun);
+    return refusalOfAddition(known)
+        .or(
+            () ->
+                refusalOfRemoval(
+                    lists.isEmpty() ? listedAnywhere(known) : union(lists.values()), begun()));
+  }
+
+  private Optional<String> refusalOfAddition(MemberNames known) {
+    if (ofSnapshot == null && listsOf(known).isEmpty()) {
+      return Optional.empty();
+    }
+    Set<MigrationName> anywhere = listedAnywhere(known);
+    // A version that the members reach before their announcements has had no command yet.
+    return declared().stream()
+        .filter(
+            it ->
+                it.version() <= usedVersion
+                    && !anywhere.contains(it)
+                    && !isKnownToState(it, begun(), known))
+        .findFirst()
+        .map(this::added);
+  }
+
+  private Set<MigrationName> listedAnywhere(MemberNames known) {
+    Set<MigrationName> written = ofSnapshot;
+    Set<MigrationName> anywhere = union(listsOf(known).values());
+    anywhere.addAll(written == null ? Set.of() : written);
+    return anywhere;
+  }
+
+  /**
+   * Returns whether a migration that this release lacks has finished, or has nothing to do.
+   *
+   * @param isEmpty whether the state is empty, so that the next request ends the migration
+   */
+  private boolean isOver(MigrationName name, Map<MigrationName, Long> begun, boolean isEmpty) {
+    Long finished = begun.get(name);
+    if (finished != null) {
+      return finished > 0;
+    }
+    return tables != null
+        && name.version() <= oldest
+        && (name.version() <= tables.emptyVersion() || isEmpty);
+  }
+
+  /**
+   * Returns whether the state has taken account of a declared migration. An empty state passes for
+   * any migration, so there a member must also have deleted code that this release still has.
+   */
+  private boolean isKnownToState(
+      MigrationName name, Map<MigrationName, Long> begun, MemberNames known) {
+    if (tables == null || (name.version() > tables.emptyVersion() && !tables.isEmpty())) {
+      return begun.containsKey(name);
+    }
+    return oldest < name.version()
+        && known.releases().values().stream()
+            .anyMatch(it -> MigrationName.oldestIn(it.state()) >= name.version());
+  }
+
+  private String adviceOnOldest(MigrationName deleted) {
+    return deleted.version() <= oldest
+        ? ""
+        : ". A release that deletes the migration must also override oldestCommandVersion(), and return "
+            + deleted.version();
   }
 
   private String added(MigrationName name) {
@@ -155,12 +215,13 @@ public final class DeletedCode {
     List<MigrationName> removed =
         lacking(listed, begun).stream().filter(it -> it.version() <= newest).toList();
     for (MigrationName name : removed) {
-      if (begun.getOrDefault(name, 0L) == 0) {
+      if (!isOver(name, begun, tables != null && tables.isEmpty())) {
         return Optional.of(
             ("this release lacks %s, which the cluster has declared and has not finished%s. To"
-                    + " withdraw a migration whose version is not active, first roll all members"
-                    + " back to a release without that version")
-                .formatted(name, FINISH));
+                        + " withdraw a migration whose version is not active, first roll all members"
+                        + " back to a release without that version")
+                    .formatted(name, FINISH)
+                + adviceOnOldest(name));
       }
     }
     return removed.stream()

@@ -2,8 +2,10 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.StoredRows;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Collections;
@@ -22,8 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MigrationCursors {
 
-  /** The hidden table. Its name and the names and types in its rows are stored. */
-  record Tables(@StoredName(MigrationName.TABLE) Table<PaxosMigration, PaxosCursor> migrations) {}
+  /**
+   * The hidden components, whose names and types are stored. The second does not count in the
+   * digest, because a release without migrations does not write it.
+   */
+  record Tables(
+      @StoredName(MigrationName.TABLE) Table<PaxosMigration, PaxosCursor> migrations,
+      @StoredName("paxos:empty") Cell<PaxosEmpty> empty) {}
+
+  /**
+   * The highest command version at which a request has found the state empty, and the slot of that
+   * request. The migrations up to this version have nothing to do.
+   */
+  record PaxosEmpty(int version, long slot) {}
 
   record PaxosMigration(int version, String table) {}
 
@@ -44,12 +57,29 @@ public final class MigrationCursors {
   }
 
   private final Slot hidden;
+  private final Cell<PaxosEmpty> empty;
+  private final Slot emptyRow;
+  private volatile int emptyVersion = 1;
   private final Map<MigrationName, Slot> declared = new LinkedHashMap<>();
   private volatile SortedMap<MigrationName, PaxosCursor> begun = Collections.emptySortedMap();
   private boolean isChanged;
 
-  MigrationCursors(Slot hidden) {
+  @SuppressWarnings("unchecked") // the slots are those of the components of Tables
+  MigrationCursors(Slot hidden, Slot emptyRow) {
     this.hidden = hidden;
+    this.emptyRow = emptyRow;
+    this.empty = (Cell<PaxosEmpty>) emptyRow.view();
+  }
+
+  /** Returns the version up to which migrations have nothing to do. Called by any thread. */
+  public int emptyVersion() {
+    return emptyVersion;
+  }
+
+  /** Notes that the state is empty at a command version. Called within a call that may write. */
+  public void onEmpty(int version, long slot) {
+    isChanged = true;
+    empty.set(new PaxosEmpty(version, slot));
   }
 
   void declare(MigrationName name, Slot table) {
@@ -61,7 +91,10 @@ public final class MigrationCursors {
     reload();
   }
 
-  /** Returns the migrations that have begun, as of the end of a call. Called by any thread. */
+  /**
+   * Returns the migrations that have begun, and the declared ones that have nothing to do, as of
+   * the end of a call. Called by any thread.
+   */
   public SortedMap<MigrationName, PaxosCursor> begun() {
     return begun;
   }
@@ -192,6 +225,16 @@ public final class MigrationCursors {
             (PaxosCursor) hidden.format().decodeValue(row.value()));
       }
     }
+    byte[] noted =
+        emptyRow.live().size() == 0 ? null : emptyRow.live().bytesOf(StoredRows.CELL_KEY);
+    PaxosEmpty last =
+        noted == null ? new PaxosEmpty(1, 0) : (PaxosEmpty) emptyRow.format().decodeValue(noted);
+    for (MigrationName name : declared.keySet()) {
+      if (name.version() <= last.version) {
+        all.putIfAbsent(name, new PaxosCursor(0, 0, Bytes.EMPTY, Bytes.EMPTY, last.slot));
+      }
+    }
+    emptyVersion = last.version;
     declared.forEach(
         (name, table) -> table.setPending(name.version(), pendingOf(all.get(name), table)));
     begun = Collections.unmodifiableSortedMap(all);

@@ -64,7 +64,7 @@ public final class Store<S> {
   private final List<Slot> hidden = new ArrayList<>();
   private final List<Slot> uncompared = new ArrayList<>();
   private final List<Slot> deadlines;
-  private final Slot cursorRows;
+  private final List<Slot> ofMigrations;
   private final MigrationCursors migrations;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
@@ -123,8 +123,8 @@ public final class Store<S> {
     }
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
-    cursorRows = hidden.get(hidden.size() - 1);
-    migrations = new MigrationCursors(cursorRows);
+    ofMigrations = hidden.subList(hidden.size() - 2, hidden.size());
+    migrations = new MigrationCursors(ofMigrations.get(0), ofMigrations.get(1));
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
 
@@ -200,8 +200,23 @@ public final class Store<S> {
     }
     MigrationName name = new MigrationName(version, slot.part().name());
     migrations.declare(name, slot);
-    snapshots = schema.names().add(snapshots, Set.of(name.fact()));
+    addName(name.fact());
     return name;
+  }
+
+  /** Adds a fact to the names of the state. */
+  public void addName(String fact) {
+    snapshots = schema.names().add(snapshots, Set.of(fact));
+  }
+
+  /** Returns whether no component of the application had a row just now. Called by any thread. */
+  public boolean isEmpty() {
+    for (int i = 0; i < schema.parts().size(); i++) {
+      if (owners[i] instanceof Slot slot && slot.live().size() > 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   public MigrationCursors migrations() {
@@ -532,7 +547,7 @@ public final class Store<S> {
    * leaves out the cursors, so that full tables reject no migration for the sake of those.
    */
   public long heapBytes() {
-    long sum = -cursorRows.live().heapBytes();
+    long sum = -ofMigrations.get(0).live().heapBytes() - ofMigrations.get(1).live().heapBytes();
     for (Slot slot : slots) {
       sum += slot.live().heapBytes();
       for (IndexRows index : slot.live().indexes()) {
@@ -548,7 +563,7 @@ public final class Store<S> {
     List<TableSize> indexes = new ArrayList<>();
     for (Slot slot : slots) {
       Rows rows = slot.live();
-      if (slot.equals(cursorRows) || (rows.size() == 0 && hidden.contains(slot))) {
+      if (ofMigrations.contains(slot) || (rows.size() == 0 && hidden.contains(slot))) {
         continue;
       }
       String name = slot.part().name();
