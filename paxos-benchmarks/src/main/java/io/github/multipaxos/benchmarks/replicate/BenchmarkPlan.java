@@ -74,6 +74,22 @@ record BenchmarkPlan(
       requirePossible(fault, isInOneJvm, from, isCold);
     }
 
+    /**
+     * Returns whether a system's processes are suspended between its measurements. A fault needs
+     * the usual timeouts, which a suspension would exceed.
+     */
+    boolean suspends(ReplicatedSystem system) {
+      return !system.suspensionJvmOptions().isEmpty()
+          && !isCold
+          && fault == InjectedFault.NONE
+          && InjectedFault.FOLLOWER_STOPPED.isPossibleOn(System.getProperty("os.name"));
+    }
+
+    /** Returns whether a system takes CPU time from others while it waits for its turn. */
+    boolean isDisturbedBy(ReplicatedSystem system) {
+      return system.spins() && !suspends(system);
+    }
+
     private static void requirePossible(
         InjectedFault fault, boolean isInOneJvm, TargetRole from, boolean isCold) {
       require(
@@ -148,7 +164,10 @@ record BenchmarkPlan(
 
   /** Returns the name of the system with which the {@link #paths} are compared. */
   String yardstick() {
-    return Stream.of("paxos", PaxosBank.NAME).filter(this::has).findFirst().orElse("");
+    return Stream.of("paxos", PaxosBank.NAME, Baseline.TABLES)
+        .filter(this::has)
+        .findFirst()
+        .orElse("");
   }
 
   private boolean has(String name) {
@@ -160,6 +179,7 @@ record BenchmarkPlan(
     return systems.stream()
         .filter(
             it -> has(yardstick()) && it.isComparedWithPaxos() && !it.name().equals(yardstick()))
+        .filter(it -> !setting.isDisturbedBy(it))
         .toList();
   }
 

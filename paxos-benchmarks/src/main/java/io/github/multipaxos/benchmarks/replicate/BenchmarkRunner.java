@@ -55,7 +55,7 @@ final class BenchmarkRunner {
   List<BenchmarkRun> run() throws IOException, InterruptedException {
     try (MeasuredSystem limit = plan.reference().map(systems).orElse(null)) {
       for (ReplicatedSystem system : plan.compared()) {
-        if (limit != null && system.spins()) {
+        if (limit != null && plan.setting().isDisturbedBy(system)) {
           measureBetween(system, limit);
         } else if (!(system instanceof Baseline) && !plan.paths().contains(system)) {
           measureAll(system, limit);

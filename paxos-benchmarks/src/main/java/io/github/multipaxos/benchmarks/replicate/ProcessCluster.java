@@ -91,6 +91,7 @@ final class ProcessCluster implements AutoCloseable {
   private Jvm command(
       ReplicatedSystem started, Setting setting, List<Integer> ids, List<List<Integer>> ports) {
     return Jvm.with(setting.isCold() ? started.coldJvmOptions() : started.jvmOptions())
+        .addAll(setting.suspends(started) ? started.suspensionJvmOptions() : List.of())
         .addAll(setting.jvmOptions())
         .main(ReplicaCommand.class)
         .environment(
@@ -216,6 +217,13 @@ final class ProcessCluster implements AutoCloseable {
   /** Returns the processes that have not been killed. */
   List<ReplicaProcess> alive() {
     return processes.stream().filter(ReplicaProcess::isAlive).toList();
+  }
+
+  /** Suspends all processes. */
+  void suspend() throws IOException {
+    for (ReplicaProcess process : alive()) {
+      process.suspend();
+    }
   }
 
   /** Resumes all suspended processes. */

@@ -34,9 +34,11 @@ import picocli.CommandLine.Spec;
     description =
         "Starts and warms up the replica processes of several systems in turn, keeps a fixed number"
             + " of operations in flight at one replica, and reports throughput and latency. limit"
-            + " is measured before each measurement of another system; if that system spins while"
-            + " idle, before it starts and after it ends. The other paths of a command, such as"
-            + " paxos-exec, take turns with paxos, or else with paxos-bank, and are reported relative"
+            + " is measured before each measurement of another system. Aeron spins while idle, so"
+            + " it is suspended between its measurements. For paxos-spin, and for Aeron with a"
+            + " fault, limit is measured before the system starts and after it ends. The other"
+            + " paths of a command, such as paxos-exec, take turns with the first of paxos,"
+            + " paxos-bank and paxos-replica that is measured, and are reported relative"
             + " to it. r+w calls are the system calls that /proc counts: reads and"
             + " writes, but no send, recv, sync or wait. Wake-ups are voluntary context switches. JIT is"
             + " the CPU time of the compilers.",

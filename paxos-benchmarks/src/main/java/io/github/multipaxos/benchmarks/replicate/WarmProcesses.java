@@ -57,10 +57,18 @@ final class WarmProcesses implements MeasuredSystem {
       ProcessCluster started = ProcessCluster.start(site, system, setting);
       cluster = started;
       warmUp(started, isUsedOnce ? List.of(load) : loads);
+      rest(started);
     } catch (FailedRunException e) {
       close();
       failedStart = isUsedOnce ? null : e;
       throw e;
+    }
+  }
+
+  /** Keeps spinning threads from disturbing other systems. Their compiled code stays. */
+  private void rest(ProcessCluster running) throws IOException {
+    if (setting.suspends(system)) {
+      running.suspend();
     }
   }
 
@@ -91,7 +99,10 @@ final class WarmProcesses implements MeasuredSystem {
       throws IOException, InterruptedException, FailedRunException {
     Optional<Figures> figures;
     try {
-      figures = new Measurement(Objects.requireNonNull(cluster), system, load, setting).run();
+      ProcessCluster running = Objects.requireNonNull(cluster);
+      running.resume();
+      figures = new Measurement(running, system, load, setting).run();
+      rest(running);
     } catch (FailedRunException e) {
       close();
       throw e;

@@ -62,6 +62,14 @@ public interface ReplicatedSystem {
     return false;
   }
 
+  /**
+   * Returns the further JVM options with which all replicas can be suspended for a long time, and
+   * then go on as before. A system that {@link #spins} and has none cannot take turns with others.
+   */
+  default List<String> suspensionJvmOptions() {
+    return List.of();
+  }
+
   /** Returns whether the system takes turns with {@code paxos}, and is reported relative to it. */
   default boolean isComparedWithPaxos() {
     return false;

@@ -32,6 +32,23 @@ public class Aeron implements ReplicatedSystem {
     return true;
   }
 
+  /** Returns timeouts of a day, so that no part takes another for dead after a suspension. */
+  @Override
+  public List<String> suspensionJvmOptions() {
+    return List.of(
+        "-Daeron.driver.timeout=86400000",
+        "-Daeron.client.liveness.timeout=86400s",
+        "-Daeron.image.liveness.timeout=86400s",
+        "-Daeron.publication.connection.timeout=86400s",
+        "-Daeron.flow.control.receiver.timeout=86400s",
+        "-Daeron.archive.connect.timeout=86400s",
+        "-Daeron.cluster.session.timeout=86400s",
+        "-Daeron.cluster.leader.heartbeat.timeout=86400s",
+        // Aeron demands that these two exceed the timeouts for clients and for the leader.
+        "-Daeron.publication.unblock.timeout=172800s",
+        "-Daeron.cluster.startup.canvass.timeout=172800s");
+  }
+
   @Override
   public int portsPerReplica() {
     return AeronPorts.COUNT;

@@ -24,6 +24,11 @@ public final class AeronBank extends Aeron {
   }
 
   @Override
+  public boolean isComparedWithPaxos() {
+    return true;
+  }
+
+  @Override
   public ReplicaAdapter start(ReplicaPlacement placement) {
     return AeronReplica.start(placement, this::idle, new Service(), AeronBank::commands);
   }

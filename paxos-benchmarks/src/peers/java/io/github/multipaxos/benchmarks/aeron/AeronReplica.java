@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +130,9 @@ final class AeronReplica implements ReplicaAdapter {
         .leaderHeartbeatTimeoutNs(
             Boolean.getBoolean(ReplicatedSystem.DEFAULT_TIMEOUTS)
                 ? ConsensusModule.Configuration.leaderHeartbeatTimeoutNs()
-                : TimeUnit.SECONDS.toNanos(2))
+                : SystemUtil.getDurationInNanos(
+                    ConsensusModule.Configuration.LEADER_HEARTBEAT_TIMEOUT_PROP_NAME,
+                    TimeUnit.SECONDS.toNanos(2)))
         .idleStrategySupplier(idle)
         .errorHandler(ERRORS);
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.benchmarks.paxos.Paxos;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
@@ -122,6 +123,61 @@ class BenchmarkRunnerTest {
         .isEqualTo(
             "+paxos +paxos-exec paxos/1 paxos-exec/1 paxos/2 paxos-exec/2 -paxos -paxos-exec"
                 + " +paxos-tls paxos-tls/1 paxos-tls/2 -paxos-tls");
+  }
+
+  @Test
+  void letsThePathsTakeTurnsWithTheTable() throws Exception {
+    run("--systems paxos-exec,paxos-replica --window 1 --repeat 1", 1, 2);
+
+    assertThat(events)
+        .startsWith("+paxos-replica", "+paxos-exec", "paxos-replica/1", "paxos-exec/1");
+  }
+
+  @Test
+  void letsASpinningSystemTakeTurnsUnlessAFaultForbidsItsSuspension() throws Exception {
+    assertThat(eventsBesideASpinningPath("--repeat=2"))
+        .isEqualTo("+paxos +spin paxos/1 spin/1 paxos/1 spin/1 -paxos -spin");
+    assertThat(eventsBesideASpinningPath("--repeat=2", "--slow-follower=stopped"))
+        .isEqualTo("+paxos paxos/1 paxos/1 -paxos +spin spin/1 spin/1 -spin");
+  }
+
+  private String eventsBesideASpinningPath(String... arguments) throws Exception {
+    Paxos spinning =
+        new Paxos() {
+          @Override
+          public String name() {
+            return "spin";
+          }
+
+          @Override
+          public boolean spins() {
+            return true;
+          }
+
+          @Override
+          public boolean isComparedWithPaxos() {
+            return true;
+          }
+
+          @Override
+          public List<String> suspensionJvmOptions() {
+            return List.of("-Dtimeout=1d");
+          }
+        };
+    BenchmarkPlan given =
+        CommandLine.populateCommand(new ReplicateOptions(), arguments)
+            .plan(Path.of("unused"), Path.of("unused"));
+    BenchmarkPlan plan =
+        new BenchmarkPlan(
+            List.of(new Paxos(), spinning),
+            List.of(new LoadParameters(8, 1)),
+            given.repeats(),
+            given.setting());
+    events.clear();
+    rates.addAll(List.of(1, 2, 3, 4));
+    Progress progress = Progress.of(plan.measurements(), "measurements", line -> {});
+    new BenchmarkRunner(plan, progress, it -> new Scripted(it.name()), soFar -> {}).run();
+    return String.join(" ", events);
   }
 
   @Test
