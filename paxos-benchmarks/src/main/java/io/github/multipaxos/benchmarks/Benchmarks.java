@@ -12,6 +12,7 @@ import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.overload.OverloadCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
+import io.github.multipaxos.benchmarks.service.ServiceCommand;
 import io.github.multipaxos.benchmarks.state.StateCommand;
 import io.github.multipaxos.benchmarks.tables.TablesCommand;
 import io.github.multipaxos.benchmarks.transfer.TransferCommand;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
     name = "benchmarks",
     subcommands = {
       ReplicateCommand.class,
+      ServiceCommand.class,
       LagCommand.class,
       OpenCommand.class,
       TransferCommand.class,
@@ -43,7 +45,8 @@ import picocli.CommandLine.Spec;
       ReopenCommand.class
     },
     description =
-        "Measures the throughput and latency of replicated commands, the lag of followers, the"
+        "Measures the throughput and latency of replicated commands, a service beside"
+            + " PostgreSQL, the lag of followers, the"
             + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
             + " many groups in one process, overload, failover, the comparison of large"
             + " states, tables, and members that are far apart.")
@@ -71,6 +74,6 @@ public final class Benchmarks implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups,"
-            + " overload, failover, state, tables, zones or --help");
+            + " overload, failover, state, tables, service, zones or --help");
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the replicas of this process and the load on one of them. Executes one command at a time.
  */
-final class ReplicaHost implements Answers {
+public final class ReplicaHost implements Answers {
 
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
   private static final double P50 = 50;
@@ -28,7 +28,8 @@ final class ReplicaHost implements Answers {
   private @Nullable ClosedLoop loop;
   private long markedNanos;
 
-  ReplicaHost(SortedMap<Integer, ReplicaAdapter> replicas) {
+  /** Creates a host for replicas by their ids, none of which is 0 if it can lead. */
+  public ReplicaHost(SortedMap<Integer, ReplicaAdapter> replicas) {
     this.replicas = new TreeMap<>(replicas);
   }
 

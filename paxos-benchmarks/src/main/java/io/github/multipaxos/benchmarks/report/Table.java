@@ -146,7 +146,7 @@ public final class Table {
   }
 
   /** Returns the median and range of the ratios that are known, or nothing if none is. */
-  static String ratio(Stream<Double> ratios) {
+  public static String ratio(Stream<Double> ratios) {
     List<Double> known = ratios.filter(Double::isFinite).toList();
     return known.isEmpty() ? "" : ratio(Spread.of(known));
   }

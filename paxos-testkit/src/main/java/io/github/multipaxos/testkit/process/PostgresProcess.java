@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,23 +79,55 @@ public final class PostgresProcess implements AutoCloseable {
    * @param method how the user logs in: {@code scram-sha-256}, or {@code trust}
    */
   public void initialize(String user, String password, String method) throws IOException {
-    Path secret = Files.writeString(directory.resolve("password"), password);
+    writeSecret(password);
+    List<String> arguments = new ArrayList<>(List.of("-U", user, "--pwfile=password"));
+    arguments.addAll(List.of("--auth=" + method, "--no-locale", "--encoding=UTF8"));
+    createFiles("initdb", arguments);
+  }
+
+  /** Creates the files of a standby, which follows a running server from its start. */
+  public void initializeAsStandby(PostgresProcess primary, String user, String password)
+      throws IOException {
+    Path secret = writeSecret("*:*:*:" + user + ":" + password);
+    // The client library ignores a file of passwords that others can read.
+    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+    String source =
+        "host=127.0.0.1 hostaddr=127.0.0.1 sslmode=disable port="
+            + primary.port
+            + " user="
+            + user
+            + " passfile='"
+            + secret.toAbsolutePath().toString().replaceAll("['\\\\]", "\\\\$0")
+            + "'";
+    createFiles(
+        "pg_basebackup", List.of("-d", source, "-w", "--write-recovery-conf", "--checkpoint=fast"));
+  }
+
+  private Path writeSecret(String text) throws IOException {
+    Path secret = Files.writeString(directory.resolve("password"), text);
     if (isRoot()) {
       var nobody =
           directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
       Files.setOwner(directory, nobody);
       Files.setOwner(secret, nobody);
     }
-    List<String> command = new ArrayList<>(List.of(programs.resolve("initdb").toString()));
-    command.addAll(List.of("-D", "data", "-U", user, "--pwfile=password", "--no-sync"));
-    command.addAll(List.of("--auth=" + method, "--no-locale", "--encoding=UTF8"));
-    Child initdb = run(command);
-    if (initdb.awaitExit() != 0) {
+    return secret;
+  }
+
+  private void createFiles(String program, List<String> arguments) throws IOException {
+    // The PATH may have links to only some of the programs.
+    Path file = programs.resolve("initdb").toRealPath().resolveSibling(program);
+    List<String> command = new ArrayList<>(List.of(file.toString()));
+    command.addAll(List.of("-D", "data", "--no-sync"));
+    command.addAll(arguments);
+    Child child = run(command);
+    if (child.awaitExit() != 0) {
       throw new IOException(
-          "initdb failed"
+          program
+              + " failed"
               + (isRoot() ? " as the user nobody, who must be able to reach " + directory : "")
               + ": "
-              + String.join(" / ", initdb.lastErrors(5)));
+              + String.join(" / ", child.lastErrors(5)));
     }
   }
 
@@ -129,7 +162,7 @@ public final class PostgresProcess implements AutoCloseable {
     command.addAll(settings);
     Child shell = run(command);
     long startNanos = System.nanoTime();
-    while (!shell.output().contains("ready to accept connections")) { // English, by --no-locale
+    while (!shell.output().contains("ready to accept")) { // English, by --no-locale
       if (!shell.isAlive() || System.nanoTime() - startNanos > PATIENCE.toNanos()) {
         throw new IOException(
             "PostgreSQL did not start: " + String.join(" / ", shell.lastErrors(5)));

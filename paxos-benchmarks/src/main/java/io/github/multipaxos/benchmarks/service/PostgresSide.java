@@ -1,0 +1,212 @@
+package io.github.multipaxos.benchmarks.service;
+
+import io.github.multipaxos.benchmarks.line.ProcessOptions;
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Site;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** A primary and two standbys of the installed PostgreSQL, and a process with their clients. */
+final class PostgresSide implements Side {
+
+  static final String NAME = "PostgreSQL";
+
+  private static final String USER = "bank";
+  private static final int STANDBYS = 2;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** A commit waits for the disks of two servers. No checkpoint falls into a usual run. */
+  private static final List<String> SETTINGS =
+      List.of(
+          "synchronous_standby_names=ANY 1 (standby1, standby2)",
+          "synchronous_commit=on",
+          "shared_buffers=512MB",
+          "checkpoint_timeout=1h",
+          "max_wal_size=16GB",
+          "wal_keep_size=1GB",
+          "plan_cache_mode=force_generic_plan",
+          "jit=off");
+
+  /** The free space in each page lets an update leave both indexes alone. */
+  private static final List<String> SCHEMA =
+      List.of(
+          "CREATE TABLE accounts (id bigint PRIMARY KEY, owner text COLLATE \"C\" NOT NULL,"
+              + " cents bigint NOT NULL CHECK (cents >= 0), transfers bigint NOT NULL)"
+              + " WITH (fillfactor = 80)",
+          String.format(
+              Locale.ROOT,
+              "INSERT INTO accounts SELECT id, 'owner-' || id * %d %% %d, %d, 0"
+                  + " FROM generate_series(0::bigint, %d) id",
+              ServiceBank.OWNER_STEP,
+              ServiceBank.OWNERS,
+              ServiceBank.OPENING_CENTS,
+              ServiceBank.ACCOUNTS - 1),
+          "CREATE INDEX ON accounts (owner)",
+          "CREATE TABLE keys (key text COLLATE \"C\" PRIMARY KEY, used timestamptz NOT NULL,"
+              + " ids bigint[] NOT NULL, balances bigint[] NOT NULL)",
+          "CREATE TABLE marks AS SELECT 0 AS mark",
+          "VACUUM ANALYZE accounts",
+          "CHECKPOINT");
+
+  private final List<Integer> connections;
+
+  /** One connection to each server. The first is that to the primary. */
+  private final List<Connection> servers = new ArrayList<>();
+
+  private final ReplicaProcess clients;
+  private final String version;
+
+  /** Starts the servers. Their directories are beside the site's, because their owner differs. */
+  PostgresSide(Site site, ProcessOptions options, Path programs, List<Integer> connections)
+      throws IOException, InterruptedException, FailedRunException, SQLException {
+    this.connections = connections;
+    int most = Collections.max(connections);
+    String password = UUID.randomUUID().toString();
+    String login = "?user=" + USER + "&password=" + password;
+    List<PostgresProcess> processes = new ArrayList<>();
+    for (int i = 0; i <= STANDBYS; i++) {
+      Path directory = site.newDirectory(options.directory());
+      String name = i == 0 ? "primary" : "standby" + i;
+      String[] settings =
+          Stream.concat(
+                  SETTINGS.stream(),
+                  Stream.of("max_connections=" + (most + 10), "cluster_name=" + name))
+              .map(it -> "--" + it)
+              .toArray(String[]::new);
+      PostgresProcess process =
+          site.own(
+              () -> new PostgresProcess(programs, directory, settings), PostgresProcess::close);
+      if (i == 0) {
+        process.initialize(USER, password, "scram-sha-256");
+      } else {
+        process.initializeAsStandby(processes.get(0), USER, password);
+      }
+      process.start();
+      processes.add(process);
+      Connection connection = DriverManager.getConnection(process.url() + login);
+      servers.add(site.own(() -> connection, Connection::close));
+    }
+    awaitStandbys(); // Without them, the first commit would wait forever.
+    try (Statement statement = servers.get(0).createStatement()) {
+      for (String sql : SCHEMA) {
+        statement.execute(sql);
+      }
+    }
+    version = servers.get(0).getMetaData().getDatabaseProductVersion();
+    clients =
+        site.start(
+            "sql-clients",
+            Jvm.with(options.jvm())
+                .main(SqlProcess.class)
+                .environment(Map.of(SqlProcess.URL, processes.get(0).url() + login))
+                .add(site.directory(), most));
+    clients.awaitReady();
+    awaitReplay();
+  }
+
+  /** Waits until both standbys count for commits. */
+  private void awaitStandbys() throws InterruptedException, FailedRunException {
+    await(
+        servers.get(0),
+        "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'",
+        STANDBYS);
+  }
+
+  /** Commits a mark, and waits until both standbys have replayed it. */
+  private void awaitReplay() throws InterruptedException, FailedRunException {
+    long mark = row(servers.get(0), "UPDATE marks SET mark = mark + 1 RETURNING mark").get(0);
+    for (Connection standby : servers.subList(1, servers.size())) {
+      await(standby, "SELECT count(*) FROM pg_tables WHERE tablename = 'marks'", 1);
+      await(standby, "SELECT mark FROM marks", mark);
+    }
+  }
+
+  private static void await(Connection server, String sql, long expected)
+      throws InterruptedException, FailedRunException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (row(server, sql).get(0) != expected) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new FailedRunException(
+            "a standby of PostgreSQL does not follow its primary; run nothing else on this"
+                + " machine, and check that --directory has free space");
+      }
+      Thread.sleep(10);
+    }
+  }
+
+  private static List<Long> row(Connection server, String sql) throws FailedRunException {
+    try (Statement statement = server.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      rows.next();
+      List<Long> values = new ArrayList<>();
+      for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+        values.add(rows.getLong(column));
+      }
+      return values;
+    } catch (SQLException e) {
+      throw new FailedRunException("PostgreSQL failed: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String settings() {
+    return version + ", a primary and two standbys; " + String.join("; ", SETTINGS);
+  }
+
+  @Override
+  public List<ReplicaProcess> processes() {
+    return List.of(clients);
+  }
+
+  @Override
+  public List<Cell> cells(Operation operation) {
+    return connections.stream().map(it -> new Cell(operation, NAME, false, it)).toList();
+  }
+
+  @Override
+  public ReplicaProcess caller(Cell cell) {
+    return clients;
+  }
+
+  @Override
+  public Duration delay(Operation operation) {
+    return Duration.ZERO;
+  }
+
+  @Override
+  public void awaitRest(Operation operation) throws InterruptedException, FailedRunException {
+    awaitReplay();
+  }
+
+  @Override
+  public List<Sums> sums() throws InterruptedException, FailedRunException {
+    awaitReplay();
+    List<Sums> sums = new ArrayList<>();
+    for (Connection server : servers) {
+      List<Long> row = row(server, "SELECT count(*), sum(cents), sum(transfers) FROM accounts");
+      sums.add(new Sums(row.get(0), row.get(1), row.get(2)));
+    }
+    return sums;
+  }
+}

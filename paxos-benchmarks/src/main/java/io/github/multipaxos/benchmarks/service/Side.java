@@ -1,0 +1,33 @@
+package io.github.multipaxos.benchmarks.service;
+
+import io.github.multipaxos.testkit.process.FailedRunException;
+import io.github.multipaxos.testkit.process.ReplicaProcess;
+import java.time.Duration;
+import java.util.List;
+
+/** The running processes of one implementation of the bank. Their {@code Site} ends them. */
+interface Side {
+
+  String name();
+
+  /** Returns a line for the report that says what runs. */
+  String settings();
+
+  /** Returns the JVMs, each of which has {@link Loads}. */
+  List<ReplicaProcess> processes();
+
+  /** Returns what this side measures of an operation. */
+  List<Cell> cells(Operation operation);
+
+  /** Returns the process in which the load of a cell runs. */
+  ReplicaProcess caller(Cell cell) throws InterruptedException, FailedRunException;
+
+  /** Returns how long a load must run before it also causes the work that this side defers. */
+  Duration delay(Operation operation);
+
+  /** Waits until the work that a load has left is done, so that it disturbs no other side. */
+  void awaitRest(Operation operation) throws InterruptedException, FailedRunException;
+
+  /** Returns the sums of each of the three copies. */
+  List<Sums> sums() throws InterruptedException, FailedRunException;
+}
