@@ -1,16 +1,20 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.failure.Overflows;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +88,11 @@ record RecordField(
 
   /** Writes the name and the live value, and returns false if it is the one that is not stored. */
   boolean encodeIn(Object record, CborWriter out) {
-    Object value = valueIn(record, out.path());
+    return encode(valueIn(record, out.path()), out);
+  }
+
+  /** Does the same for a value that the accessor has returned. */
+  boolean encode(@Nullable Object value, CborWriter out) {
     if (value == null || whenMissing != null) {
       Object captured = capture(value, out.path());
       if (captured != null) {
@@ -127,6 +135,37 @@ record RecordField(
 
   @Nullable Object valueIn(Object record, @Nullable ValuePath path) {
     return call(getter, record, path);
+  }
+
+  /** Returns true only if the accessor, which has returned a plain value, masks nothing. */
+  boolean isFieldIn(Object record, @Nullable Object shown) {
+    return field == null || Objects.equals(call(field, record, null), shown);
+  }
+
+  /**
+   * Returns a plain value as decoding would, so that not even {@code ==} can tell the two apart.
+   */
+  Object asDecoded(Object value) {
+    if (whenMissing != null && value.equals(whenMissing)) {
+      return whenMissing;
+    } else if (value instanceof String text) {
+      return new String(text);
+    } else if (value instanceof Enum || accessor.getReturnType().isPrimitive()) {
+      return value;
+    } else if (value instanceof Long number) {
+      return Long.valueOf(number.longValue());
+    } else if (value instanceof Integer number) {
+      return Integer.valueOf(number.intValue());
+    } else if (value instanceof Boolean truth) {
+      return Boolean.valueOf(truth.booleanValue());
+    } else if (value instanceof UUID id) {
+      return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    } else if (value instanceof Instant time) {
+      return Instant.ofEpochSecond(time.getEpochSecond(), time.getNano());
+    } else if (value instanceof LocalDate day) {
+      return LocalDate.of(day.getYear(), day.getMonthValue(), day.getDayOfMonth());
+    }
+    return Bytes.wrap(((Bytes) value).toArray());
   }
 
   /**

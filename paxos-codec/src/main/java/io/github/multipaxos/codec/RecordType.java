@@ -274,6 +274,40 @@ final class RecordType implements StoredType {
     return hasExactly(create(values, path), values);
   }
 
+  boolean isFlat() {
+    return isFlat;
+  }
+
+  /**
+   * Encodes a record of texts and numbers, and reads each accessor only once for that. Returns what
+   * decoding would return, or null if only the bytes can tell whether that is the same (rule TB2).
+   */
+  @Nullable Object encodeFlat(Object value, CborWriter out) {
+    @Nullable Object[] values = new Object[fields.length];
+    boolean isSmall = fields.length < MajorType.ONE_BYTE;
+    boolean isWhole = true;
+    boolean showsFields = true;
+    int start = isSmall ? out.startSmallMap() : 0;
+    int count = 0;
+    for (RecordField field : fields) {
+      Object part = field.valueIn(value, out.path());
+      count += isSmall && field.encode(part, out) ? 1 : 0;
+      isWhole &= part != null;
+      showsFields &= field.isFieldIn(value, part);
+      values[field.index()] = part == null ? null : field.asDecoded(part);
+    }
+    if (!isSmall) {
+      encode(value, out);
+    } else {
+      out.endSmallMap(start, count);
+      if (!showsFields) {
+        check(value, out.path());
+      }
+    }
+    Object copy = isWhole ? create(values, out.path()) : null;
+    return copy != null && hasExactly(copy, values) ? copy : null;
+  }
+
   /** Returns whether the constructor has neither copied nor altered a component. */
   private boolean hasExactly(Object record, @Nullable Object[] values) {
     for (RecordField field : fields) {

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,20 +71,32 @@ record RowCodec(
   }
 
   @Override
-  public byte[] encodeValue(Object live) {
+  public byte[] encodeValue(Object live, BiConsumer<byte[], Object> onCopy) {
     byte[] direct = encodeDirectly(value, live);
     if (direct != null) {
       return direct;
     }
     ValuePath given = path().checkingRow(changes);
-    byte[] bytes = encode(value, live, given);
-    if (isPlain(value) || isFlatAndKept(value, live, given)) {
+    CborWriter out = new CborWriter(given, USUAL_BYTES);
+    Object kept = null;
+    if (value instanceof RecordType record && record.isFlat()) {
+      kept = record.encodeFlat(live, out);
+    } else {
+      value.encode(live, out);
+    }
+    byte[] bytes = out.finish();
+    if (kept != null) {
+      onCopy.accept(bytes, kept);
+      return bytes;
+    } else if (isPlain(value)) {
       return bytes;
     }
     ValuePath copy = given.reordered().isEmpty() ? path() : path().checkingRow(changes);
-    if (!Arrays.equals(bytes, encode(value, decode(value, bytes), copy))) {
+    Object decoded = decode(value, bytes);
+    if (!Arrays.equals(bytes, encode(value, decoded, copy))) {
       throw changedByRestore("value");
     }
+    onCopy.accept(bytes, decoded);
     for (String field : given.reordered()) {
       if (!copy.reordered().contains(field)) { // Otherwise a constructor brings the order back.
         changes.onReordered(field);

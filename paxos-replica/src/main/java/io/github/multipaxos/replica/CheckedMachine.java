@@ -91,6 +91,9 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       int maxVersion) {
     super(machine, types);
     runner().keepRequestsWhole(); // The twins repeat whole steps.
+    if (runner() instanceof TableRunner<S, C> tables) {
+      tables.store().checkEveryUpdate();
+    }
     this.machines = machines;
     this.types = types;
     this.problem = problem;
@@ -159,6 +162,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       difference(before)
           .ifPresent(it -> report("a query has changed the state: " + it + ". Use a command"));
       noteEscapes(result);
+      checkIndexFunctions(this);
     }
     if (problem.get() != null) {
       throw refusal();
@@ -181,6 +185,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       stepsLeft--;
       events.clear();
       reply = onOwn.get();
+      checkIndexFunctions(this);
       List<Event> published = List.copyOf(events);
       if (types.tables() == null) {
         checkChangesInPlace(step, reply, other, published);
@@ -197,6 +202,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       for (ServedMachine<S, C, R> each : List.of(other, used)) {
         events.clear();
         Object second = onTwin.apply(each);
+        checkIndexFunctions(each);
         difference(each)
             .or(() -> isOfLibrary ? Optional.empty() : differenceOfReplies(first, second))
             .or(
@@ -214,6 +220,12 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
     return problem.get() == null ? reply : refusal();
   }
 
+  private void checkIndexFunctions(ServedMachine<S, C, R> served) {
+    if (served.runner() instanceof TableRunner<S, C> tables) {
+      tables.store().unreliableIndex().ifPresent(this::report);
+    }
+  }
+
   private static String hintFor(ServedMachine<?, ?, ?> twin) {
     return twin.runner() instanceof TableRunner<?, ?> tables && tables.disk() != null
         ? ". One has its tables on disk, so look also for == on keys, and for side effects in a stream that ends in count()"
@@ -222,6 +234,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
 
   @Override
   void closeFiles() {
+    checkIndexFunctions(this); // A query may have noticed it since the last step.
     used.closeFiles();
   }
 

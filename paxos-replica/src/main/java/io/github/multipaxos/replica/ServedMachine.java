@@ -8,6 +8,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.watch.Feed;
@@ -35,6 +36,8 @@ class ServedMachine<S, C, R>
   private final CborState<S> type;
   private final Results results;
   private final Runner<S, C> runner;
+  private final boolean decidesRenewals;
+  private final boolean limitsResults;
   private boolean isInTest;
 
   ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
@@ -45,6 +48,18 @@ class ServedMachine<S, C, R>
         machine instanceof TableMachine<S, C, R> tables
             ? new TableRunner<>(tables, types, this::ownDigest)
             : new RecordRunner<>(machine, type, this::ownDigest);
+    this.decidesRenewals = overrides(machine, "mayRenew", SessionId.class, Moment.class);
+    this.limitsResults = overrides(machine, "maxCachedResultBytes", Moment.class);
+  }
+
+  /** The default of a hook reads no state, so it needs no transaction. A proxy overrides all. */
+  private static boolean overrides(Object machine, String hook, Class<?>... parameters) {
+    try {
+      return machine.getClass().getMethod(hook, parameters).getDeclaringClass()
+          != OwningStateMachine.class;
+    } catch (NoSuchMethodException | LinkageError e) { // Another method may name a missing class.
+      return true;
+    }
   }
 
   /** Returns a machine for the simulator, which has no place for a failure among the results. */
@@ -174,12 +189,19 @@ class ServedMachine<S, C, R>
 
   @Override
   public final boolean mayRenew(SessionId session, Moment at) {
-    return runner.read(() -> machine.mayRenew(session, at));
+    return decidesRenewals
+        ? runner.read(() -> machine.mayRenew(session, at))
+        : machine.mayRenew(session, at);
   }
 
   @Override
   public final long maxCachedResultBytes(Moment at) {
-    return runner.read(() -> machine.maxCachedResultBytes(at));
+    if (runner instanceof TableRunner<S, C> tables) {
+      tables.store().checkIntact(); // The session catches all while it encodes a result.
+    }
+    return limitsResults
+        ? runner.read(() -> machine.maxCachedResultBytes(at))
+        : machine.maxCachedResultBytes(at);
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Backing;
+import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.DiskTables;
@@ -86,6 +87,10 @@ final class TableRunner<S, C>
     transactions
         .calls()
         .attach(new LoneCalls(/* mustTimersAdvance= */ true, /* mayTimersRepeat= */ true), false);
+  }
+
+  Store<S> store() {
+    return transactions.store();
   }
 
   @Override

@@ -97,23 +97,63 @@ class IndexedClusterTest {
   }
 
   @Test
-  void aFunctionThatIsNotDeterministicStopsItsMemberAlthoughApplyCatchesEverything() {
-    AtomicInteger calls = new AtomicInteger();
-    Scripted.Script careless =
-        (it, step, at) -> it.count(String.valueOf(catchThrowable(() -> put(it, step, at))));
-    try (var cluster = new ScriptedCluster(3, careless)) {
-      cluster.start(
-          3, Map.of(), with(Index.of("calls", Integer.class, it -> calls.incrementAndGet())));
-      cluster.process(3).onFailure(why -> {});
-      cluster.process(3).stopOnErrors();
-
-      List.of("a=1", "a=2").forEach(it -> cluster.propose(it).join());
+  void aClockInAnIndexForReadsCausesAWarningAndStopsNoMember() {
+    AtomicInteger clock = new AtomicInteger();
+    Index<String, Boolean> valid = validAt(clock);
+    try (var cluster = new ScriptedCluster(3, IndexedClusterTest::putOrRemove)) {
+      for (int id = 1; id <= 3; id++) {
+        cluster.start(id, Map.of(), with(valid));
+        cluster.rest(5);
+      }
+      List.of("tea=5", "rice=50").forEach(it -> cluster.propose(it).join());
       cluster.rest(3);
 
-      assertThat(cluster.node(3).status().failure().orElseThrow())
-          .contains("'calls' of State.rows", "two results")
-          .doesNotContain("skip-commands");
-      assertThat(cluster.state(2).rows()).containsEntry("a", "2");
+      clock.set(10);
+      cluster.propose("tea").join();
+      cluster.rest(10);
+
+      for (int id = 1; id <= 3; id++) {
+        assertThat(cluster.node(id).status().failure()).isEmpty();
+        assertThat(cluster.warnings(id)).contains(NodeWarning.UNSAFE_STATE);
+        assertThat(cluster.state(id).rows().by(valid).values()).containsExactly("50");
+      }
+    }
+  }
+
+  @Test
+  void aTestClusterFindsASecondResultInAnyUpdate() {
+    var cluster =
+        TestCluster.start(
+            () -> {
+              AtomicInteger clock = new AtomicInteger();
+              Scripted machine =
+                  new Scripted(
+                      (it, step, at) -> {
+                        clock.set(step.equals("tea=6") ? 10 : 0);
+                        put(it, step, at);
+                        clock.set(0);
+                      });
+              with(validAt(clock)).accept(machine);
+              return machine;
+            });
+    List.of("tea=4", "tea=5").forEach(it -> cluster.propose(it).join());
+
+    Throwable failure = catchThrowable(cluster.propose("tea=6")::join);
+
+    assertThatThrownBy(cluster::close)
+        .hasMessageContaining("'valid' of State.rows has given two results");
+    assertThat(failure).hasMessageContaining("two results");
+  }
+
+  private static Index<String, Boolean> validAt(AtomicInteger clock) {
+    return Index.of("valid", Boolean.class, it -> Integer.parseInt(it) > clock.get());
+  }
+
+  private static void putOrRemove(Scripted machine, String step, Moment at) {
+    if (step.contains("=")) {
+      put(machine, step, at);
+    } else {
+      machine.state().rows().remove(step);
     }
   }
 

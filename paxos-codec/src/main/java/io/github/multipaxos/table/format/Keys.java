@@ -19,6 +19,12 @@ public final class Keys implements Comparator<Object> {
    */
   public record Part(UnaryOperator<Object> getter, Keys order) {}
 
+  /**
+   * Stands for a part of a key of which only the sort bytes are known. Such a key can find a row.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // only an order compares these
+  public record Sorted(byte[] bytes) {}
+
   /** Removing the zeros of a decimal takes quadratic time. These are about 1,000 digits. */
   private static final int MAX_DECIMAL_BITS = 3322;
 
@@ -134,6 +140,8 @@ public final class Keys implements Comparator<Object> {
       return text.compareTo(otherText);
     } else if (one instanceof Long number && other instanceof Long otherNumber) {
       return Long.compare(number, otherNumber);
+    } else if (one instanceof Sorted || other instanceof Sorted) {
+      return Arrays.compareUnsigned(sortBytes(one), sortBytes(other));
     } else if (!isRecord) {
       return ((Comparable<Object>) one).compareTo(other);
     }
@@ -154,7 +162,9 @@ public final class Keys implements Comparator<Object> {
   }
 
   private void write(Object key, SortBytes out) {
-    if (isRecord) {
+    if (key instanceof Sorted known) {
+      out.addBytes(known.bytes);
+    } else if (isRecord) {
       for (Part part : parts) {
         part.order.write(part.getter.apply(key), out);
       }

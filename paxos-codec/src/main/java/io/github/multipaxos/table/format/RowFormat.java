@@ -1,7 +1,12 @@
 package io.github.multipaxos.table.format;
 
+import java.util.function.BiConsumer;
+
 /** How the rows of one component of the state become bytes. Thread-safe. */
 public interface RowFormat {
+
+  /** A constant, because the stack may be too full to link a lambda when a row is put. */
+  BiConsumer<byte[], Object> NO_COPY = (bytes, copy) -> {};
 
   /** The kinds of component that have rows. */
   enum Kind {
@@ -34,7 +39,16 @@ public interface RowFormat {
    *
    * @throws IllegalArgumentException if a restore would fail, or would make other bytes of it
    */
-  byte[] encodeValue(Object value);
+  default byte[] encodeValue(Object value) {
+    return encodeValue(value, NO_COPY);
+  }
+
+  /**
+   * Encodes a value likewise.
+   *
+   * @param onCopy gets the bytes and what decoding them returns, if the check has built that
+   */
+  byte[] encodeValue(Object value, BiConsumer<byte[], Object> onCopy);
 
   Object decodeKey(byte[] bytes);
 

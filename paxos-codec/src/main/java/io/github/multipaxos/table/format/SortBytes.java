@@ -67,6 +67,12 @@ final class SortBytes {
     }
   }
 
+  void addBytes(byte[] sorted) {
+    reserve(sorted.length);
+    System.arraycopy(sorted, 0, bytes, size, sorted.length);
+    size += sorted.length;
+  }
+
   /** Adds the UTF-16 units of a text, by which Java compares it, and leaves room for its end. */
   void addUnits(String text) {
     int length = text.length();

@@ -56,8 +56,10 @@ public final class Index<V, I> {
    *     digits, {@code _}, {@code .} and {@code -}
    * @param type any class that can be the key of a {@link io.github.multipaxos.table.Table}
    * @param function returns the indexed value of a row, or null to leave the row out. It must
-   *     depend only on its argument, or the index is wrong, and the replica stops once it notices
-   *     that. If it throws an exception, the row is {@linkplain
+   *     depend only on its argument, or the index can lack rows or show them under an outdated
+   *     value. It never returns a removed row, but {@code size()} may count one until the replica
+   *     has noticed two results for a row. The replica then warns, and goes on unless its state
+   *     differs from that of the others. If it throws an exception, the row is {@linkplain
    *     io.github.multipaxos.table.Table#unindexed unindexed}
    */
   @SuppressWarnings("unchecked") // the function gets only the values of its table

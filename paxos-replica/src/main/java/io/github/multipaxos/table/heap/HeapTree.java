@@ -59,6 +59,9 @@ public final class HeapTree implements Tree {
   private Node root;
   private @Nullable Object token;
 
+  @SuppressWarnings("UnusedVariable") // see Node.prefetch
+  private int prefetched;
+
   /** Creates an empty tree. */
   public HeapTree(Keys order) {
     this(order, WIDTH, Node.EMPTY);
@@ -82,12 +85,47 @@ public final class HeapTree implements Tree {
     return at;
   }
 
+  /** Descends with all keys together, so that the processor fetches their nodes at once. */
+  @Override
+  public void findAll(Object[] keys, int count, @Nullable Object[] values) {
+    byte[][] sortBytes = new byte[count][];
+    long[] starts = new long[count];
+    Node[] nodes = new Node[count];
+    int sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += keys[i] instanceof Long number ? number.intValue() : 0;
+    }
+    for (int i = 0; i < count; i++) {
+      sortBytes[i] = order.sortBytes(keys[i]);
+      starts[i] = SortedKeys.head(sortBytes[i], 0);
+      nodes[i] = root;
+    }
+    for (int height = root.height(); height > 0; height--) {
+      for (int i = 0; i < count; i++) {
+        int index = nodes[i].keys().search(sortBytes[i], starts[i], keys[i], order);
+        nodes[i] = nodes[i].child(index < 0 ? ~index : index + 1);
+      }
+      for (int i = 0; height <= 2 && i < count; i++) {
+        sum += nodes[i].keys().prefetch() + nodes[i].width();
+      }
+    }
+    for (int i = 0; i < count; i++) {
+      int index = nodes[i].keys().search(sortBytes[i], starts[i], keys[i], order);
+      values[i] = index < 0 ? null : nodes[i].slots()[index];
+    }
+    for (int i = 0; i < count; i++) {
+      sum += values[i] instanceof byte[] value ? value.length : 0;
+    }
+    prefetched = sum;
+  }
+
   /** Returns the number of rows before a bound, or before a key whose row it then notes. */
   private int rankOf(byte[] sortBytes, @Nullable Found at) {
     Object key = at == null ? null : at.key;
+    long start = SortedKeys.head(sortBytes, 0);
     int rank = 0;
     for (Node node = root; ; ) {
-      int index = node.keys().search(sortBytes, key, order);
+      int index = node.keys().search(sortBytes, start, key, order);
       if (node.isLeaf()) {
         if (at != null && index >= 0) {
           at.key = node.keys().get(index);

@@ -19,6 +19,11 @@ final class SortedKeys {
   static final SortedKeys NONE = new SortedKeys(new byte[0], new long[0], new Object[0]);
 
   private final byte[] prefix;
+
+  /** The start of the prefix, and its length, so that a short key needs no look at the array. */
+  private final long prefixHead;
+
+  private final int prefixLength;
   private final long[] heads;
   private final Object[] keys;
 
@@ -27,6 +32,8 @@ final class SortedKeys {
 
   private SortedKeys(byte[] prefix, long[] heads, Object[] keys) {
     this.prefix = prefix;
+    this.prefixHead = head(prefix, 0);
+    this.prefixLength = prefix.length;
     this.heads = heads;
     this.keys = keys;
   }
@@ -62,6 +69,12 @@ final class SortedKeys {
     return keys[index];
   }
 
+  /** Reads a little of what a search needs, like {@link Node#prefetch}. */
+  int prefetch() {
+    int last = heads.length - 1;
+    return last < 0 ? 0 : (int) (heads[last / 2] + heads[last]);
+  }
+
   long hashAt(int index) {
     return hashes == null ? 0 : hashes[index];
   }
@@ -76,9 +89,25 @@ final class SortedKeys {
   /**
    * Searches like {@link Arrays#binarySearch}.
    *
+   * @param start the {@link #head} of all the bytes
    * @param key null for a bound, which lies just before the key with the same bytes
    */
-  int search(byte[] bytes, @Nullable Object key, Keys order) {
+  int search(byte[] bytes, long start, @Nullable Object key, Keys order) {
+    if (key == null || bytes.length > Long.BYTES || prefixLength >= Long.BYTES) {
+      return searchBytes(bytes, key, order);
+    }
+    // No key begins with another, so the zeros after the end of this one decide nothing.
+    int bits = Byte.SIZE * prefixLength;
+    long own = start & ~(-1L >>> bits);
+    if (own != prefixHead) {
+      return Long.compareUnsigned(own, prefixHead) < 0 ? ~0 : ~keys.length;
+    }
+    long head = start << bits;
+    int first = firstNotBelow(head);
+    return first < heads.length && heads[first] == head ? first : ~first;
+  }
+
+  private int searchBytes(byte[] bytes, @Nullable Object key, Keys order) {
     int shared = sharedLength(bytes, prefix);
     if (shared < prefix.length) {
       boolean isBelow =

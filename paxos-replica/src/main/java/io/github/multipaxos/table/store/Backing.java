@@ -167,6 +167,7 @@ public final class Backing implements DiskTables {
 
   @Override
   public void beginPurge() {
+    slots.forEach(Slot::sweepAll); // A stale entry of an index has data of a deleted row.
     write();
     Objects.requireNonNull(disk).beginPurge();
   }

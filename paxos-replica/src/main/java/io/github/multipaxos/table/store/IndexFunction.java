@@ -3,6 +3,7 @@ package io.github.multipaxos.table.store;
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import java.util.function.IntPredicate;
@@ -10,7 +11,10 @@ import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the code of one declared index, and decides what a throw means (rules IX2 and IX4). */
+/**
+ * Runs the code of one declared index, and decides what a throw or a second result means (rules
+ * IX2, IX4 and IX7).
+ */
 final class IndexFunction {
 
   /** Takes the place of the indexed value of a row for which the function throws. */
@@ -19,12 +23,24 @@ final class IndexFunction {
   /** The causes of an exception can form a circle. */
   private static final int MAX_CAUSES = 20;
 
+  /** One in so many updates that keep the indexed value looks whether the entry is there. */
+  private static final int UPDATES_PER_CHECK = 64;
+
   private final IndexRule rule;
   private final String description;
   private final Keys values;
   private final Access access;
   private final IntSupplier commandVersion;
   private volatile @Nullable Throwable lastFailure;
+  private volatile boolean isUnreliable;
+  private volatile boolean mayHaveStaleEntries;
+  private boolean checksEveryUpdate;
+  private int updates;
+
+  final IndexUse use = new IndexUse();
+
+  /** The entries with which the search for stale ones goes on. Only the writer uses it. */
+  KeyRange unswept = KeyRange.ALL;
 
   IndexFunction(
       IndexRule rule, String description, Keys values, Access access, IntSupplier commandVersion) {
@@ -108,15 +124,18 @@ final class IndexFunction {
     }
   }
 
-  /** Returns the indexed value of a row that has an entry on disk. Any thread may call it. */
-  Object valueAgain(byte[] bytes, RowFormat format) {
+  /**
+   * Returns the indexed value of a row that has an entry, or null if it has none now. Any thread
+   * may call it.
+   */
+  @Nullable Object valueAgain(byte[] bytes, RowFormat format) {
     LargeStack.Maker again = () -> values.checked(rule.function().apply(format.decodeValue(bytes)));
     try {
       return again.make();
     } catch (Throwable first) {
       Overflows.passOn(first);
       if (overflowIn(first) == null) {
-        throw notDeterministic();
+        return null;
       }
     }
     try {
@@ -159,13 +178,41 @@ final class IndexFunction {
         thrown);
   }
 
-  /** Returns the error for a row whose entry is not where the function now says. */
-  StoreFailure notDeterministic() {
-    return access.fail(
-        "the function of "
-            + this
-            + " has given two results for the same row; let it depend only on its argument, and not on a clock, a random number or a field",
-        null);
+  /** Notes that an entry is not where the function now says. Any thread may call it. */
+  void onTwoResults() {
+    mayHaveStaleEntries = true;
+    isUnreliable = true;
+  }
+
+  /** Notes a change of a row without an indexed value, whose entry could stay behind unnoticed. */
+  void onChangeWithoutEntry() {
+    if (!mayHaveStaleEntries) {
+      mayHaveStaleEntries = true;
+    }
+  }
+
+  /** Returns whether the function is known to have given two results for a row. */
+  boolean isUnreliable() {
+    return isUnreliable;
+  }
+
+  boolean mayHaveStaleEntries() {
+    return mayHaveStaleEntries;
+  }
+
+  void checkEveryUpdate() {
+    checksEveryUpdate = true;
+  }
+
+  /** Counts an update that keeps the indexed value, and returns whether to look for its entry. */
+  boolean checksThisUpdate() {
+    return updates++ % UPDATES_PER_CHECK == 0 || checksEveryUpdate || isUnreliable;
+  }
+
+  String describeTwoResults() {
+    return "the function of "
+        + this
+        + " has given two results for the same row, so the index may lack rows; let it depend only on its argument, and not on a clock, a random number or a field";
   }
 
   @Override

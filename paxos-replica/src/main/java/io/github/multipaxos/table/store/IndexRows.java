@@ -9,15 +9,17 @@ import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.store.IndexFunction.Failed;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One index of a table (rules IX1, IX2 and IX5). In the heap, its trees share the bytes of each
- * value with the table, so a lookup needs no second search, and the version of a range keeps no
- * other rows. On disk, a {@link JoinedIndex} finds the values.
+ * One index of a table (rules IX1, IX2, IX5, IX7 and IX8). An entry has only the key of its row, so
+ * an update that keeps the indexed value leaves the index alone. A {@link JoinedIndex} finds the
+ * rows, unless {@link IndexUse} has decided that the entries share their bytes.
  *
  * @param entries has an {@link Indexed} for each row with an indexed value. If the index is ever
  *     unique, its sum counts the rows that have the value of the row before them
@@ -27,6 +29,8 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
 
   /** About what an entry takes besides its indexed value: its share of a node, and its key. */
   private static final int ENTRY_BYTES = 44;
+
+  private static final int FILLED_PER_CALL = 64;
 
   /** What {@link IndexFunction#valueOf} gives for a row before and after a write. */
   record Move(@Nullable Object from, @Nullable Object to) {}
@@ -56,7 +60,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       if (value instanceof Failed) {
         failed.add(key, bytes, ENTRY_BYTES, 0);
       } else if (value != null) {
-        found.add(new Indexed<>(value, key), isJoined(value) ? NO_VALUE : bytes, bytesOf(value), 0);
+        found.add(new Indexed<>(value, key), inEntry(bytes), bytesOf(value), 0);
       }
     }
 
@@ -84,16 +88,40 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     }
   }
 
-  /** Returns whether the entry for an indexed value lacks the bytes of its row. */
-  private boolean isJoined(Object value) {
-    return entries.tree().isOnDisk() && !(value instanceof Failed);
+  private byte[] inEntry(byte @Nullable [] row) {
+    return row != null && function.use.sharesRows() ? row : NO_VALUE;
+  }
+
+  /** Returns whether {@link #fill} has work to do. Called between two calls. */
+  boolean needsFilling() {
+    function.use.review(entries.size());
+    return function.use.unfilled != null;
+  }
+
+  /** Gives the next entries the bytes of their rows. Called between two calls, with the lock. */
+  void fill(Rows table) {
+    Tree tree = entries.tree();
+    List<Object> next = new ArrayList<>();
+    Tree.Cursor cursor = tree.scan(Objects.requireNonNull(function.use.unfilled), false);
+    while (next.size() < FILLED_PER_CALL && cursor.advance()) {
+      next.add(cursor.key());
+    }
+    for (Object entry : next) {
+      tree.set(tree.find(entry), inEntry(table.tree().find(((Indexed<?, ?>) entry).key()).found()));
+    }
+    function.use.unfilled =
+        next.size() < FILLED_PER_CALL
+            ? null
+            : entries.keys().only(next.get(FILLED_PER_CALL - 1)).above(false);
   }
 
   /** Returns the entries with the values of their rows, for reading. */
   CountedTree entriesOf(Rows table) {
-    return entries.tree().isOnDisk()
-        ? entries.showing(new JoinedIndex(entries.tree(), table.tree(), table.format(), function))
-        : entries;
+    return entries.showing(joinedWith(table));
+  }
+
+  private JoinedIndex joinedWith(Rows table) {
+    return new JoinedIndex(entries.tree(), table.tree(), table.format(), function);
   }
 
   IndexRows fork() {
@@ -113,20 +141,23 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       @Nullable Object before,
       byte @Nullable [] value,
       @Nullable Object after,
-      Place table) {
+      Slot table) {
     byte[] old = row.found();
     Object from = null;
     if (unindexed.size() > 0 && unindexed.tree().find(row.key()).found() != null) {
       from = EARLIER; // Once it is compiled, a function may pass where it has overflowed the stack.
     } else if (old != null) {
       from = function.valueOf(old, before, table, /* hasPassed= */ true);
+      if (from == null && entries.size() > 0) {
+        function.onChangeWithoutEntry();
+      }
     }
     Object to =
         value == null ? null : function.valueOf(value, after, table, /* hasPassed= */ false);
     if (to != null && !isSame(from, to) && function.isUniqueNow()) {
       if (to instanceof Failed failed) {
         throw failed.exception();
-      } else if (has(to)) {
+      } else if (joinedWith(table.live()).scan(rangeOf(to), false).advance()) {
         throw new RefusedException(
                 "another row has the same value in " + function + ", which is unique")
             .withCode(ErrorCodes.DUPLICATE);
@@ -138,32 +169,55 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   /** An entry stays behind if the function gives null for a row to which it had given a value. */
   void checkSize(int rows) {
     if (entries.size() + unindexed.size() > rows) {
-      throw function.notDeterministic();
+      function.onTwoResults();
     }
   }
 
   /** Follows a write of the table, which has stored a value or has removed the row for null. */
   void apply(Move move, Object key, byte @Nullable [] value, Journal journal) {
     boolean stays = isSame(move.from, move.to);
-    if (move.from != null) {
-      CountedTree tree = treeOf(move.from);
+    if (stays && !function.use.sharesRows() && !function.checksThisUpdate()) {
+      function.use.onSparedUpdate();
+      return;
+    } else if (move.from != null) {
       Tree.Position at = find(move.from, key);
       if (at.found() == null) {
-        throw function.notDeterministic();
-      }
-      if (!stays) {
-        tree.set(at, null, journal);
-        tree.add(-bytesOf(move.from), tree.sum() > 0 && has(move.from) ? -1 : 0);
-      } else if (!isJoined(move.from)) {
-        tree.set(at, value, journal);
+        function.onTwoResults();
+      } else if (stays) {
+        if (function.use.sharesRows()) {
+          entries.set(at, value, journal);
+        }
+        return;
+      } else {
+        remove(at, move.from, journal);
       }
     }
-    if (move.to != null && !stays) {
-      boolean isDuplicate =
-          isEverUnique() && !(move.to instanceof Failed) && !function.isUniqueNow() && has(move.to);
-      treeOf(move.to).set(find(move.to, key), isJoined(move.to) ? NO_VALUE : value, journal);
+    if (move.to != null) {
+      Tree.Position at = find(move.to, key);
+      if (at.found() != null) {
+        function.onTwoResults();
+        return;
+      }
+      boolean hasFailed = move.to instanceof Failed;
+      boolean isDuplicate = isEverUnique() && !hasFailed && !function.isUniqueNow() && has(move.to);
+      treeOf(move.to).set(at, hasFailed ? value : inEntry(value), journal);
       treeOf(move.to).add(bytesOf(move.to), isDuplicate ? 1 : 0);
     }
+  }
+
+  private void remove(Tree.Position at, Object value, Journal journal) {
+    CountedTree tree = treeOf(value);
+    tree.set(at, null, journal);
+    tree.add(-bytesOf(value), tree.sum() > 0 && has(value) ? -1 : 0);
+  }
+
+  /** Examines the next entries, and returns those that {@link #removeStale} should get. */
+  List<Indexed<?, ?>> nextStale(Rows table, int count) {
+    return joinedWith(table).nextStale(count, entries.keys());
+  }
+
+  void removeStale(Indexed<?, ?> entry, Journal journal) {
+    remove(entries.tree().find(entry), entry.value(), journal);
   }
 
   private CountedTree treeOf(Object value) {
@@ -175,6 +229,9 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   }
 
   private long bytesOf(Object value) {
+    if (value instanceof Keys.Sorted) { // The disk has not kept the value, so take the average.
+      return entries.heapBytes() / (entries.size() + 1);
+    }
     return ENTRY_BYTES + (value instanceof Failed ? 0 : function.values().heapBytes(value));
   }
 
@@ -186,7 +243,11 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   }
 
   private boolean has(Object value) {
-    return entries.tree().scan(function.values().only(value), false).advance();
+    return entries.tree().scan(rangeOf(value), false).advance();
+  }
+
+  private KeyRange rangeOf(Object value) {
+    return KeyRange.startingWith(function.values().sortBytes(value));
   }
 
   private boolean isEverUnique() {
@@ -201,6 +262,9 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
 
   /** Reads only totals, so any thread may call it. Outside a call, the newest version counts. */
   void addFindings(List<Finding> all) {
+    if (function.isUnreliable()) {
+      all.add(new Finding("two results in " + function, function.describeTwoResults(), null));
+    }
     if (unindexed.size() > 0) {
       all.add(
           new Finding(

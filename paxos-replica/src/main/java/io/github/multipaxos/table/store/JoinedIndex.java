@@ -1,20 +1,34 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.heap.HeapTree;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows an index on disk like one in the heap. An entry there has only its primary key, because not
- * every indexed value could be encoded (rule IX2). So this reads the row, and runs the function
- * again.
+ * Shows the entries of an index with the values of their rows (rule IX2). An entry on disk has only
+ * its primary key, because not every indexed value could be encoded. So this runs the function
+ * again for it.
+ *
+ * <p>A function that gives two results leaves <em>stale</em> entries, whose row is gone or has
+ * another indexed value. A scan skips those (rule IX7).
  */
 record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction function)
     implements Tree {
+
+  /** A scan in the heap looks up at most so many rows together. */
+  private static final int MAX_BATCH = 16;
+
+  private static final Object[] NO_BATCH = {};
+
   /**
    * An entry that was read from the disk.
    *
@@ -38,9 +52,19 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     }
   }
 
+  /** Passes on entries that share their rows. It reads the others in growing batches. */
   private final class Join implements Cursor {
     private final Cursor entry;
-    private byte @Nullable [] value;
+    private final boolean checks = isOnDisk() || function.mayHaveStaleEntries();
+    private Object[] batch = NO_BATCH;
+    private Object[] keys = NO_BATCH;
+    private @Nullable Object[] values = NO_BATCH;
+
+    /** The length of the present batch; 0 at an entry that shares its row. */
+    private int count;
+
+    private int index;
+    private boolean hasValues;
 
     Join(Cursor entry) {
       this.entry = entry;
@@ -48,44 +72,121 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
 
     @Override
     public boolean advance() {
-      value = null;
-      return entry.advance();
+      while (true) {
+        if (++index >= count) {
+          count = 0;
+          index = 0;
+          if (!entry.advance()) {
+            return false;
+          } else if (!checks && entry.value().length > 0) {
+            return true;
+          }
+          readBatch();
+        }
+        Object checked = checks ? shown(batch[index], found()) : batch[index];
+        if (checked != null) {
+          batch[index] = checked;
+          return true;
+        }
+      }
+    }
+
+    /** Begins at the present entry. Most scans want a few rows, so the first batches are short. */
+    private void readBatch() {
+      int wanted = isOnDisk() || batch.length == 0 ? 1 : Math.min(MAX_BATCH, 4 * batch.length);
+      if (wanted > batch.length) {
+        keys = new Object[wanted];
+        values = new Object[wanted];
+        batch = new Object[wanted];
+      }
+      hasValues = false;
+      do {
+        batch[count++] = entry.key();
+      } while (count < wanted && entry.advance());
+    }
+
+    /** Looks up the rows of the whole batch when the first one is needed. */
+    private byte @Nullable [] found() {
+      if (!hasValues) {
+        for (int i = 0; i < count; i++) {
+          keys[i] = keyOf(batch[i]);
+        }
+        table.findAll(keys, count, values);
+        hasValues = true;
+        if (!checks) {
+          function.use.onLookups(count);
+        }
+      }
+      return (byte[]) values[index];
     }
 
     @Override
     public Object key() {
-      if (!(entry.key() instanceof Entry stored)) {
-        return entry.key();
-      }
-      Object indexed = function.valueAgain(value(), format);
-      if (!Arrays.equals(function.values().sortBytes(indexed), stored.valueBytes)) {
-        throw function.notDeterministic();
-      }
-      return new Indexed<>(indexed, stored.key);
+      return count == 0 ? entry.key() : batch[index];
     }
 
     @Override
     public byte[] value() {
-      if (value == null) {
-        value =
-            table
-                .find(
-                    entry.key() instanceof Entry stored
-                        ? stored.key
-                        : ((Indexed<?, ?>) entry.key()).key())
-                .found();
-      }
-      if (value == null) {
-        throw function.notDeterministic();
-      }
-      return value;
+      return count == 0 ? entry.value() : Objects.requireNonNull(found());
     }
+  }
+
+  private static Object keyOf(Object entry) {
+    return entry instanceof Indexed<?, ?> indexed ? indexed.key() : ((Entry) entry).key;
+  }
+
+  /** Returns an entry as an {@link Indexed}, or null if it is stale. */
+  private @Nullable Object shown(Object entry, byte @Nullable [] row) {
+    if (row != null && entry instanceof Indexed && !function.isUnreliable()) {
+      return entry;
+    }
+    Object value = row == null ? null : function.valueAgain(row, format);
+    if (value != null && entry instanceof Entry stored) {
+      if (Arrays.equals(function.values().sortBytes(value), stored.valueBytes)) {
+        return new Indexed<>(value, stored.key);
+      }
+    } else if (value != null
+        && entry instanceof Indexed<?, ?> indexed
+        && function.values().compare(value, indexed.value()) == 0) {
+      return entry;
+    }
+    function.onTwoResults();
+    return null;
+  }
+
+  /**
+   * Examines so many entries, beginning where the last search has ended, and returns the stale
+   * ones. Only the writer may call it.
+   */
+  List<Indexed<?, ?>> nextStale(int count, Keys order) {
+    List<Indexed<?, ?>> stale = new ArrayList<>();
+    Cursor cursor = entries.scan(function.unswept, false);
+    function.unswept = KeyRange.ALL;
+    for (int left = count; left > 0 && cursor.advance(); left--) {
+      Object entry = cursor.key();
+      Indexed<?, ?> key =
+          entry instanceof Entry stored
+              ? new Indexed<>(new Keys.Sorted(stored.valueBytes), stored.key)
+              : (Indexed<?, ?>) entry;
+      if (shown(entry, table.find(key.key()).found()) == null) {
+        stale.add(key);
+      }
+      if (left == 1) {
+        function.unswept = KeyRange.startingWith(order.sortBytes(key)).above(false);
+      }
+    }
+    return stale;
   }
 
   @Override
   public Position find(Object indexed) {
     Position entry = entries.find(indexed);
-    return entry.found() == null ? entry : table.find(((Indexed<?, ?>) indexed).key());
+    if (entry.found() == null) {
+      return entry;
+    }
+    Position row = table.find(keyOf(indexed));
+    // An empty tree gives the position of a key that has no row.
+    return shown(indexed, row.found()) == null ? new HeapTree(format.keys()).find(row.key()) : row;
   }
 
   @Override
@@ -100,12 +201,19 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
 
   @Override
   public int count(KeyRange range) {
-    return entries.count(range);
+    if (!function.isUnreliable()) {
+      return entries.count(range);
+    }
+    int count = 0;
+    for (Cursor rows = scan(range, false); rows.advance(); ) {
+      count++;
+    }
+    return count;
   }
 
   @Override
   public boolean isOnDisk() {
-    return true;
+    return entries.isOnDisk();
   }
 
   @Override

@@ -27,7 +27,7 @@ final class KeyView<K> extends AbstractSet<K> implements NavigableSet<K>, Versio
   @Override
   @SuppressWarnings("unchecked") // the format of the rows is that of K
   public Iterator<K> iterator() {
-    return RowViews.iterator(table, (key, bytes) -> (K) key);
+    return RowViews.iterator(table, row -> (K) row.key());
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The values and the entries of a table, and the iterator that all its views share. */
@@ -21,7 +21,7 @@ final class RowViews {
   private RowViews() {}
 
   /** Goes through the rows that a table has now. Only {@code remove} uses the table again. */
-  static <T> Iterator<T> iterator(TableView<?, ?> table, BiFunction<Object, byte[], T> element) {
+  static <T> Iterator<T> iterator(TableView<?, ?> table, Function<Tree.Cursor, T> element) {
     Tree.Cursor rows = table.scanVersion();
     return new Iterator<>() {
       private @Nullable Object lastKey;
@@ -40,9 +40,8 @@ final class RowViews {
         }
         table.place().checkOpen();
         isAtNext = false;
-        Object key = rows.key();
-        lastKey = key;
-        return element.apply(key, rows.value());
+        lastKey = rows.key();
+        return element.apply(rows);
       }
 
       @Override
@@ -77,7 +76,7 @@ final class RowViews {
     @Override
     public Iterator<V> iterator() {
       RowFormat format = table.place().format();
-      return RowViews.iterator(table, (key, bytes) -> (V) format.decodeValue(bytes));
+      return RowViews.iterator(table, row -> (V) format.decodeValue(row.value()));
     }
 
     @Override
@@ -119,7 +118,7 @@ final class RowViews {
     public Iterator<Map.Entry<K, V>> iterator() {
       RowFormat format = table.place().format();
       return RowViews.iterator(
-          table, (key, bytes) -> new Row<>(table, (K) key, (V) format.decodeValue(bytes)));
+          table, row -> new Row<>(table, (K) row.key(), (V) format.decodeValue(row.value())));
     }
 
     @Override

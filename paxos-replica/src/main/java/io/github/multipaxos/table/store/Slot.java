@@ -4,6 +4,7 @@ import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.tree.Tree;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * The live rows of one component. They change in place, so only the thread of the present call
  * reads them directly, and every other thread reads a version (rule ST13).
  */
-@SuppressWarnings("ReferenceEquality") // what is only equal is searched or decoded again
 final class Slot implements Place {
 
   private static final IndexRows.Move[] NO_MOVES = {};
+
+  /** A write leaves at most one stale entry in an index, and examines so many (rule IX7). */
+  private static final int SWEPT_PER_WRITE = 8;
 
   private final Schema.Part part;
   private final RowFormat format;
@@ -40,11 +43,7 @@ final class Slot implements Place {
 
   private boolean hasRemoved;
 
-  // A put usually follows a get of the same key, so the caller remembers what that has found.
-  private @Nullable Object foundKey;
-  private Tree.@Nullable Position found;
-  private byte @Nullable [] decodedBytes;
-  private @Nullable Object decoded;
+  private final RecentRows recent;
 
   Slot(Schema.Part part, RowFormat format, Access access, Journal journal, Backing backing) {
     this.part = part;
@@ -52,6 +51,7 @@ final class Slot implements Place {
     this.backing = backing;
     this.access = access;
     this.journal = journal;
+    this.recent = new RecentRows(format);
     this.view = Component.at(this, format.kind());
     this.rows = backing.empty(format, declared);
   }
@@ -141,27 +141,26 @@ final class Slot implements Place {
 
   private Tree.Position find(Object key) {
     journal.repair();
-    if (key != foundKey || found == null) {
-      found = rows.find(key);
-      foundKey = key;
-    }
-    return found;
+    return recent.find(rows.tree(), key);
   }
 
+  /** Always decodes, because an application may compare two rows with {@code ==}. */
   @Override
   public @Nullable Object get(Object key) {
     byte[] bytes = bytesOf(key);
-    Object value = Place.super.decode(bytes);
-    if (access.isCaller() && format.isImmutable()) {
-      decodedBytes = bytes;
-      decoded = value;
-    }
-    return value;
+    return bytes != null && access.isCaller()
+        ? recent.decodeAnew(bytes)
+        : Place.super.decode(bytes);
   }
 
   @Override
   public @Nullable Object decode(byte @Nullable [] bytes) {
-    return access.isCaller() && bytes == decodedBytes ? decoded : Place.super.decode(bytes);
+    return bytes != null && access.isCaller() ? recent.decode(bytes) : Place.super.decode(bytes);
+  }
+
+  @Override
+  public byte[] encode(Object value) {
+    return value != null && access.isCaller() ? recent.encode(value) : Place.super.encode(value);
   }
 
   @Override
@@ -195,10 +194,16 @@ final class Slot implements Place {
     Object before = sharesValues ? decode(at.found()) : null;
     Object after = sharesValues ? decode(value) : null;
     for (int i = 0; i < moves.length; i++) {
+      sweep(indexes.get(i), SWEPT_PER_WRITE);
       moves[i] = indexes.get(i).plan(at, before, value, after, this);
     }
     synchronized (journal) {
-      beforeChange();
+      if (at.found() != null && value != null && !rows.tree().isOnDisk()) {
+        recent.forgetPosition(at); // An update in the heap moves no other row.
+        unshare();
+      } else {
+        beforeChange();
+      }
       journal.beginWrite(rows);
       rows.set(at, value, journal);
       for (int i = 0; i < moves.length; i++) {
@@ -208,6 +213,42 @@ final class Slot implements Place {
       journal.endWrite();
     }
     return at.found();
+  }
+
+  /** Examines some entries of an index whose function is unreliable, and removes the stale ones. */
+  private void sweep(IndexRows index, int count) {
+    if (index.function().isUnreliable()) {
+      for (Indexed<?, ?> entry : index.nextStale(rows, count)) {
+        synchronized (journal) {
+          unshare();
+          journal.beginWrite(rows);
+          index.removeStale(entry, journal);
+          journal.endWrite();
+        }
+      }
+    }
+  }
+
+  /** Goes on to let an index that is mostly scanned share the rows. Called between two calls. */
+  void fillIndexes() {
+    List<IndexRows> indexes = rows.indexes();
+    for (int i = 0; i < indexes.size(); i++) {
+      if (indexes.get(i).needsFilling()) {
+        synchronized (journal) {
+          unshare();
+          indexes.get(i).fill(rows);
+        }
+      }
+    }
+  }
+
+  /** Removes all stale entries that a scan would skip. Called between two calls. */
+  void sweepAll() {
+    for (IndexRows index : rows.indexes()) {
+      index.function().unswept = KeyRange.ALL;
+      sweep(index, Integer.MAX_VALUE);
+    }
+    journal.commit();
   }
 
   @Override
@@ -233,7 +274,11 @@ final class Slot implements Place {
 
   /** Forgets what a change of the rows outdates. Called with the lock. */
   void beforeChange() {
-    found = null;
+    recent.forgetPositions();
+    unshare();
+  }
+
+  private void unshare() {
     if (shared != null) {
       shared = null;
     }
@@ -243,10 +288,7 @@ final class Slot implements Place {
   void afterCall() {
     hasRemoved = false;
     migratingKey = null;
-    foundKey = null;
-    found = null;
-    decodedBytes = null;
-    decoded = null;
+    recent.clear();
   }
 
   void declareIndex(IndexFunction index) {

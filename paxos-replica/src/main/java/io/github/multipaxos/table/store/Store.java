@@ -63,6 +63,7 @@ public final class Store<S> {
   private final List<TokenSource> tokens = new ArrayList<>();
   private final List<Slot> hidden = new ArrayList<>();
   private final List<Slot> uncompared = new ArrayList<>();
+  private final List<Slot> indexed = new ArrayList<>();
   private final List<Slot> deadlines;
   private final List<Slot> ofMigrations;
   private final MigrationCursors migrations;
@@ -188,6 +189,9 @@ public final class Store<S> {
             schema.keys().apply(rule.type(), description),
             access,
             commandVersion));
+    if (!indexed.contains(slot)) {
+      indexed.add(slot);
+    }
     snapshots = schema.names().add(snapshots, slot.part().name(), rule);
   }
 
@@ -240,6 +244,23 @@ public final class Store<S> {
       }
     }
     return Optional.empty();
+  }
+
+  /** Lets each update look for its entries in the indexes, as a test should (rule IX7). */
+  public void checkEveryUpdate() {
+    indexFunctions().forEach(IndexFunction::checkEveryUpdate);
+  }
+
+  /** Describes an index whose function has given two results for a row. Called by any thread. */
+  public Optional<String> unreliableIndex() {
+    return indexFunctions()
+        .filter(IndexFunction::isUnreliable)
+        .findFirst()
+        .map(IndexFunction::describeTwoResults);
+  }
+
+  private Stream<IndexFunction> indexFunctions() {
+    return slots.stream().flatMap(it -> it.live().indexes().stream()).map(IndexRows::function);
   }
 
   /** Returns for each stored name of a component the indexes that are unique in a version. */
@@ -306,10 +327,19 @@ public final class Store<S> {
   /** Makes a call that may only read. */
   public <T extends @Nullable Object> T read(Supplier<T> call) {
     begin(/* mayWrite= */ false);
+    T result;
     try {
-      return call.get();
+      result = call.get();
     } finally {
       undo();
+    }
+    fillIndexes();
+    return result;
+  }
+
+  private void fillIndexes() {
+    for (int i = 0; i < indexed.size(); i++) {
+      indexed.get(i).fillIndexes();
     }
   }
 
@@ -372,6 +402,7 @@ public final class Store<S> {
     journal.commit();
     end();
     backing.afterCommit();
+    fillIndexes();
     if (access.isGuarded()) { // not in put, where the stack may be too full for a logger
       schema.changes().logNew();
     }
@@ -414,8 +445,12 @@ public final class Store<S> {
     return schema.create().apply(versions(schema.parts().size(), null));
   }
 
-  /** Returns what runs a query on the present version, whose tables throw once it has ended. */
+  /**
+   * Returns what runs a query on the present version, whose tables throw once it has ended. Called
+   * between two calls.
+   */
   public <T> Supplier<T> query(Function<S, T> query, BooleanSupplier hasEnded) {
+    fillIndexes();
     Object[] components = versions(schema.parts().size(), hasEnded);
     S version = schema.create().apply(components);
     return () -> {

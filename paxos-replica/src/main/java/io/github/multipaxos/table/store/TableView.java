@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("unchecked") // the format of the rows is that of K and V
 final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Component {
 
+  /** The version of so many rows of an index is a copy, which does not keep their whole table. */
+  private static final int MAX_COPIED_ENTRIES = 1024;
+
   private final Place place;
   private final KeyRange range;
   private final boolean isDescending;
@@ -47,6 +50,11 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
   @Override
   public TableView<K, V> version() {
     long maxBytes = isOnDisk() ? StoredBytes.bytesToCopy() : 0;
+    if (place.rows().tree() instanceof JoinedIndex index
+        && !index.isOnDisk()
+        && index.entries().count(range) <= MAX_COPIED_ENTRIES) {
+      maxBytes = Long.MAX_VALUE;
+    }
     if (maxBytes > 0) {
       return new TableView<>(place.rows().copyToHeap(range, maxBytes), range, isDescending);
     }
@@ -80,16 +88,23 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
 
   @Override
   public int size() {
-    return isWhole ? place.rows().size() : place.rows().tree().count(range);
+    Rows rows = place.rows();
+    boolean skips = rows.tree() instanceof JoinedIndex index && index.function().isUnreliable();
+    return isWhole && !skips ? rows.size() : rows.tree().count(range);
   }
 
   boolean isOnDisk() {
     return place.rows().tree().isOnDisk();
   }
 
-  /** Returns whether {@link #size} needs no scan (rule ST6). */
+  /**
+   * Returns whether {@link #size} needs no scan, and is what a scan would find (rules ST6 and IX7).
+   */
   boolean knowsSize() {
-    return isWhole || !isOnDisk();
+    Tree tree = place.rows().tree();
+    return (isWhole || !tree.isOnDisk())
+        && !(tree instanceof JoinedIndex index
+            && (index.isOnDisk() || index.function().mayHaveStaleEntries()));
   }
 
   @Override

@@ -59,7 +59,17 @@ public interface Tree {
 
   Position find(Object key);
 
-  /** Stores a value, or removes the row for null. The tree must be as it was when it was asked. */
+  /** Puts the values of the first keys into an array, with null for a key that has no row. */
+  default void findAll(Object[] keys, int count, @Nullable Object[] values) {
+    for (int i = 0; i < count; i++) {
+      values[i] = find(keys[i]).found();
+    }
+  }
+
+  /**
+   * Stores a value, or removes the row for null. The tree must be as it was when it was asked, but
+   * in the heap other rows may have got new values since.
+   */
   void set(Position at, byte @Nullable [] value);
 
   /**

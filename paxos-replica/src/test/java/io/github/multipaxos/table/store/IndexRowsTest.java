@@ -6,24 +6,28 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.index.Indexed;
+import io.github.multipaxos.table.tree.Tree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rules IX1 to IX5 on a store without a replica. */
+/** Rules IX1 to IX5, IX7 and IX8 on a store without a replica. */
 class IndexRowsTest {
 
   record User(String mail, int age) {}
@@ -193,20 +197,172 @@ class IndexRowsTest {
     assertThat(ids(users.by(deep, true))).containsExactly(1);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"another", "none", "exception", "error"})
-  void aFunctionThatChangesItsMindStopsTheStoreAlsoIfTheCallCatchesThat(String second) {
+  /** Declares an index of the age, whose function behaves in another way from version 2 on. */
+  private Index<User, Integer> declareMoody(String second) {
     Function<User, Integer> function =
         it ->
-            version == 1
-                ? Integer.valueOf(1)
+            version == 1 || it.age == 0
+                ? (it.age == 0 ? null : Integer.valueOf(it.age))
                 : switch (second) {
-                  case "another" -> 2;
+                  case "another" -> -it.age;
                   case "none" -> null;
                   case "exception" -> throw new IllegalStateException();
                   default -> throw new IllegalStateException(new NoClassDefFoundError());
                 };
-    store.declareIndex(users, Index.of("moody", Integer.class, function), () -> 1);
+    Index<User, Integer> moody = Index.of("moody", Integer.class, function).unique();
+    store.declareIndex(users, moody, () -> 1);
+    return moody;
+  }
+
+  private int entriesOfMoody() {
+    return store.sizes().stream()
+        .filter(it -> it.place().contains("'moody'"))
+        .mapToInt(Store.Size::rows)
+        .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"another", "none", "exception"})
+  void aFunctionThatChangesItsMindCausesAWarningAndNoRemovedRowIsReturned(String second) {
+    Index<User, Integer> moody = declareMoody(second);
+    IntStream.range(0, 40).forEach(it -> users.put(it, new User("m" + it, it < 20 ? it : 0)));
+    version = 2;
+
+    users.remove(7);
+    version = 1;
+
+    assertThat(ids(users.by(moody))).hasSize(18).doesNotContain(7);
+    assertThat(users.by(moody).size()).isEqualTo(18);
+    assertThat(users.by(moody, 7).isEmpty()).isTrue();
+    assertThat(users.by(moody).containsKey(new Indexed<>(7, 7))).isFalse();
+    assertThat(store.findings())
+        .anyMatch(it -> it.message().contains("'moody' of State.users has given two results"));
+    users.put(50, new User("m50", 7));
+    assertThat(ids(users.by(moody, 7))).containsExactly(50);
+  }
+
+  @Test
+  void aKeyThatIsUsedAgainIsNotShownUnderItsStaleEntry() {
+    Index<User, Integer> moody = declareMoody("another");
+    IntStream.range(1, 100).forEach(it -> users.put(it, new User("m" + it, it)));
+    version = 2;
+    users.remove(90);
+    version = 1;
+
+    users.put(90, new User("m90", 200));
+
+    assertThat(users.by(moody, 90).values()).isEmpty();
+    assertThat(ids(users.by(moody))).hasSize(99).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void laterWritesRemoveStaleEntriesAndSoDoesAnErasure() {
+    Index<User, Integer> moody = declareMoody("another");
+    IntStream.range(1, 200).forEach(it -> users.put(it, new User("m" + it, it)));
+    version = 2;
+    users.remove(150);
+    version = 1;
+    assertThat(entriesOfMoody()).isEqualTo(199);
+
+    IntStream.range(0, 30).forEach(it -> users.put(1, new User("m" + it, 1)));
+
+    assertThat(entriesOfMoody()).isEqualTo(198);
+    assertThat(ids(users.by(moody))).containsExactlyElementsOf(users.keySet());
+    if (store.backing().isOnDisk()) {
+      version = 2;
+      users.remove(199);
+      version = 1;
+      int before = entriesOfMoody();
+      store.backing().beginPurge();
+      assertThat(entriesOfMoody()).isEqualTo(before - 1);
+    }
+  }
+
+  @Test
+  void aSampleOfTheUpdatesThatKeepTheIndexedValueNoticesASecondResult() {
+    declareMoody("another");
+    users.put(1, new User("ma", 1));
+    users.put(1, new User("mb", 1));
+    version = 2;
+
+    IntStream.range(0, 64).forEach(it -> users.put(1, new User("m" + it, 1)));
+
+    assertThat(store.unreliableIndex()).isPresent();
+  }
+
+  @Test
+  void anIndexThatIsMostlyScannedSharesTheRowsAndStillFollowsEachChange() {
+    IntStream.range(0, 400).forEach(it -> users.put(it, new User("m" + it, 1)));
+    Tree.Cursor before = Rows.of(users).indexes().get(0).entries().tree().scan(KeyRange.ALL, true);
+    assertThat(before.advance() && before.value().length == 0).isTrue();
+
+    for (int round = 0; round < 24; round++) {
+      store.begin(/* mayWrite= */ true);
+      for (int id = round; id < 400; id += 20) {
+        users.put(id, new User("m" + id, round % 12));
+      }
+      if (round % 3 == 0) {
+        store.undo();
+      } else {
+        store.commit();
+      }
+      assertThat(new HashSet<>(users.by(GROUP).values())).isEqualTo(new HashSet<>(users.values()));
+    }
+
+    Tree.Cursor entry = Rows.of(users).indexes().get(0).entries().tree().scan(KeyRange.ALL, true);
+    while (entry.advance()) {
+      assertThat(entry.value().length == 0).isEqualTo(store.backing().isOnDisk());
+    }
+  }
+
+  @Test
+  void theVersionOfAShortRangeKeepsItsRowsButNotTheTable() {
+    IntStream.range(0, 200).forEach(it -> users.put(it, new User("m" + it, it)));
+    Table<Indexed<Group, Integer>, User> teens = SCHEMA.type().detach(users.by(GROUP, 1));
+
+    users.clear();
+
+    assertThat(teens.values()).hasSize(10).allMatch(it -> it.age / 10 == 1);
+    assertThat(Rows.of(teens).tree() instanceof JoinedIndex).isEqualTo(store.backing().isOnDisk());
+  }
+
+  @Test
+  void aCallSeesItsOwnChangesOfAFewRowsThroughSavepointsAndScans() throws IOException {
+    Random random = new Random(3);
+    Map<Integer, User> model = new TreeMap<>();
+    for (int call = 0; call < 150; call++) {
+      store.begin(/* mayWrite= */ true);
+      Store<State>.Savepoint savepoint = store.savepoint();
+      Map<Integer, User> saved = new TreeMap<>(model);
+      int first = 1000 + random.nextInt(80);
+      for (int step = 0; step < 30; step++) {
+        int id = first + random.nextInt(5);
+        User user = new User("m" + random.nextInt(3), random.nextInt(20));
+        switch (random.nextInt(16)) {
+          case 0 -> assertThat(users.remove(id)).isEqualTo(model.remove(id));
+          case 1 ->
+              assertThat(users.by(MAIL).values())
+                  .containsExactlyInAnyOrderElementsOf(model.values());
+          case 2 -> {
+            savepoint.rollBack();
+            model = new TreeMap<>(saved);
+          }
+          case 3, 4, 5, 6, 7, 8 -> assertThat(users.put(id, user)).isEqualTo(model.put(id, user));
+          default -> assertThat(users.get(id)).isEqualTo(model.get(id));
+        }
+      }
+      store.commit();
+    }
+
+    assertThat(users).isEqualTo(model);
+    Store<State> restored = restoredWith(List.of(MAIL, GROUP));
+    assertThat(restored.digest()).isEqualTo(store.digest());
+    assertThat(store.indexUnlike(restored)).isEmpty();
+  }
+
+  @Test
+  void anErrorInAFunctionStopsTheStoreAlsoIfTheCallCatchesThat() {
+    declareMoody("error");
     users.put(1, new User("ma", 1));
     version = 2;
     store.begin(/* mayWrite= */ true);
@@ -228,6 +384,10 @@ class IndexRowsTest {
     store.declareIndex(users, same, () -> 1);
 
     assertThat(users.merge(1, given, (old, it) -> it).mail).isNotSameAs(given.mail);
-    assertThat(users.by(same, false)).hasSize(1);
+    store.begin(/* mayWrite= */ true);
+    assertThat(users.merge(2, given, (old, it) -> it).mail).isNotSameAs(given.mail);
+    assertThat(users.get(2)).isNotSameAs(users.get(2));
+    store.commit();
+    assertThat(users.by(same, false)).hasSize(2);
   }
 }
