@@ -32,6 +32,10 @@ final class ReleaseCheck<S, C, R> {
 
   private static final int SHOWN_CALLS = 3;
 
+  /** Follows a refusal of what the code does, as opposed to what it declares. */
+  private static final String IF_UNCHANGED =
+      "\n  note:    if the code is unchanged, it is not deterministic";
+
   /**
    * What a check that has passed has covered.
    *
@@ -203,14 +207,14 @@ final class ReleaseCheck<S, C, R> {
     if (difference.isPresent() && replayed.log().moment().slot() == 1) {
       throw refusal(
           "the initial state has changed: " + difference.get(),
-          "keep the initial state, and make the change with a new command",
+          "keep the initial state, and make the change with a new command" + IF_UNCHANGED,
           null);
     } else if (difference.isPresent()) {
       Replay.Failure undone = replayed.firstUndone();
       boolean isCause = undone != null && undone.slot() == replayed.log().moment().slot();
       throw refusal(
           when + ", " + difference.get() + (isCause ? ". Also, " + undone : ""),
-          newVersion("behavior"),
+          newVersion("behavior") + IF_UNCHANGED,
           undone != null && isCause ? undone.exception() : null);
     }
   }
@@ -223,7 +227,7 @@ final class ReleaseCheck<S, C, R> {
         problem = atSlot() + ", " + difference(applied.get(i), step.results().get(i));
       }
     }
-    return refusal(problem, newVersion("result"), null);
+    return refusal(problem, newVersion("result") + IF_UNCHANGED, null);
   }
 
   /** Another text is no reason to refuse, because a harmless new name or component has one too. */
@@ -247,7 +251,8 @@ final class ReleaseCheck<S, C, R> {
         afterSlot()
             + ", the hash of the state has changed"
             + (hasSameValues ? ", although the values that this code reads are the same: " : ": ")
-            + advice,
+            + advice
+            + IF_UNCHANGED,
         null);
   }
 
@@ -256,7 +261,7 @@ final class ReleaseCheck<S, C, R> {
     if (thrown != null) {
       return refusal(
           thrown + ", which stops a member",
-          "correct that call. If it is to fail, " + newVersion("behavior"),
+          "correct that call. If it is to fail, " + newVersion("behavior") + IF_UNCHANGED,
           thrown.exception());
     }
     return givenUp(failure).orElse(ofMember(failure.summary(), failure.getCause()));
@@ -314,8 +319,7 @@ final class ReleaseCheck<S, C, R> {
             + file
             + ".\n"
             + lines
-            + "\n  note:    if the code is unchanged, it is not deterministic. Delete the file only if"
-            + " no member, log or backup has data of its release",
+            + "\n  note:    delete the file only if no member, log or backup has data of its release",
         cause);
   }
 }

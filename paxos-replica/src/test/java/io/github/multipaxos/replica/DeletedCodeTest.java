@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeletedCodeTest {
 
   private static final String MIGRATION = "the migration of 'jobs' to command version 2";
-  private static final String REMEDY = "run 'paxos snapshot' twice on every member";
+  private static final String REMEDY = "code may be deleted";
 
   @TempDir private Path root;
 
@@ -80,7 +80,9 @@ class DeletedCodeTest {
 
       String failure = failureOf(cluster, 3, Deleted::new);
 
-      assertThat(failure).contains(place, "command version 1", "returns 2", REMEDY);
+      assertThat(failure)
+          .contains(place, "command version 1", "returns 2", REMEDY)
+          .doesNotContain("twice");
       deploy(cluster, First::new, 3);
       assertServes(cluster, 3);
     }
@@ -102,7 +104,7 @@ class DeletedCodeTest {
 
       String failure = failureOf(cluster, 3, Deleted::new);
 
-      assertThat(failure).contains("lacks " + MIGRATION, REMEDY).doesNotContain("discard");
+      assertThat(failure).contains("lacks " + MIGRATION, REMEDY).doesNotContain("discard", "twice");
       deploy(cluster, Migrating::new, 3);
       assertServes(cluster, 3);
     }
@@ -263,7 +265,8 @@ class DeletedCodeTest {
       cluster.propose(1, new WithRekey.Rekey());
       cluster.rest();
 
-      assertThat(failureOf(cluster, 3, WithoutRekey::new)).contains(REMEDY);
+      assertThat(failureOf(cluster, 3, WithoutRekey::new))
+          .contains("run 'paxos snapshot' twice on every member");
 
       deploy(cluster, WithRekey::new, 3);
       for (int i = 0; i < 2; i++) {
@@ -420,7 +423,7 @@ class DeletedCodeTest {
 
     assertThatIOException()
         .isThrownBy(() -> startRestored(new Deleted(), data))
-        .withMessageContainingAll(problem, "previous release");
+        .withMessageContainingAll(problem, "a release that still has");
     assertThatThrownBy(() -> TestCluster.from(backup, Deleted::new))
         .isInstanceOf(ReplayError.class)
         .hasMessageContaining(problem);
@@ -475,7 +478,8 @@ class DeletedCodeTest {
     TestCluster.checkReleases(root, Renamed::new);
 
     assertThatThrownBy(() -> TestCluster.checkReleases(root, Deleted::new))
-        .hasMessageContainingAll("given up command version 1", "delete " + root.resolve("1"));
+        .hasMessageContainingAll("given up command version 1", "delete " + root.resolve("1"))
+        .hasMessageNotContaining("deterministic");
     Files.delete(root.resolve("1"));
     TestCluster.checkReleases(root, Deleted::new); // That test began without old rows.
     for (Supplier<Forgetful> release :

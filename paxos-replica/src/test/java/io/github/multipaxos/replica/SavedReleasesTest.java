@@ -535,7 +535,8 @@ class SavedReleasesTest {
 
     refusalOf(other, Forgetful::new).hasMessageContaining("@RemovedComponents(\"Fill\")");
     refusalOf(other, WithoutClear::new).hasMessageContainingAll("given up", "delete " + file);
-    refusalOf(other, () -> new Counts(Map.of(1, "one"))).hasMessageContaining("initial state");
+    refusalOf(other, () -> new Counts(Map.of(1, "one")))
+        .hasMessageContainingAll("initial state", "not deterministic");
   }
 
   @Test

@@ -245,7 +245,7 @@ class WorkSnapshotsTest {
       assertThat(cluster.disk(1).snapshots().corrupt(100)).isTrue();
 
       deploy(cluster, Deleted::new, 1);
-      assertThat(cluster.failure(1).orElseThrow()).contains("previous release");
+      assertThat(cluster.failure(1).orElseThrow()).contains("a release that still has");
       deploy(cluster, Migrating::new, 1);
       deploy(cluster, Deleted::new, 1);
 

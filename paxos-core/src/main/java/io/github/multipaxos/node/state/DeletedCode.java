@@ -25,9 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class DeletedCode {
 
   private static final String FINISH =
-      ". The data is intact: start this node with the previous release, and let that finish its"
-          + " upgrade and its migrations. "
-          + ReleaseNames.CLEAR_THE_LOG;
+      ". The data is intact: start this node with a release that still has the migration. Deploy"
+          + " this release again when 'paxos status' says that the migration's code may be deleted";
+
+  private static final String AWAIT_THE_SNAPSHOTS =
+      "Each member then takes a snapshot by itself, unless snapshot-bytes is 0. Deploy this release"
+          + " again when all have one; of a migration, 'paxos status' says when its code may be"
+          + " deleted";
 
   private final NodeId self;
   private final int oldest;
@@ -104,8 +108,11 @@ public final class DeletedCode {
     if (version < oldest) {
       need = new Need("command version " + version, /* isGivenUp= */ true);
       throw new StateMachineFailure(
-          "%s of command version %d, but this release has deleted the code of that version: oldestCommandVersion() returns %d%s"
-              .formatted(place, version, oldest, FINISH),
+          ("%s of command version %d, but this release has deleted the code of that version:"
+                      + " oldestCommandVersion() returns %d. The data is intact: start this node with"
+                      + " a release that still has that code, and let it finish its upgrade. ")
+                  .formatted(place, version, oldest)
+              + (tables == null ? ReleaseNames.CLEAR_THE_LOG : AWAIT_THE_SNAPSHOTS),
           null);
     }
   }
