@@ -40,12 +40,12 @@ nav:
       - use/commit.md
       - use/transactional.md
   - Operate:
-      - operate/deploying.md
       - use/configuration.md
       - operate/tls.md
       - operate/operations.md
       - operate/runbook.md
       - operate/members.md
+      - operate/deploying.md
       - operate/backup.md
       - operate/recover.md
       - operate/upgrading.md
