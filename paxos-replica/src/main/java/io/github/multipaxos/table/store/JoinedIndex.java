@@ -199,6 +199,16 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     return new Join(entries.scan(range, isDescending));
   }
 
+  /**
+   * Returns whether a stream may rely on {@link #count}. That decides whether the JDK skips its
+   * steps, so it depends on the rows, and not on what has happened since the last restore.
+   */
+  boolean knowsSize() {
+    return !isOnDisk()
+        && !function.isUnreliable()
+        && entries.count(KeyRange.ALL) == table.count(KeyRange.ALL);
+  }
+
   @Override
   public int count(KeyRange range) {
     if (!function.isUnreliable()) {

@@ -102,14 +102,13 @@ final class TableView<K, V> extends AbstractMap<K, V> implements Table<K, V>, Co
    */
   boolean knowsSize() {
     Tree tree = place.rows().tree();
-    return (isWhole || !tree.isOnDisk())
-        && !(tree instanceof JoinedIndex index
-            && (index.isOnDisk() || index.function().mayHaveStaleEntries()));
+    return tree instanceof JoinedIndex index ? index.knowsSize() : isWhole || !tree.isOnDisk();
   }
 
   @Override
   public boolean isEmpty() {
-    return knowsSize() ? size() == 0 : first() == null;
+    boolean isIndex = place.rows().tree() instanceof JoinedIndex;
+    return (isIndex || !knowsSize()) ? first() == null : size() == 0;
   }
 
   @Override

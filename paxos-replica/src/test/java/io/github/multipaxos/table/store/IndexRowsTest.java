@@ -16,12 +16,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,8 @@ class IndexRowsTest {
           .uniqueWhen(version -> version >= 2);
   private static final Index<User, Group> GROUP =
       Index.of("group", Group.class, it -> new Group(it.age / 10, it.mail));
+  private static final Comparator<User> BY_GROUP =
+      Comparator.comparing((User it) -> it.age / 10).thenComparing(User::mail);
 
   private int version = 1;
   private final Store<State> store = storeWith(List.of(GROUP, MAIL));
@@ -313,6 +318,117 @@ class IndexRowsTest {
     while (entry.advance()) {
       assertThat(entry.value().length == 0).isEqualTo(store.backing().isOnDisk());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void anIndexEqualsAScanWhileItBeginsToShareItsRows(long seed) throws IOException {
+    Random random = new Random(seed);
+    Map<Integer, User> model = new TreeMap<>();
+    IntStream.range(0, 300).forEach(it -> model.put(it, new User("m" + it % 7, it % 50)));
+    users.putAll(model);
+    List<Runnable> checksOfVersions = new ArrayList<>();
+    Set<String> stages = new HashSet<>();
+    for (int call = 0; call < 24; call++) {
+      Map<Integer, User> before = new TreeMap<>(model);
+      Map<Integer, User> saved = before;
+      store.begin(/* mayWrite= */ true);
+      Store<State>.Savepoint savepoint = store.savepoint();
+      for (int part = 0; part < 3; part++) {
+        // So many writes make the journal keep a version in place of its steps.
+        for (int left = random.nextInt(8) == 0 ? 300 : 8; left > 0; left--) {
+          changeBoth(model, random);
+        }
+        if (random.nextInt(3) == 0) {
+          Map<Integer, User> then = new TreeMap<>(model);
+          State whole = SCHEMA.type().detach(store.state());
+          var range = SCHEMA.type().detach(users.by(GROUP, 2));
+          assertIndexesShow(users, then);
+          checksOfVersions.add(() -> assertIndexesShow(whole.users, then));
+          checksOfVersions.add(() -> assertShows(range, then, it -> it.age / 10 == 2, BY_GROUP));
+        }
+        if (random.nextBoolean()) {
+          savepoint = store.savepoint();
+          saved = new TreeMap<>(model);
+        } else if (random.nextBoolean()) {
+          if (random.nextInt(3) == 0) {
+            users.clear();
+          }
+          savepoint.rollBack();
+          model.clear();
+          model.putAll(saved);
+        }
+      }
+      if (random.nextInt(4) == 0) {
+        store.undo();
+        model.clear();
+        model.putAll(before);
+      } else {
+        store.commit();
+      }
+      assertIndexesShow(users, model);
+      IndexUse use = Rows.of(users).indexes().get(0).function().use;
+      stages.add(!use.sharesRows() ? "looks up" : use.unfilled != null ? "fills" : "shares");
+    }
+
+    checksOfVersions.forEach(Runnable::run);
+    assertThat(stages).hasSize(store.backing().isOnDisk() ? 1 : 3);
+    assertThat(store.unreliableIndex()).isEmpty();
+    assertThat(store.indexUnlike(restoredWith(List.of(MAIL, GROUP)))).isEmpty();
+  }
+
+  /** Half of the changes keep both indexed values. */
+  private void changeBoth(Map<Integer, User> model, Random random) {
+    int id = random.nextInt(320);
+    int kind = random.nextInt(10);
+    User old = model.get(id);
+    if (kind == 0) {
+      assertThat(users.remove(id)).isEqualTo(model.remove(id));
+    } else {
+      User user =
+          old != null && kind > 4
+              ? new User(old.mail, old.age / 10 * 10 + random.nextInt(10))
+              : new User(kind == 1 ? "-" : "m" + random.nextInt(7), random.nextInt(50));
+      assertThat(users.put(id, user)).isEqualTo(model.put(id, user));
+    }
+  }
+
+  private static void assertIndexesShow(Table<Integer, User> table, Map<Integer, User> model) {
+    assertShows(table.by(GROUP), model, it -> true, BY_GROUP);
+    assertShows(
+        table.by(MAIL), model, it -> !it.mail.equals("-"), Comparator.comparing(User::mail));
+  }
+
+  private static void assertShows(
+      Table<? extends Indexed<?, Integer>, User> index,
+      Map<Integer, User> model,
+      Predicate<User> filter,
+      Comparator<User> order) {
+    List<Map.Entry<Integer, User>> shown = new ArrayList<>();
+    index.forEach((key, user) -> shown.add(Map.entry(key.key(), user)));
+    assertThat(shown)
+        .isEqualTo(
+            model.entrySet().stream()
+                .filter(it -> filter.test(it.getValue()))
+                .sorted(Map.Entry.comparingByValue(order))
+                .toList());
+    assertThat(index.size()).isEqualTo(shown.size());
+  }
+
+  /** The JDK skips the steps before {@code count()} if the stream knows its size. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStreamRunsTheSameStepsAfterARestore(boolean leavesOutARow) throws IOException {
+    users.putAll(Map.of(1, new User("ma", 1), 2, new User("-", 2)));
+    users.put(2, new User(leavesOutARow ? "-" : "mb", 3));
+    List<User> running = new ArrayList<>();
+    List<User> restored = new ArrayList<>();
+    Table<Integer, User> other = restoredWith(List.of(MAIL)).state().users();
+
+    assertThat(users.by(MAIL).values().stream().map(running::add).count())
+        .isEqualTo(other.by(MAIL).values().stream().map(restored::add).count());
+
+    assertThat(running).isEqualTo(restored);
   }
 
   @Test
