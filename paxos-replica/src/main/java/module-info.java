@@ -17,7 +17,7 @@ module io.github.multipaxos.replica {
 
   uses io.github.multipaxos.table.tree.TreeStore.Factory;
 
-  // The codec reads the records of IdempotencyKeys and Rehearsal.
+  // The codec reads the records of the hidden tables and of Rehearsal.
   opens io.github.multipaxos.replica to
       io.github.multipaxos.codec;
   opens io.github.multipaxos.table.store to

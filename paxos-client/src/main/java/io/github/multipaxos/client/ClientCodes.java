@@ -55,7 +55,8 @@ public final class ClientCodes {
 
   /**
    * The command is {@linkplain RefusedException refused}, because its idempotency key was first
-   * used with another command. Repeat exactly that command, or use a new key.
+   * used with another command, which has run. Repeat exactly that command to get its outcome, and
+   * give each further operation its own key.
    *
    * @since 0.1.0
    */

@@ -117,24 +117,34 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
   /**
    * Applies a command once for an idempotency key, whichever process sends it. A repeat gets the
    * first result, refusal or {@code APPLY_FAILED}, so it is safe after an unknown outcome. Another
-   * command with the same key is refused as {@link ClientCodes#KEY_REUSED}. A class that decorates
-   * a client must forward this method, because its default throws.
+   * command with the same key is refused as {@link ClientCodes#KEY_REUSED}. A refusal {@linkplain
+   * RefusedException#withRetryAfter with a pause} is not stored, so a repeat runs the command
+   * again.
+   *
+   * <p>A deployment can give the same command other components. So if a command has the name of the
+   * first one but other components or floating-point numbers, it does not run either, and fails
+   * with {@code RESULT_LOST}, or with the code of the first one's failure. An empty or default
+   * component counts as absent, and the keys of a map count as components. For a key from below
+   * level 13, every other command gets this answer if any request of the service has an optional or
+   * removed component, a collection or a floating-point number. A remote client also gets {@code
+   * RESULT_LOST} if the member's constructors or converters alter what it has sent.
    *
    * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
-   * so its repeat is a normal run. A release that encodes a command differently, for example one
-   * that fills a new component, causes {@code KEY_REUSED}.
+   * so its repeat is a normal run.
    *
    * <p>A result can be lost, although its command still never runs twice. The repeat then fails
    * with {@code RESULT_LOST}. That happens if the result is larger than {@code
    * SessionLimits.maxResultBytes}, if a later release cannot read it, and after an erasure. An
    * erased refusal keeps its code.
    *
-   * <p>The status shows the keys as the tables {@code paxos:keys}, {@code paxos:codes} and {@code
-   * paxos:replies}. A full cluster still answers repeats, but takes a new key only for a command
-   * that shrinks your own tables or is urgent.
+   * <p>The status shows the keys as the tables {@code paxos:used}, {@code paxos:expiring} and
+   * {@code paxos:outcomes}. A full cluster still answers repeats, but takes a new key only for a
+   * command that shrinks your own tables or is urgent.
    *
    * <p>Validators, authorizers and the state machine see only the command. The log has the key
    * itself, and the state has only hashes of the key and the command.
+   *
+   * <p>A class that decorates a client must forward this method, because its default throws.
    *
    * @param key 1 to 255 characters. All clients of a group share the keys, so let it begin with the
    *     tenant, and make the rest random

@@ -86,7 +86,12 @@ public final class RefusedException extends RuntimeException implements Coded {
   /**
    * Returns a copy with which the handler of a timer of a {@code TableMachine} asks for a retry.
    * The call is undone, and the timer is due again after the pause, instead of being parked.
-   * Anywhere else the pause has no effect, and remote clients do not receive it.
+   *
+   * <p>If a command with an idempotency key throws it, the key is not stored, from level 13 on. The
+   * caller can then try again with the same key. Adding the pause to an existing refusal of such a
+   * command, or removing it, therefore needs a command version.
+   *
+   * <p>Anywhere else the pause has no effect, and remote clients do not receive it.
    *
    * <p>In a cluster that already has data, add this call to a handler under a new command version.
    *

@@ -1,6 +1,8 @@
 package io.github.multipaxos.codec;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ final class ScalarRows {
 
   private ScalarRows() {}
 
-  /** Encodes a number, or a text in ASCII, if it has the declared class. */
+  /** Encodes a number, a UUID or a text in ASCII, if it has the declared class. */
   @SuppressWarnings("deprecation") // getBytes is right for ASCII, and needs no second array
   static byte @Nullable [] encode(Class<?> type, Object value) {
     if (value.getClass() != type) {
@@ -24,6 +26,12 @@ final class ScalarRows {
     } else if (value instanceof String text && CborWriter.isAscii(text)) {
       byte[] bytes = withHead(MajorType.TEXT, text.length(), text.length());
       text.getBytes(0, text.length(), bytes, bytes.length - text.length());
+      return bytes;
+    } else if (value instanceof UUID id) {
+      byte[] bytes = withHead(MajorType.BYTES, 2 * Long.BYTES, 2 * Long.BYTES);
+      ByteBuffer.wrap(bytes)
+          .putLong(1, id.getMostSignificantBits())
+          .putLong(1 + Long.BYTES, id.getLeastSignificantBits());
       return bytes;
     }
     return null;

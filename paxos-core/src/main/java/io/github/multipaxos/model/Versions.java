@@ -24,10 +24,11 @@ public record Versions(int level, int commands) {
    * 7 {@linkplain #hasStateChecks checks of the state}, level 8 {@linkplain #hasWideSessions wide
    * sessions}, level 9 {@linkplain #hasKinds the kind of state machine in snapshots}, {@linkplain
    * #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a state}, level 10
-   * {@linkplain #hasErasures erasures in snapshots}, level 11 {@linkplain #hasBounds bounds}, and
-   * level 12 {@linkplain #hasReleaseChecks checks of releases}.
+   * {@linkplain #hasErasures erasures in snapshots}, level 11 {@linkplain #hasBounds bounds}, level
+   * 12 {@linkplain #hasReleaseChecks checks of releases}, and level 13 {@linkplain #hasKeyRows one
+   * row for an idempotency key}.
    */
-  public static final int NEWEST_LEVEL = 12;
+  public static final int NEWEST_LEVEL = 13;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -49,6 +50,7 @@ public record Versions(int level, int commands) {
   private static final int ERASURE_LEVEL = 10;
   private static final int BOUNDS_LEVEL = 11;
   private static final int RELEASES_LEVEL = 12;
+  private static final int KEY_ROWS_LEVEL = 13;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -191,6 +193,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasReleaseChecks() {
     return level >= RELEASES_LEVEL;
+  }
+
+  /**
+   * Returns whether the members of a cluster that uses these versions store one row for an
+   * idempotency key, and none if its command is refused with a pause for a retry.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasKeyRows() {
+    return level >= KEY_ROWS_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */

@@ -82,6 +82,9 @@ public interface Calls {
   /** Returns whether a timer that rule BD7 has moved may fire again in the same request. */
   boolean mayTimersRepeat();
 
+  /** Returns whether the present slot stores idempotency keys as from level 13 on (rule SV7). */
+  boolean hasKeyRows();
+
   /** Returns whether the cluster rejects the commands with a retry key. Called by any thread. */
   boolean isSkipped(ByteBuffer retryKey);
 

@@ -61,6 +61,10 @@ final class BoundedCalls {
     return node.mayTimersRepeat();
   }
 
+  boolean hasKeyRows() {
+    return node.hasKeyRows();
+  }
+
   boolean isSkipped(ByteBuffer retryKey) {
     return node.isSkipped(retryKey);
   }

@@ -2,24 +2,25 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
-import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.retry.StoredResults;
-import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.KeyRows;
+import io.github.multipaxos.table.store.KeyRows.Use;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,57 +29,41 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdempotencyKeys {
 
-  private static final String KEYS = "paxos:keys";
-  private static final String CODES = "paxos:codes";
-  private static final String REPLIES = "paxos:replies";
+  /** The records with the hidden tables. */
+  static final List<Class<?>> TABLES = List.of(EarlierKeys.KeyTables.class, KeyRows.Tables.class);
 
-  /** So many expired keys are removed before one request, so that none stalls the replica. */
-  private static final int EXPIRED_PER_REQUEST = 1000;
-
-  /** An idle cluster removes the keys of so long a time with one tick. */
-  private static final long TICK_MILLIS = 1000;
+  /** In a row, so much of the SHA-256 of a command precedes its {@link CommandForm}. */
+  private static final int SHA_BYTES = KeyRows.COMMAND_BYTES - Integer.BYTES;
 
   /**
-   * The hidden tables. These names and types are stored. Only the first counts in the digest,
-   * because releases may encode results and word refusals differently.
+   * A command with a key.
    *
-   * @param keys by the SHA-256 of each key, in Base64
-   * @param codes for each key, the code of its failure, or an empty text
-   * @param replies the encoded results and refusals that are still kept
+   * @param key the SHA-256 of the key
+   * @param command the SHA-256 of the key with the bytes of the command
+   * @param first the first use of the key; null if it has none that is in force
    */
-  record KeyTables(
-      @StoredName(KEYS) Table<String, PaxosKeyUse> keys,
-      @StoredName(CODES) Table<PaxosKeyExpiry, String> codes,
-      @StoredName(REPLIES) Table<PaxosKeyExpiry, byte[]> replies) {}
+  @SuppressWarnings("ArrayRecordComponent") // lookups are never compared
+  record Lookup(Keyed request, byte[] key, byte[] command, @Nullable Use first) {
 
-  /** The deadline of a key, and the SHA-256 of the key with the bytes of its command. */
-  record PaxosKeyUse(long untilMillis, Bytes command) {}
-
-  /** Sorts keys in the order in which they expire. */
-  record PaxosKeyExpiry(long untilMillis, String key) {}
-
-  /** A command with a key, and what the tables have for that key. */
-  record Lookup(Keyed request, String key, Bytes command, @Nullable PaxosKeyUse earlier) {
-
-    /** An expired key may still wait for its removal. */
-    boolean isKnown(Moment at) {
-      return earlier != null && at.timeMillis() < earlier.untilMillis;
+    boolean isKnown() {
+      return first != null;
     }
   }
 
-  private final Store<?> store;
-  private final KeyTables tables;
+  private final EarlierKeys earlier;
+  private final KeyRows rows;
+  private final Codec<?> commands;
   private final Codec<Object> replies;
   private final MessageDigest sha;
 
-  IdempotencyKeys(Store<?> store, Codec<Object> replies) {
-    this.store = store;
+  /** Null until it is needed. */
+  private @Nullable Boolean areFormsFixed;
+
+  IdempotencyKeys(Store<?> store, Codec<?> commands, Codec<Object> replies) {
+    this.earlier = new EarlierKeys(store);
+    this.rows = new KeyRows(store);
+    this.commands = commands;
     this.replies = replies;
-    this.tables =
-        new KeyTables(
-            Objects.requireNonNull(store.table(KEYS)),
-            Objects.requireNonNull(store.table(CODES)),
-            Objects.requireNonNull(store.table(REPLIES)));
     try {
       sha = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
@@ -86,31 +71,49 @@ final class IdempotencyKeys {
     }
   }
 
-  static boolean areKeptIn(Store<?> store) {
-    return store.table(KEYS) != null;
+  Lookup lookUp(Keyed request, Moment at) {
+    byte[] text = request.key().getBytes(StandardCharsets.UTF_8);
+    byte[] key = sha.digest(text);
+    sha.update(text); // Its stored hash would let a reader of the tables confirm a guessed command.
+    sha.update(loggedOf(request).buffer());
+    Use first = earlier.find(key, at.timeMillis());
+    return new Lookup(
+        request, key, sha.digest(), first != null ? first : rows.find(idOf(key), at.timeMillis()));
   }
 
-  Lookup lookUp(Keyed request) {
-    byte[] key = request.key().getBytes(StandardCharsets.UTF_8);
-    String hash = Base64.getEncoder().withoutPadding().encodeToString(sha.digest(key));
-    sha.update(key); // Its stored hash would let a reader of the tables confirm a guessed command.
-    sha.update(Objects.requireNonNull(request.logged(), "a replica decodes each command").buffer());
-    Bytes command = Bytes.wrap(sha.digest());
-    return store.read(() -> new Lookup(request, hash, command, tables.keys.get(hash)));
+  private static Bytes loggedOf(Keyed request) {
+    return Objects.requireNonNull(request.logged(), "a replica decodes each command");
+  }
+
+  private static UUID idOf(byte[] key) {
+    ByteBuffer hash = ByteBuffer.wrap(key);
+    return new UUID(hash.getLong(), hash.getLong());
+  }
+
+  /**
+   * The seed is a part of the key's hash that no row has, so a guessed form cannot be confirmed.
+   */
+  private static int formOf(Lookup found) {
+    long seed = ByteBuffer.wrap(found.key).getLong(2 * Long.BYTES);
+    return CommandForm.of(loggedOf(found.request).buffer(), seed);
   }
 
   /** Returns the reply to a command whose key is known. */
   Object repeat(Lookup found) {
-    PaxosKeyUse earlier = Objects.requireNonNull(found.earlier);
-    if (!earlier.command.equals(found.command)) {
-      return new ApplyFailure(
-          new RefusedException(
-                  "this idempotency key was first used with another command; repeat exactly that command, or use a new key")
-              .withCode(ClientCodes.KEY_REUSED));
+    Use first = Objects.requireNonNull(found.first);
+    boolean hasForm = first.command().length == KeyRows.COMMAND_BYTES;
+    int length = hasForm ? SHA_BYTES : found.command.length;
+    if (!Arrays.equals(first.command(), 0, length, found.command, 0, length)) {
+      // Releases may choose differently here, but they hash all failures alike.
+      boolean isOther =
+          hasForm
+              ? CommandForm.provesOther(
+                  ByteBuffer.wrap(first.command()).getInt(SHA_BYTES), formOf(found))
+              : areFormsFixed();
+      return new ApplyFailure(isOther ? reused() : ApplyFailure.ofOtherForm(first.code()));
     }
     StoredResults.current().setRepeated(true);
-    PaxosKeyExpiry expiry = new PaxosKeyExpiry(earlier.untilMillis, found.key);
-    byte[] bytes = store.read(() -> tables.replies.get(expiry));
+    byte[] bytes = first.reply();
     try {
       if (bytes != null) {
         Object reply = BoundedCodec.decodeStored(replies, ByteBuffer.wrap(bytes));
@@ -122,26 +125,39 @@ final class IdempotencyKeys {
     } catch (RuntimeException | Error e) {
       // Another release has stored the result, so it is lost.
     }
-    String code = store.read(() -> tables.codes.getOrDefault(expiry, ""));
-    return ApplyFailure.withOnly(code.isEmpty() ? ApplyFailure.LOST : code);
+    return ApplyFailure.withOnly(first.code().isEmpty() ? ApplyFailure.LOST : first.code());
   }
 
-  /** Keeps the reply to a command that has just been committed or undone. */
-  void keep(Lookup found, Object reply, int maxResultBytes, Moment at) {
-    byte[] bytes = encode(reply, maxResultBytes);
-    PaxosKeyExpiry expiry =
-        new PaxosKeyExpiry(at.timeMillis() + found.request.retentionMillis(), found.key);
-    store.begin(/* mayWrite= */ true);
-    if (found.earlier != null) {
-      remove(new PaxosKeyExpiry(found.earlier.untilMillis, found.key));
+  private static RefusedException reused() {
+    return new RefusedException(
+            "this idempotency key was first used with another command, which has run; repeat exactly that command to get its outcome, and give each further operation its own key")
+        .withCode(ClientCodes.KEY_REUSED);
+  }
+
+  private boolean areFormsFixed() {
+    if (areFormsFixed == null) {
+      areFormsFixed = CommandForm.isFixedBy(commands.names());
     }
-    tables.keys.put(found.key, new PaxosKeyUse(expiry.untilMillis, found.command));
-    tables.codes.put(
-        expiry, reply instanceof ApplyFailure failure ? failure.asRefusal().code() : "");
-    if (bytes != null) {
-      tables.replies.put(expiry, bytes);
+    return areFormsFixed;
+  }
+
+  /**
+   * Keeps the reply to a command that has just been committed or undone.
+   *
+   * @param hasKeyRows whether the cluster has reached level 13
+   */
+  void keep(Lookup found, Object reply, int maxResultBytes, Moment at, boolean hasKeyRows) {
+    RefusedException refusal = reply instanceof ApplyFailure failure ? failure.asRefusal() : null;
+    String code = refusal == null ? "" : refusal.code();
+    long untilMillis = at.timeMillis() + found.request.retentionMillis();
+    if (!hasKeyRows) {
+      earlier.add(
+          found.key, untilMillis, new Use(found.command, code, encode(reply, maxResultBytes)));
+    } else if (refusal == null || refusal.retryAfter().isEmpty()) {
+      byte[] command = Arrays.copyOf(found.command, KeyRows.COMMAND_BYTES);
+      ByteBuffer.wrap(command).putInt(SHA_BYTES, formOf(found));
+      rows.add(idOf(found.key), untilMillis, new Use(command, code, encode(reply, maxResultBytes)));
     }
-    store.commit();
   }
 
   private byte @Nullable [] encode(Object reply, int maxBytes) {
@@ -153,33 +169,17 @@ final class IdempotencyKeys {
     }
   }
 
-  private void remove(PaxosKeyExpiry expiry) {
-    tables.keys.keySet().remove(expiry.key);
-    tables.codes.keySet().remove(expiry);
-    tables.replies.keySet().remove(expiry);
-  }
-
   void expire(Moment at) {
-    for (int left = EXPIRED_PER_REQUEST;
-        left > 0
-            && store.firstKeyOf(tables.codes) instanceof PaxosKeyExpiry first
-            && first.untilMillis <= at.timeMillis();
-        left--) {
-      store.begin(/* mayWrite= */ true);
-      remove(first);
-      store.commit();
-    }
+    earlier.expire(at.timeMillis());
+    rows.expire(at.timeMillis());
   }
 
   long nextDeadlineMillis() {
-    return store.firstKeyOf(tables.codes) instanceof PaxosKeyExpiry first
-        ? first.untilMillis + TICK_MILLIS
-        : Timers.NONE;
+    return Math.min(earlier.nextDeadlineMillis(), rows.nextDeadlineMillis());
   }
 
   void onErasure() {
-    store.begin(/* mayWrite= */ true);
-    tables.replies.clear();
-    store.commit();
+    earlier.eraseReplies();
+    rows.eraseReplies();
   }
 }

@@ -7,7 +7,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
-record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) implements Calls {
+record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows)
+    implements Calls {
+
+  LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) {
+    this(mustTimersAdvance, mayTimersRepeat, /* hasKeyRows= */ true);
+  }
 
   @Override
   public boolean begin(@Nullable String handler) {

@@ -36,7 +36,8 @@ record MachineTypes<S, C, R>(
     Class<?> event = machine.eventType();
     RequestTypes typed =
         machine instanceof TableMachine ? new RequestTypes(machine.getClass(), types) : null;
-    Class<?> hidden = typed != null && typed.hasCommand() ? IdempotencyKeys.KeyTables.class : null;
+    List<Class<?>> hidden =
+        typed != null && typed.hasCommand() ? IdempotencyKeys.TABLES : List.of();
     Schema<S> tables =
         typed == null
             ? null
@@ -50,7 +51,7 @@ record MachineTypes<S, C, R>(
       commands =
           CommandCodec.around(
               commands,
-              hidden != null,
+              !hidden.isEmpty(),
               typed.queries(),
               () -> own.outboxNames(tables),
               () -> own.migrationNames(tables));

@@ -77,10 +77,13 @@ final class TableRunner<S, C>
     this.migrationWatch = new MigrationWatch(transactions.migrations(), this::capacity);
     this.digest = digest;
     this.results = types.results();
-    boolean takesKeys = IdempotencyKeys.areKeptIn(transactions.store());
+    boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
     this.keys =
         takesKeys
-            ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
+            ? new IdempotencyKeys(
+                transactions.store(),
+                types.service().requests(),
+                ReplyCodec.around(results.codec()))
             : null;
     transactions.requireReadyToStart(machine.getClass());
     transactions.store().backing().forgetClosedDisk();
@@ -129,7 +132,7 @@ final class TableRunner<S, C>
       return transactions.calls().tryOut(() -> transactions.migrations().run(step, at));
     }
     Keyed keyed = keys != null && first instanceof Keyed it ? it : null;
-    if (keys != null && keyed != null && keys.lookUp(keyed).isKnown(at)) {
+    if (keys != null && keyed != null && keys.lookUp(keyed, at).isKnown()) {
       return Trials.Effect.REPETITION;
     }
     Trials.Effect effect =
@@ -145,12 +148,12 @@ final class TableRunner<S, C>
     } else if (command instanceof MigrationStep step) {
       return migrate(step, at);
     } else if (keys != null && command instanceof Keyed keyed) {
-      IdempotencyKeys.Lookup found = keys.lookUp(keyed);
-      if (found.isKnown(at)) {
+      IdempotencyKeys.Lookup found = keys.lookUp(keyed, at);
+      if (found.isKnown()) {
         return keys.repeat(found);
       }
       Object reply = transact(Keyed.inner(command), session, at);
-      keys.keep(found, reply, maxResultBytes, at);
+      keys.keep(found, reply, maxResultBytes, at, transactions.calls().hasKeyRows());
       return reply;
     }
     return transact(command, session, at);

@@ -5,32 +5,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.client.logic.TypedReply;
+import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.codec.RemovedComponents;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.replica.Desk.Add;
 import io.github.multipaxos.replica.Desk.Batch;
 import io.github.multipaxos.replica.Desk.Clear;
 import io.github.multipaxos.replica.Desk.Note;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.StoredResults;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.Undone;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules SV6 to SV8. */
 @SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
@@ -44,6 +60,12 @@ class IdempotencyKeysTest {
   @SuppressWarnings("unchecked") // it takes the envelopes too
   private static <S, C, R> ServedMachine<?, Object, ?> serve(TableMachine<S, C, R> machine) {
     return (ServedMachine<?, Object, ?>) new ServedMachine<>(machine, MachineTypes.of(machine));
+  }
+
+  private void useLevel(int level) {
+    Transactions.of((TableMachine<?, ?, ?>) served.machine())
+        .calls()
+        .attach(new LoneCalls(true, true, new Versions(level, 1).hasKeyRows()), false);
   }
 
   private Object logged(String key, Object command) {
@@ -77,8 +99,10 @@ class IdempotencyKeysTest {
     return bytes.toByteArray();
   }
 
-  @Test
-  void aRepeatGetsTheFirstOutcomeUntilTheKeyExpires() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {12, 13})
+  void aRepeatGetsTheFirstOutcomeUntilTheKeyExpires(int level) throws IOException {
+    useLevel(level);
     Supplier<List<String>> all =
         () ->
             List.of(
@@ -95,14 +119,16 @@ class IdempotencyKeysTest {
         .isEqualTo(first)
         .asString()
         .containsSubsequence("Note", "DUPLICATE", "APPLY_FAILED", "null");
-    assertThat(send("1", new Add("b"))).startsWith("KEY_REUSED");
+    assertThat(send("1", new Add("b"))).startsWith(level == 12 ? "RESULT_LOST" : "KEY_REUSED");
     assertThat(served.digest()).isEqualTo(digest);
     now++;
     assertThat(send("2", new Add("a"))).startsWith("Note");
+    assertThat(served.sampler().statistics().tables().toString()).doesNotContain("paxos:keys");
   }
 
   @Test
-  void eachRequestRemovesABoundedNumberOfKeysAndAnIdleClusterWakesForThem() {
+  void eachRequestRemovesABoundedNumberOfEarlierKeysAndAnIdleClusterWakesForThem() {
+    useLevel(12);
     IntStream.range(0, 1100).forEach(it -> send("k" + it, new Clear()));
     now++;
     send("last", new Clear());
@@ -114,14 +140,16 @@ class IdempotencyKeysTest {
 
     assertThat(served.sampler().statistics().tables().toString())
         .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
-    assertThat(send("last", new Clear())).startsWith("KEY_REUSED");
+    assertThat(send("last", new Clear())).startsWith("LOUD").contains("has run, and was refused");
     served.onTime(new Moment(2, now + 100));
     assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
   }
 
-  @Test
-  void anErasureOrALargeResultLeavesOnlyTheCode() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {12, 13})
+  void anErasureOrALargeResultLeavesOnlyTheCode(int level) throws IOException {
+    useLevel(level);
     List.of("Ann", "!Ann", "bug").forEach(it -> send("key of " + it, new Add(it)));
     send("clear", new Clear());
     long digest = served.digest();
@@ -141,6 +169,157 @@ class IdempotencyKeysTest {
     served.runner().limitResults(10);
     assertThat(send("large", new Add("a"))).startsWith("Note");
     assertThat(send("large", new Add("a"))).startsWith("RESULT_LOST");
+  }
+
+  static final class WithNote extends TableMachine<WithNote.State, WithNote.Request, Object> {
+    record State(Tokens ids) {}
+
+    sealed interface Request {}
+
+    record Pay(int amount, Optional<String> note) implements Request, Command<WithNote, Integer> {
+      @Override
+      public Integer applyTo(WithNote machine, Moment at) {
+        if (amount == 0) {
+          throw RefusedException.denied("pay more");
+        }
+        return 100 / (amount + 1);
+      }
+    }
+
+    record Book(long fromMillis) implements Request, Command<WithNote, String> {
+      @Override
+      public String applyTo(WithNote machine, Moment at) {
+        if (at.timeMillis() < fromMillis) {
+          throw new RefusedException("not yet").withRetryAfter(Duration.ofMillis(1));
+        }
+        return "booked at " + at.timeMillis();
+      }
+    }
+  }
+
+  static final class WithoutNote extends TableMachine<WithoutNote.State, WithoutNote.Pay, Object> {
+    record State(Tokens ids) {}
+
+    @RemovedComponents("note")
+    record Pay(int amount) implements Command<WithoutNote, Integer> {
+      @Override
+      public Integer applyTo(WithoutNote machine, Moment at) {
+        throw new AssertionError("it has run twice");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 13})
+  void aRepeatThatAnotherReleaseEncodesDifferentlyLearnsThatTheFirstCommandHasRun(int level)
+      throws IOException {
+    served = serve(new WithNote());
+    useLevel(level);
+    List.of(9, 0, -1).forEach(it -> send("k" + it, new WithNote.Pay(it, Optional.of("rent"))));
+    restartAs(new WithoutNote());
+    long digest = served.digest();
+    StoredResults.current().setRepeated(false);
+
+    assertThat(send("k9", new WithoutNote.Pay(9)))
+        .startsWith("RESULT_LOST")
+        .contains("OutcomeUnknown", "has run, and was applied")
+        .doesNotContain("new key");
+    assertThat(send("k0", new WithoutNote.Pay(0))).startsWith("DENIED").contains("has run");
+    assertThat(send("k-1", new WithoutNote.Pay(-1))).startsWith("APPLY_FAILED");
+    // Earlier releases refuse it as KEY_REUSED, and hash that as a failure that is no repeat.
+    Object reply = served.apply(logged("k9", new WithoutNote.Pay(9)), new Moment(1, now));
+    assertThat(reply).isInstanceOf(Undone.class);
+    assertThat(StoredResults.current().isRepeated()).isFalse();
+    assertThat(ApplyFailure.failureOf(reply)).isInstanceOf(OutcomeUnknownException.class);
+    assertThat(served.digest()).isEqualTo(digest);
+  }
+
+  @Test
+  void anotherValueOrAnotherKindOfCommandIsCertainlyAnotherCommand() {
+    served = serve(new WithNote());
+
+    send("k", new WithNote.Pay(9, Optional.of("rent")));
+
+    assertThat(send("k", new WithNote.Pay(900, Optional.of("tea")))).startsWith("KEY_REUSED");
+    assertThat(send("k", new WithNote.Book(0))).startsWith("KEY_REUSED");
+    assertThat(send("k", new WithNote.Pay(9, Optional.empty()))).startsWith("RESULT_LOST");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, not yet", "13, booked at 1010"})
+  void aRefusalWithAPauseLeavesTheKeyFreeFromLevel13On(int level, String outcome) {
+    served = serve(new WithNote());
+    useLevel(level);
+    assertThat(send("k", new WithNote.Book(1005))).endsWith("not yet");
+
+    now = 1010;
+    assertThat(send("k", new WithNote.Book(1005))).endsWith(outcome);
+    now = 1020;
+    assertThat(send("k", new WithNote.Book(1005))).endsWith(outcome);
+  }
+
+  @Test
+  void anIdleClusterWakesToRemoveItsKeys() {
+    send("k", new Clear());
+    assertThat(served.nextDeadlineMillis()).isEqualTo(3000);
+
+    served.onTime(new Moment(2, 3000));
+
+    assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
+    assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
+  }
+
+  static final class Tidy extends TableMachine<Tidy.State, Tidy.Greet, Object> {
+    /** Stands for the deployment of a release whose constructor alters a value. */
+    static volatile boolean strips;
+
+    record State(Tokens ids) {}
+
+    record Greet(String name) implements Command<Tidy, String> {
+      Greet {
+        name = strips ? name.strip() : name;
+      }
+
+      @Override
+      public String applyTo(Tidy machine, Moment at) {
+        return "hello";
+      }
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aRemoteRepeatThatTheMemberAltersIsNotCalledAnotherCommand(@TempDir Path data)
+      throws IOException {
+    String address = "127.0.0.1:" + Loopback.freePort();
+    var settings =
+        Settings.of(
+            Map.of(
+                "id",
+                1,
+                "members",
+                Loopback.members(1).toString(),
+                "data",
+                data,
+                "serve.listen",
+                address,
+                "segment-bytes",
+                "1MiB"));
+    var patient = ClientOptions.defaults().withTimeout(Duration.ofMinutes(2));
+    try (var replica = Replica.start(new Tidy(), settings);
+        var client =
+            RemoteClient.builder(new Tidy().service()).options(patient).seeds(address).start()) {
+      replica.whenReady().join();
+      var greet = new Tidy.Greet("Ann ");
+      assertThat(client.call("k", DAY, greet).join()).isEqualTo("hello");
+
+      Tidy.strips = true;
+
+      assertThat(Desk.codeOf(client.call("k", DAY, greet))).isEqualTo("RESULT_LOST");
+      assertThat(Desk.codeOf(client.call("k", DAY, new Tidy.Greet("Bob")))).isEqualTo("KEY_REUSED");
+    } finally {
+      Tidy.strips = false;
+    }
   }
 
   static final class Later extends TableMachine<Later.State, Later.Batch, Object> {

@@ -11,6 +11,8 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
+import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;
@@ -24,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedSet;
@@ -57,8 +60,14 @@ public final class TableFormats {
             .computed("names", () -> text(String.join("\n", withoutQueries(commands.names()))))
             .computed("names-with-queries", () -> text(String.join("\n", commands.names()))),
         new Format("idempotency-keys")
-            .example("snapshot", () -> Values.bytesOf(usedTill().snapshot()), TableFormats::repeat)
-            .computed("digest", () -> text(usedTill().digest())),
+            .example(
+                "snapshot", () -> Values.bytesOf(usedTill(12).snapshot()), it -> repeat(it, 12))
+            .computed("digest", () -> text(usedTill(12).digest())),
+        new Format("key-rows")
+            .example(
+                "snapshot", () -> Values.bytesOf(usedTill(13).snapshot()), it -> repeat(it, 13))
+            .computed("digest", () -> text(usedTill(13).digest()))
+            .computed("forms", TableFormats::forms),
         new Format("table-types")
             .mayGrow()
             .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)
@@ -82,7 +91,7 @@ public final class TableFormats {
     @Override
     public Receipt applyTo(Till till, Moment at) {
       if (amount < 1) {
-        throw new RefusedException("pay more").withCode("TOO_LITTLE");
+        throw new RefusedException("pay more" + "!".repeat(-amount)).withCode("TOO_LITTLE");
       }
       till.state().receipts().put(till.state().ids().next(at), amount);
       return new Receipt(till.state().receipts().size(), amount);
@@ -113,17 +122,37 @@ public final class TableFormats {
         : ((Coded) failure).code() + " " + failure.getMessage();
   }
 
-  private static ServedMachine<?, Object, ?> usedTill() {
+  private static ServedMachine<?, Object, ?> usedTill(int level) {
     var till = newTill();
+    Transactions.of((TableMachine<?, ?, ?>) till.machine())
+        .calls()
+        .attach(new LoneCalls(true, true, new Versions(level, 1).hasKeyRows()), false);
     pay(till, "erased result", 5);
     pay(till, "erased refusal", 0);
     ((Calls.Maker) till.sampler()).onErasure();
     pay(till, "result", 7);
     pay(till, "refusal", 0);
+    for (int i = 0; level >= 13 && i < 40; i++) {
+      pay(till, "further " + i, i == 39 ? -300 : 0); // a second page, and a reply with its own row
+    }
     return till;
   }
 
-  private static void repeat(byte[] snapshot) throws IOException {
+  record Mixed(
+      List<Receipt> list, Map<Long, byte[]> map, double number, boolean flag, BigDecimal tagged) {}
+
+  private static byte[] forms() {
+    Mixed mixed =
+        new Mixed(
+            List.of(new Receipt(1, -70_000)),
+            Map.of(5L, new byte[30]),
+            0.1,
+            true,
+            new BigDecimal("1.5"));
+    return text(CommandForm.of(ByteBuffer.wrap(CborCodec.of(Mixed.class).encode(mixed)), 7));
+  }
+
+  private static void repeat(byte[] snapshot, int level) throws IOException {
     var till = newTill();
     till.restore(new ByteArrayInputStream(snapshot));
 
@@ -132,8 +161,12 @@ public final class TableFormats {
     assertThat(pay(till, "result", 7)).isEqualTo("Receipt[number=2, amount=7]");
     assertThat(pay(till, "refusal", 0)).isEqualTo("TOO_LITTLE pay more");
     assertThat(pay(till, "result", 8)).startsWith("KEY_REUSED");
-    assertThat(till.digest()).isEqualTo(usedTill().digest());
-    till.onTime(new Moment(2, AT.timeMillis() + RETENTION_MILLIS));
+    assertThat(till.digest()).isEqualTo(usedTill(level).digest());
+    if (level >= 13) {
+      assertThat(pay(till, "further 39", -300)).endsWith("pay more" + "!".repeat(300));
+    }
+    long removalMillis = level >= 13 ? 2000 : 0; // Pages are removed by the second.
+    till.onTime(new Moment(2, AT.timeMillis() + RETENTION_MILLIS + removalMillis));
     assertThat(pay(till, "result", 8)).isEqualTo("Receipt[number=3, amount=8]");
   }
 

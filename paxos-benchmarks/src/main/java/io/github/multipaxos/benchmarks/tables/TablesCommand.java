@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
           + " member joins. By default it starts four processes of up to 4 GiB.",
       "disk: transactions, a restore and a snapshot on disk against the heap, and against a tenth"
           + " of the rows.",
+      "keys: a day of idempotency keys in the heap and on disk, while they expire and are erased.",
       "disk-cluster: members with tables on disk under load, with snapshots, kills and a join."
           + " They have -Xmx256m unless --jvm is given. It needs Linux, and by default 30 GiB of disk."
     },
@@ -54,13 +55,14 @@ public final class TablesCommand implements Callable<Integer> {
           "migration",
           "jobs",
           "disk",
+          "keys",
           "disk-cluster");
 
   @Option(
       names = "--parts",
       split = ",",
       paramLabel = "PART",
-      description = "The parts to run. Default: all but disk and disk-cluster.")
+      description = "The parts to run. Default: all but disk, keys and disk-cluster.")
   private List<String> parts = new ArrayList<>(PARTS.subList(0, PARTS.indexOf("disk")));
 
   @Option(
@@ -75,7 +77,7 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--large-rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a large table, in rows, index, growth, service, migration and disk."
+          "The rows of a large table, in rows, index, growth, service, migration, disk and keys."
               + " Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
@@ -195,6 +197,7 @@ public final class TablesCommand implements Callable<Integer> {
         case "disk" ->
             new StorePart(site, report, progress, repeat, heapOptions, heap)
                 .run(largeRows, operations / 4);
+        case "keys" -> KeysProcess.measure(site, report, largeRows);
         case "disk-cluster" ->
             new DiskClusterPart(site, report, progress, cluster, 1024 * stateMebibytes)
                 .run(rows, warmupSeconds, repeat);

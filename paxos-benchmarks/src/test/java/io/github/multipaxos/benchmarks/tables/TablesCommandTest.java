@@ -104,7 +104,7 @@ class TablesCommandTest {
     int code =
         run(
             "tables",
-            "--parts=disk,disk-cluster",
+            "--parts=disk,keys,disk-cluster",
             "--rows=100",
             "--large-rows=1000",
             "--state=2",
@@ -120,6 +120,7 @@ class TablesCommandTest {
         .contains(
             "timers, 500 rows: warm transaction",
             "100 on disk",
+            "1000 keys, disk, erase: snapshot",
             "cold page cache",
             "until it votes",
             "member 4: peak memory",

@@ -6,6 +6,7 @@ import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.wrapper.Undone;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ public final class ApplyFailure implements Undone {
 
   private static final String LOST_TEXT =
       "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
+
+  private static final String OTHER_FORM =
+      "the first command with this idempotency key has run, and was %s. This one has not run: it is encoded differently, but may be the same command after a deployment; read the state";
 
   private final Throwable cause;
 
@@ -51,6 +55,30 @@ public final class ApplyFailure implements Undone {
           default ->
               "the command with this idempotency key was refused, and the message is no longer stored";
         };
+    return refusal(code, text);
+  }
+
+  /**
+   * Returns the reply to a command that may be another release's encoding of the first one with its
+   * key (rule SV6). It has a code that earlier clients know.
+   *
+   * @param code that of the first command's failure, or an empty text
+   */
+  public static RefusedException ofOtherForm(String code) {
+    if (code.equals(ErrorCodes.APPLY_FAILED)) {
+      return withOnly(code);
+    }
+    return code.isEmpty()
+        ? refusal(LOST, OTHER_FORM.formatted("applied"))
+        : refusal(code, OTHER_FORM.formatted("refused"));
+  }
+
+  /** Returns such a reply where the outcome of the first command is not at hand. */
+  public static RefusedException ofRewritten() {
+    return refusal(LOST, OTHER_FORM.formatted("applied or refused"));
+  }
+
+  private static RefusedException refusal(String code, String text) {
     return code.equals(ClientCodes.DENIED)
         ? RefusedException.denied(text)
         : new RefusedException(text).withCode(code);
@@ -60,12 +88,14 @@ public final class ApplyFailure implements Undone {
   public static @Nullable RuntimeException failureOf(@Nullable Object reply) {
     if (reply instanceof ApplyFailure failure) {
       return failure.cause instanceof RefusedException refusal
-          ? refusal
+          ? failureOf(refusal)
           : unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
               .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
       if (refusal.code().equals(LOST)) {
-        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, LOST_TEXT);
+        return new OutcomeUnknownException(
+            UnknownOutcomeReason.RESULT_LOST,
+            Objects.requireNonNullElse(refusal.getMessage(), LOST_TEXT));
       }
       boolean isFailure =
           refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());

@@ -9,10 +9,12 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
+import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
@@ -109,6 +111,24 @@ final class Gate<C, R, E> {
             sent);
     return (exec.getIsWide() ? SessionRequest.wide(key, command) : SessionRequest.of(key, command))
         .withEncoded(Bytes.wrap(bytes));
+  }
+
+  /**
+   * Withdraws a {@code KEY_REUSED} if this member has logged other bytes than the client has sent,
+   * because the member that admitted the first use may not have changed them (rule SV6).
+   */
+  @SuppressWarnings("unchecked") // the codec that carries one refusal carries any
+  R certain(R result, Wire.Exec exec) {
+    Object cause = result instanceof ApplyFailure failure ? failure.cause() : result;
+    if (cause instanceof RefusedException it && it.code().equals(ClientCodes.KEY_REUSED)) {
+      C sent = decode(exec.getCommand());
+      if (sent instanceof Keyed
+          && !ByteString.copyFrom(endpoint.service().requests().encode(sent))
+              .equals(exec.getCommand())) {
+        return (R) ApplyFailure.ofRewritten();
+      }
+    }
+    return result;
   }
 
   /** Runs a query. Throws if it is not run. */

@@ -129,9 +129,9 @@ final class Requests<C, R> {
             response -> {
               room.release();
               if (wideRoom > 0 && response.reply() instanceof SessionReply.Applied) {
-                output.encodeInTurn(room.resultBytes, () -> onResponse(id, response));
+                output.encodeInTurn(room.resultBytes, () -> onResponse(request, response));
               } else {
-                onResponse(id, response);
+                onResponse(request, response);
               }
             },
             onFailure);
@@ -297,7 +297,8 @@ final class Requests<C, R> {
     return Load.overload("the " + what + " is at its limit of " + limit + "; retry after a pause");
   }
 
-  private void onResponse(long id, SessionResponse<R> response) {
+  private void onResponse(Wire.Request request, SessionResponse<R> response) {
+    long id = request.getId();
     Wire.Reply.Builder out = reply(id, response.slot());
     SessionReply<R> reply = response.reply();
     OutcomeUnknownException lost = LostResults.failureOf(reply);
@@ -305,7 +306,7 @@ final class Requests<C, R> {
       send(failed(id, lost));
     } else if (reply instanceof SessionReply.Applied<R> applied) {
       try {
-        out.setResult(encode(applied.result()));
+        out.setResult(encode(gate.certain(applied.result(), request.getExec())));
         out.setWindow(gate.endpoint().window(limits.wideCommands()));
       } catch (RejectedException e) {
         out.setResultDropped(Protocol.EMPTY);

@@ -75,6 +75,11 @@ record NodeCalls(
   }
 
   @Override
+  public boolean hasKeyRows() {
+    return versions.get().hasKeyRows();
+  }
+
+  @Override
   public boolean isSkipped(ByteBuffer retryKey) {
     return bad.skips().containsRetryKey(retryKey);
   }

@@ -10,6 +10,7 @@ import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -27,6 +28,10 @@ final class Rows implements StoredRows, Place {
    * array.
    */
   private static final int ROW_BYTES = 40;
+
+  private static final long SEED_OF_KEYS = RowHash.seed(KeyRows.USED);
+  private static final long SEED_OF_EXPIRING = RowHash.seed(KeyRows.EXPIRING);
+  private static final long SEED_OF_OUTCOMES = RowHash.seed(KeyRows.OUTCOMES);
 
   /**
    * The rows that the present restore replaces. Many stores share one schema, so the codec knows
@@ -122,7 +127,7 @@ final class Rows implements StoredRows, Place {
       encodedBytes += keyBytes.length + value.length;
       long ofKey = RowHash.add(seed, keyBytes);
       keySum += ofKey;
-      long hash = RowHash.add(ofKey, value);
+      long hash = hashOf(ofKey, value);
       rows.add(key, value, ROW_BYTES + keys().heapBytes(key) + value.length, hash);
       if (times != null) {
         times.add(key, (Long) format.decodeValue(value));
@@ -234,7 +239,7 @@ final class Rows implements StoredRows, Place {
     for (Tree.Cursor row = tree().scan(KeyRange.ALL, false); row.advance(); ) {
       byte[] stored = row.storedKey();
       byte[] key = stored == null ? format.encodeKey(row.key()) : stored;
-      sum += verifies ? RowHash.add(RowHash.add(seed, key), row.value()) : 0;
+      sum += verifies ? hashOf(RowHash.add(seed, key), row.value()) : 0;
       each.accept(key, row.value());
     }
     if (verifies && sum != hash()) {
@@ -319,17 +324,29 @@ final class Rows implements StoredRows, Place {
         (value == null ? 0 : keyBytes + value.length) - (old == null ? 0 : keyBytes + old.length));
     byKey.addKey((value == null ? 0 : ofKey) - (old == null ? 0 : ofKey));
     if (old != null) {
-      byKey.add(-overhead - old.length, -RowHash.add(ofKey, old));
+      byKey.add(-overhead - old.length, -hashOf(ofKey, old));
       if (timers != null) {
         timers.remove(key, (Long) format.decodeValue(old), journal);
       }
     }
     if (value != null) {
-      byKey.add(overhead + value.length, RowHash.add(ofKey, value));
+      byKey.add(overhead + value.length, hashOf(ofKey, value));
       if (timers != null) {
         timers.add(key, (Long) format.decodeValue(value), journal);
       }
     }
+  }
+
+  /**
+   * Only the deadline and the command of an idempotency key count in the digest (rule SV7). Its
+   * pages change with every key, and need a hash only on disk (rule ST8).
+   */
+  private long hashOf(long ofKey, byte[] value) {
+    if (seed == SEED_OF_KEYS) {
+      return RowHash.add(ofKey, Arrays.copyOf(value, value.length - KeyRows.PLACE_BYTES));
+    }
+    boolean isPage = seed == SEED_OF_EXPIRING || seed == SEED_OF_OUTCOMES;
+    return isPage && !tree().isOnDisk() ? 0 : RowHash.add(ofKey, value);
   }
 
   /** Returns the timer that fires first, or null if there is none or all are parked. */

@@ -75,21 +75,18 @@ public final class Store<S> {
 
   /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
-    return schemaOf(type, null, converters);
+    return schemaOf(type, List.of(), converters);
   }
 
   /**
-   * Examines it likewise, with the tables of a second record, of which only the first is hashed.
+   * Examines it likewise, with further records, of each of which only the first table is hashed.
    */
   public static <S> Schema<S> schemaOf(
-      Type type, @Nullable Class<?> hidden, Converter<?>[] converters) {
+      Type type, List<Class<?>> hidden, Converter<?>[] converters) {
     Rehearsal.ensure();
-    Class<?> cursors = MigrationCursors.Tables.class;
-    return Schema.of(
-        type,
-        hidden == null ? List.of(cursors) : List.of(hidden, cursors),
-        Rows::empty,
-        converters);
+    List<Class<?>> all = new ArrayList<>(hidden);
+    all.add(MigrationCursors.Tables.class);
+    return Schema.of(type, all, Rows::empty, converters);
   }
 
   /** Creates an empty state. */

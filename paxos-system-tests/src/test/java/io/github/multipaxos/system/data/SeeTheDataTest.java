@@ -34,10 +34,12 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -378,19 +380,20 @@ class SeeTheDataTest {
         .asString()
         .contains("'command':{'$type':'paxos:sent:mails','lastKey':");
     List<String> rows = rows(paxos(0, "export", data()));
-    String hash = "'key':'vil0VGl443OebW2oXEvp8zTOMt8rn9S2/xtVwNV+nUQ'";
+    String hash = "be297454-6978-e373-9e6d-6da85c4be9f3"; // half of the SHA-256 of key-1
+    assertThat(rows).noneMatch(it -> it.contains("key-1"));
     assertThat(rows)
-        .hasSize(7)
-        .noneMatch(it -> it.contains("key-1"))
-        .anyMatch(it -> it.endsWith("'value':'NOBODY'}"));
+        .filteredOn(it -> it.contains("'table':'paxos:used'"))
+        .hasSize(2)
+        .anyMatch(it -> it.contains("'key':'" + hash + "','value':{'$bytes':"));
+    String nobody = HexFormat.of().formatHex("NOBODY".getBytes(StandardCharsets.US_ASCII));
     assertThat(rows)
-        .filteredOn(it -> it.contains(hash))
-        .satisfiesExactly(
-            it ->
-                assertThat(it)
-                    .contains("'table':'paxos:keys'", "'command':{'$bytes':", "'untilMillis':"),
-            it -> assertThat(it).contains("'table':'paxos:codes'", "'value':''"),
-            it -> assertThat(it).contains("'table':'paxos:replies'", "'value':{'$bytes':"));
+        .filteredOn(it -> it.contains("'table':'paxos:expiring'"))
+        .anyMatch(it -> it.contains(hash.replace("-", "") + "00"))
+        .anyMatch(it -> it.contains("06" + nobody));
+    assertThat(rows)
+        .filteredOn(it -> it.contains("'table':'paxos:outcomes'"))
+        .anyMatch(it -> it.contains("ff" + nobody));
   }
 
   record Stock(Table<String, Integer> counts) {}

@@ -1,0 +1,110 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.table.format.RowHash;
+import java.nio.ByteBuffer;
+import java.util.Set;
+
+/**
+ * Tells another command from another encoding of the same one (rule SV6). A release can add or drop
+ * a component, and widen a float, but it keeps the stored name of a command and the bytes of its
+ * other values. The <em>form</em> of an encoded command is what a release can change: the names of
+ * the components that it has, and its floating-point numbers. These hashes are stored.
+ */
+final class CommandForm {
+
+  // The major types of CBOR, and the first argument that says how many further bytes it has.
+  private static final int BYTES = 2;
+  private static final int TEXT = 3;
+  private static final int ARRAY = 4;
+  private static final int MAP = 5;
+  private static final int TAG = 6;
+  private static final int SIMPLE = 7;
+  private static final int ONE_BYTE = 24;
+
+  private static final int FORM_BITS = 24;
+
+  private final ByteBuffer in;
+  private long hash;
+
+  private CommandForm(ByteBuffer in, long seed) {
+    this.in = in;
+    this.hash = seed;
+  }
+
+  /** Returns 8 bits of a hash of the name of a well-formed command, and 24 of one of its form. */
+  static int of(ByteBuffer command, long seed) {
+    CommandForm form = new CommandForm(command.slice(), seed);
+    if (form.nextType() == ARRAY) {
+      var unused = form.readArgument();
+      form.add(/* isName= */ true);
+    }
+    int name = (int) form.hash;
+    while (form.in.hasRemaining()) {
+      form.add(/* isName= */ false);
+    }
+    return name << FORM_BITS | (int) (form.hash >>> (Long.SIZE - FORM_BITS));
+  }
+
+  /** Returns whether two commands with different bytes cannot be encodings of the same one. */
+  static boolean provesOther(int one, int other) {
+    return one == other || one >>> FORM_BITS != other >>> FORM_BITS;
+  }
+
+  /**
+   * Returns whether every release must have given the commands with these names the same form. A
+   * component that was added or removed is optional in the names.
+   */
+  static boolean isFixedBy(Set<String> names) {
+    return names.stream()
+        .noneMatch(
+            it ->
+                it.startsWith("optional ")
+                    || it.contains("java:Double")
+                    || it.contains("java:Float"));
+  }
+
+  private int nextType() {
+    return Byte.toUnsignedInt(in.get(in.position())) >> 5;
+  }
+
+  private long readArgument() {
+    int first = in.get() & 0x1F;
+    long argument = first < ONE_BYTE ? first : 0;
+    for (int left = first < ONE_BYTE ? 0 : 1 << (first - ONE_BYTE); left > 0; left--) {
+      argument = argument << Byte.SIZE | Byte.toUnsignedInt(in.get());
+    }
+    return argument;
+  }
+
+  private void add(boolean isName) {
+    int type = nextType();
+    int start = in.position();
+    long argument = readArgument();
+    switch (type) {
+      case BYTES, TEXT -> {
+        if (isName) {
+          byte[] name = new byte[(int) argument];
+          in.get(name);
+          hash = RowHash.add(hash, name);
+        } else {
+          in.position(in.position() + (int) argument);
+        }
+      }
+      case ARRAY -> {
+        for (long left = argument; left > 0; left--) {
+          add(/* isName= */ false);
+        }
+      }
+      case MAP -> {
+        hash = RowHash.add(hash, argument);
+        for (long left = argument; left > 0; left--) {
+          add(/* isName= */ true);
+          add(/* isName= */ false);
+        }
+      }
+      case TAG -> add(/* isName= */ false);
+      case SIMPLE -> hash = in.position() - start > 1 ? RowHash.add(hash, argument) : hash;
+      default -> {}
+    }
+  }
+}
