@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a request is invalid, or the client is not allowed to make it. The request had no
- * effect. Unlike after a {@code RejectedException}, a retry is of no use.
+ * effect. Unlike after a {@code RejectedException}, a retry is of no use until the cause has
+ * passed.
  */
 public final class RefusedException extends RuntimeException implements Coded {
 
@@ -84,14 +85,15 @@ public final class RefusedException extends RuntimeException implements Coded {
   }
 
   /**
-   * Returns a copy with which the handler of a timer of a {@code TableMachine} asks for a retry.
-   * The call is undone, and the timer is due again after the pause, instead of being parked.
+   * Returns a copy with which a timer's handler or a command of a {@code TableMachine} asks for a
+   * retry. The call is undone. A timer is due again after the pause, instead of being parked.
    *
    * <p>If a command with an idempotency key throws it, the key is not stored, from level 13 on. The
-   * caller can then try again with the same key. Adding the pause to an existing refusal of such a
-   * command, or removing it, therefore needs a command version.
+   * caller can then try again with the same key; no client does that by itself. Adding the pause to
+   * an existing refusal of such a command, or removing it, therefore needs a command version.
    *
-   * <p>Anywhere else the pause has no effect, and remote clients do not receive it.
+   * <p>Anywhere else the pause has no effect. Remote clients never receive it, so give the refusal
+   * a {@linkplain #withCode code} by which its caller knows that it may try again.
    *
    * <p>In a cluster that already has data, add this call to a handler under a new command version.
    *
@@ -108,7 +110,7 @@ public final class RefusedException extends RuntimeException implements Coded {
   }
 
   /**
-   * Returns the pause that {@link #withRetryAfter} was given.
+   * Returns the pause that {@link #withRetryAfter} was given. It is empty in a remote client.
    *
    * @since 0.1.0
    */

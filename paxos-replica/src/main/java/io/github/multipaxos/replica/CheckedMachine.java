@@ -58,6 +58,10 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       ". Look for a clock, a random number, the order of a hash collection, or a field outside the"
           + " state";
 
+  private static final String INDEX_CAUSES =
+      ". Its function must depend only on the row, so look there for a clock, a random number or a"
+          + " field that changes. To find rows by age, store at.timeMillis() in the row, and index that";
+
   private final Supplier<? extends RecordMachine<S, C, R>> machines;
   private final MachineTypes<S, C, R> types;
   private final AtomicReference<@Nullable String> problem;
@@ -312,7 +316,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       Transactions.of(own)
           .store()
           .indexUnlike(Transactions.of(other).store())
-          .ifPresent(it -> report(it + " would differ after a restart" + CAUSES));
+          .ifPresent(it -> report(it + " would differ after a restart" + INDEX_CAUSES));
     }
   }
 

@@ -242,7 +242,9 @@ class IdempotencyKeysTest {
 
     assertThat(send("k", new WithNote.Pay(900, Optional.of("tea")))).startsWith("KEY_REUSED");
     assertThat(send("k", new WithNote.Book(0))).startsWith("KEY_REUSED");
-    assertThat(send("k", new WithNote.Pay(9, Optional.empty()))).startsWith("RESULT_LOST");
+    assertThat(send("k", new WithNote.Pay(9, Optional.empty())))
+        .startsWith("RESULT_LOST")
+        .contains("has not run", "the key was reused");
   }
 
   @ParameterizedTest

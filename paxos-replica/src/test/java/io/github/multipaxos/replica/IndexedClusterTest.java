@@ -189,7 +189,8 @@ class IndexedClusterTest {
     Throwable failure = catchThrowable(cluster.propose("a=1")::join);
 
     assertThatThrownBy(cluster::close)
-        .hasMessageContaining("'calls' of State.rows would differ after a restart");
+        .hasMessageContaining("'calls' of State.rows would differ after a restart")
+        .hasMessageContaining("Its function must depend only on the row");
     assertThat(failure)
         .cause()
         .extracting(it -> ((Coded) it).code())

@@ -26,7 +26,7 @@ public final class ApplyFailure implements Undone {
       "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
 
   private static final String OTHER_FORM =
-      "the first command with this idempotency key has run, and was %s. This one has not run: it is encoded differently, but may be the same command after a deployment; read the state";
+      "the first command with this idempotency key has run, and was %s. This one differs from it, and has not run. Either the key was reused for another operation, or a deployment has changed the command; read the state to learn which";
 
   private final Throwable cause;
 
