@@ -72,7 +72,7 @@ final class HttpAnswers {
     } else if (failure instanceof OutcomeUnknownException unknown) {
       String detail =
           unknown.reason() == UnknownOutcomeReason.RESULT_LOST
-              ? "A command of the request was applied, but its result is lost, and may have been a refusal. Do not repeat it unchecked."
+              ? "A command of the request, or an earlier one with its idempotency key, was applied, but its result is lost, and may have been a refusal. Do not repeat it unchecked."
               : "The request may have taken effect, or may still do so. Repeat it only if it is idempotent.";
       return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
     } else if (failure instanceof RefusedException refused
