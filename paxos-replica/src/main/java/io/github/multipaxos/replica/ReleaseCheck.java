@@ -270,10 +270,8 @@ final class ReleaseCheck<S, C, R> {
   private Optional<AssertionError> givenUp(StateMachineFailure failure) {
     return restarted
         .log()
-        .need()
-        .or(replayed.log()::need)
-        .filter(it -> it.isGivenUp())
-        .map(it -> it.what())
+        .givenUp()
+        .or(replayed.log()::givenUp)
         .or(() -> names.givenUpIn(failure.summary() + " " + failure.getCause()))
         .map(
             it ->
