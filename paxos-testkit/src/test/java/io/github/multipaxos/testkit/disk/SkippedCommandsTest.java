@@ -724,7 +724,13 @@ class SkippedCommandsTest {
   void exposeAMemberThatHasAppliedOneAlthoughAllResultsAreEqual() {
     cluster.found();
     texts.get(3).isCorrected = true;
-    cluster.restart(settingIn(cluster.stopWith(List.of("!"))), 1, 2);
+    long before = cluster.node(3).status().appliedSlot();
+    String setting = settingIn(cluster.stopWith(List.of("!")));
+    cluster.await(() -> cluster.node(3).status().appliedSlot() > before);
+    cluster.nodes.isolate(3); // Nobody would skip a command that it reports as applied.
+    cluster.restart(setting, 1, 2);
+    cluster.write("a");
+    cluster.nodes.network().healAll();
     String stop = "";
 
     try {
