@@ -175,8 +175,10 @@ final class Pacer {
       limit = SHARE * speed(pacing);
       pacedNanos = now;
     } else if (former != null
-        && keepingUp.contains(pacing)
+        && (keepingUp.contains(pacing) || former.speed() > 0)
         && now - pacedNanos < EASED_UNITS * unitNanos) {
+      // A member as slow as this one may complete the majority for a moment. Without a limit, all
+      // waiting commands would then go into one slot, which the two would take seconds to apply.
       limit = Math.max(limit, EASED_SHARE * former.peak());
     } else {
       pacing = NodeId.NOBODY;

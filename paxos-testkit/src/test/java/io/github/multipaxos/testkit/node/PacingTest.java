@@ -141,7 +141,7 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"70, 70", "70, 40", "25, 25"})
+  @CsvSource({"70, 70", "70, 40", "50, 50", "25, 25"})
   void theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(int second, int third) {
     members.start(SPEED, second, third);
     OpenLoad load = members.write(1, SATURATING);
