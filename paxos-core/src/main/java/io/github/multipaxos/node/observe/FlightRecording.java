@@ -3,7 +3,6 @@ package io.github.multipaxos.node.observe;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import java.util.Optional;
-import jdk.jfr.FlightRecorder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,43 +30,35 @@ public final class FlightRecording {
     return recorder.filter(FlightRecording.class.getModule()::canRead).isPresent();
   }
 
-  /**
-   * Returns whether anybody has used the recorder. Until then no class of an event is loaded,
-   * because the JVM generates code for each one, which delays the start of a node.
-   */
-  private static boolean isInUse() {
-    return IS_AVAILABLE && FlightRecorder.isInitialized();
-  }
-
   public FlightEvents.@Nullable OperationEvent proposal() {
-    return isInUse() ? FlightEvents.proposal(source) : null;
+    return IS_AVAILABLE ? FlightEvents.proposal(source) : null;
   }
 
   public FlightEvents.@Nullable OperationEvent read() {
-    return isInUse() ? FlightEvents.read(source) : null;
+    return IS_AVAILABLE ? FlightEvents.read(source) : null;
   }
 
   FlightEvents.@Nullable LogSync logSync() {
-    return isInUse() ? FlightEvents.LogSync.begun(source) : null;
+    return IS_AVAILABLE ? FlightEvents.LogSync.begun(source) : null;
   }
 
   FlightEvents.@Nullable Apply apply() {
-    return isInUse() ? FlightEvents.Apply.begun(source) : null;
+    return IS_AVAILABLE ? FlightEvents.Apply.begun(source) : null;
   }
 
   FlightEvents.@Nullable Election election() {
-    return isInUse() ? FlightEvents.Election.begun(source) : null;
+    return IS_AVAILABLE ? FlightEvents.Election.begun(source) : null;
   }
 
   FlightEvents.@Nullable LeadershipTransferEvent leadershipTransfer(NodeId target) {
-    return isInUse() ? FlightEvents.LeadershipTransferEvent.begun(source, target) : null;
+    return IS_AVAILABLE ? FlightEvents.LeadershipTransferEvent.begun(source, target) : null;
   }
 
   public FlightEvents.@Nullable SnapshotWrite snapshotWrite() {
-    return isInUse() ? FlightEvents.SnapshotWrite.begun(source) : null;
+    return IS_AVAILABLE ? FlightEvents.SnapshotWrite.begun(source) : null;
   }
 
   FlightEvents.@Nullable TransferEvent snapshotTransfer(NodeId from) {
-    return isInUse() ? FlightEvents.TransferEvent.begun(source, from) : null;
+    return IS_AVAILABLE ? FlightEvents.TransferEvent.begun(source, from) : null;
   }
 }
