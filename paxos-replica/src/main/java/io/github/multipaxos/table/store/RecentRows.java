@@ -20,6 +20,10 @@ final class RecentRows {
   private final boolean isImmutable;
   private final BiConsumer<byte[], Object> keeper = this::keep;
   private final Tree.@Nullable Position[] positions = new Tree.Position[SIZE];
+
+  /** The caller's keys. A position has the tree's own key, which is seldom in the CPU's cache. */
+  private final @Nullable Object[] wanted = new Object[SIZE];
+
   private final @Nullable Object[] encoded = new Object[SIZE];
   private final @Nullable Object[] decoded = new Object[SIZE];
   private int nextPosition;
@@ -36,14 +40,17 @@ final class RecentRows {
   /** Finds a key in the live tree of the table. */
   Tree.Position find(Tree tree, Object given) {
     Object key = keys.checked(given);
-    for (Tree.Position known : positions) {
-      if (known != null && (key == known.key() || keys.compare(key, known.key()) == 0)) {
+    for (int i = 0; hasPositions && i < SIZE; i++) {
+      Tree.Position known = positions[i];
+      Object its = wanted[i];
+      if (known != null && its != null && (key == its || keys.compare(key, its) == 0)) {
         return known;
       }
     }
     Tree.Position at = tree.find(key);
     hasPositions = true;
     positions[nextPosition] = at;
+    wanted[nextPosition] = key;
     nextPosition = (nextPosition + 1) % SIZE;
     return at;
   }
@@ -93,6 +100,7 @@ final class RecentRows {
   void forgetPositions() {
     for (int i = 0; hasPositions && i < SIZE; i++) {
       positions[i] = null;
+      wanted[i] = null;
     }
     hasPositions = false;
   }

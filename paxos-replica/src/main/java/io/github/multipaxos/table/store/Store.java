@@ -66,6 +66,7 @@ public final class Store<S> {
   private final List<Slot> indexed = new ArrayList<>();
   private final List<Slot> deadlines;
   private final List<Slot> ofMigrations;
+  private final Slot[] sized;
   private final MigrationCursors migrations;
   private final Access access = new Access();
   private final Journal journal = new Journal(() -> slots.forEach(Slot::beforeChange));
@@ -122,6 +123,7 @@ public final class Store<S> {
     slots.sort(Comparator.comparing(it -> it.part().name()));
     deadlines = slots.stream().filter(it -> it.view() instanceof Deadlines).toList();
     ofMigrations = hidden.subList(hidden.size() - 2, hidden.size());
+    sized = slots.stream().filter(it -> !ofMigrations.contains(it)).toArray(Slot[]::new);
     migrations = new MigrationCursors(ofMigrations.get(0), ofMigrations.get(1));
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
@@ -579,11 +581,12 @@ public final class Store<S> {
    * leaves out the cursors, so that full tables reject no migration for the sake of those.
    */
   public long heapBytes() {
-    long sum = -ofMigrations.get(0).live().heapBytes() - ofMigrations.get(1).live().heapBytes();
-    for (Slot slot : slots) {
-      sum += slot.live().heapBytes();
-      for (IndexRows index : slot.live().indexes()) {
-        sum += index.heapBytes();
+    long sum = 0;
+    for (Slot slot : sized) { // Each command asks for this.
+      Rows rows = slot.live();
+      sum += rows.heapBytes();
+      for (int i = 0; i < rows.indexes().size(); i++) {
+        sum += rows.indexes().get(i).heapBytes();
       }
     }
     return sum;
