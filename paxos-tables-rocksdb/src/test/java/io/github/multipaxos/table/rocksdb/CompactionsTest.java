@@ -102,6 +102,8 @@ class CompactionsTest {
     disk.rows.put(key(2), "-changed");
     disk.trees.use(db -> db.touch(/* waits= */ true));
     disk.trees.use(Database::compact);
+    // RocksDB returns from a compaction before the thread that has run it is counted as idle.
+    await().until(() -> disk.property("num-running-compactions") == 0);
     List<String> before = files();
 
     disk.rows.put(key(3), "-changed");
