@@ -125,8 +125,7 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    * first one but other components or floating-point numbers, it does not run either, and fails
    * with {@code RESULT_LOST}, or with the code of the first one's failure. An empty or default
    * component counts as absent, and the keys of a map count as components. For a key from below
-   * level 13, every other command gets this answer if any request of the service has an optional or
-   * removed component, a collection or a floating-point number. A remote client also gets {@code
+   * level 13, every other command gets {@code KEY_REUSED}. A remote client also gets {@code
    * RESULT_LOST} if the member's constructors or converters alter what it has sent.
    *
    * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,

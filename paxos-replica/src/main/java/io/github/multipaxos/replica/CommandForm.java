@@ -2,7 +2,6 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.table.format.RowHash;
 import java.nio.ByteBuffer;
-import java.util.Set;
 
 /**
  * Tells another command from another encoding of the same one (rule SV6). A release can add or drop
@@ -48,19 +47,6 @@ final class CommandForm {
   /** Returns whether two commands with different bytes cannot be encodings of the same one. */
   static boolean provesOther(int one, int other) {
     return one == other || one >>> FORM_BITS != other >>> FORM_BITS;
-  }
-
-  /**
-   * Returns whether every release must have given the commands with these names the same form. A
-   * component that was added or removed is optional in the names.
-   */
-  static boolean isFixedBy(Set<String> names) {
-    return names.stream()
-        .noneMatch(
-            it ->
-                it.startsWith("optional ")
-                    || it.contains("java:Double")
-                    || it.contains("java:Float"));
   }
 
   private int nextType() {

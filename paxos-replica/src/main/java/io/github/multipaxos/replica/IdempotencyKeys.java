@@ -52,17 +52,12 @@ final class IdempotencyKeys {
 
   private final EarlierKeys earlier;
   private final KeyRows rows;
-  private final Codec<?> commands;
   private final Codec<Object> replies;
   private final MessageDigest sha;
 
-  /** Null until it is needed. */
-  private @Nullable Boolean areFormsFixed;
-
-  IdempotencyKeys(Store<?> store, Codec<?> commands, Codec<Object> replies) {
+  IdempotencyKeys(Store<?> store, Codec<Object> replies) {
     this.earlier = new EarlierKeys(store);
     this.rows = new KeyRows(store);
-    this.commands = commands;
     this.replies = replies;
     try {
       sha = MessageDigest.getInstance("SHA-256");
@@ -105,11 +100,11 @@ final class IdempotencyKeys {
     int length = hasForm ? SHA_BYTES : found.command.length;
     if (!Arrays.equals(first.command(), 0, length, found.command, 0, length)) {
       // Releases may choose differently here, but they hash all failures alike.
+      // A key from below level 13 has no form, and keeps the answer that programs know.
       boolean isOther =
-          hasForm
-              ? CommandForm.provesOther(
-                  ByteBuffer.wrap(first.command()).getInt(SHA_BYTES), formOf(found))
-              : areFormsFixed();
+          !hasForm
+              || CommandForm.provesOther(
+                  ByteBuffer.wrap(first.command()).getInt(SHA_BYTES), formOf(found));
       return new ApplyFailure(isOther ? reused() : ApplyFailure.ofOtherForm(first.code()));
     }
     StoredResults.current().setRepeated(true);
@@ -132,13 +127,6 @@ final class IdempotencyKeys {
     return new RefusedException(
             "this idempotency key was first used with another command, which has run; repeat exactly that command to get its outcome, and give each further operation its own key")
         .withCode(ClientCodes.KEY_REUSED);
-  }
-
-  private boolean areFormsFixed() {
-    if (areFormsFixed == null) {
-      areFormsFixed = CommandForm.isFixedBy(commands.names());
-    }
-    return areFormsFixed;
   }
 
   /**

@@ -80,10 +80,7 @@ final class TableRunner<S, C>
     boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
     this.keys =
         takesKeys
-            ? new IdempotencyKeys(
-                transactions.store(),
-                types.service().requests(),
-                ReplyCodec.around(results.codec()))
+            ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
             : null;
     transactions.requireReadyToStart(machine.getClass());
     transactions.store().backing().forgetClosedDisk();

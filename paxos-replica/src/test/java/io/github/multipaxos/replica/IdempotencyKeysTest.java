@@ -119,7 +119,7 @@ class IdempotencyKeysTest {
         .isEqualTo(first)
         .asString()
         .containsSubsequence("Note", "DUPLICATE", "APPLY_FAILED", "null");
-    assertThat(send("1", new Add("b"))).startsWith(level == 12 ? "RESULT_LOST" : "KEY_REUSED");
+    assertThat(send("1", new Add("b"))).startsWith("KEY_REUSED");
     assertThat(served.digest()).isEqualTo(digest);
     now++;
     assertThat(send("2", new Add("a"))).startsWith("Note");
@@ -140,7 +140,7 @@ class IdempotencyKeysTest {
 
     assertThat(served.sampler().statistics().tables().toString())
         .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
-    assertThat(send("last", new Clear())).startsWith("LOUD").contains("has run, and was refused");
+    assertThat(send("last", new Clear())).startsWith("KEY_REUSED").contains("has run");
     served.onTime(new Moment(2, now + 100));
     assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
@@ -210,7 +210,7 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, 13})
+  @ValueSource(ints = 13) // An earlier key has no form, and keeps KEY_REUSED.
   void aRepeatThatAnotherReleaseEncodesDifferentlyLearnsThatTheFirstCommandHasRun(int level)
       throws IOException {
     served = serve(new WithNote());

@@ -115,7 +115,7 @@ class KeysUpgradeIT {
           .containsExactly("1", "LATER", "KEY_REUSED");
       cluster.member(3).takeTheLead();
       assertThat(pay(cluster.member(3), "a", "c", "b<c", "a<a"))
-          .containsExactly("1", "2", "LATER", "RESULT_LOST");
+          .containsExactly("1", "2", "LATER", "KEY_REUSED");
       cluster.erase(); // It needs all members, after they have compared their states.
       assertThat(pay(cluster.member(3), "d")).containsExactly("3");
       cluster.assertAllRun();
