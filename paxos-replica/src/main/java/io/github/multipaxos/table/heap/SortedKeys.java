@@ -20,9 +20,10 @@ final class SortedKeys {
 
   private final byte[] prefix;
 
-  /** The start of the prefix, and its length, so that a short key needs no look at the array. */
+  /** The first 16 bytes of the prefix, and its length, so that a search seldom reads the array. */
   private final long prefixHead;
 
+  private final long prefixTail;
   private final int prefixLength;
   private final long[] heads;
   private final Object[] keys;
@@ -33,6 +34,7 @@ final class SortedKeys {
   private SortedKeys(byte[] prefix, long[] heads, Object[] keys) {
     this.prefix = prefix;
     this.prefixHead = head(prefix, 0);
+    this.prefixTail = head(prefix, Long.BYTES);
     this.prefixLength = prefix.length;
     this.heads = heads;
     this.keys = keys;
@@ -94,7 +96,7 @@ final class SortedKeys {
    */
   int search(byte[] bytes, long start, @Nullable Object key, Keys order) {
     if (key == null || bytes.length > Long.BYTES || prefixLength >= Long.BYTES) {
-      return searchBytes(bytes, key, order);
+      return searchBytes(bytes, start, key, order);
     }
     // No key begins with another, so the zeros after the end of this one decide nothing.
     int bits = Byte.SIZE * prefixLength;
@@ -107,18 +109,33 @@ final class SortedKeys {
     return first < heads.length && heads[first] == head ? first : ~first;
   }
 
-  private int searchBytes(byte[] bytes, @Nullable Object key, Keys order) {
-    int shared = sharedLength(bytes, prefix);
-    if (shared < prefix.length) {
-      boolean isBelow =
-          shared == bytes.length || Byte.compareUnsigned(bytes[shared], prefix[shared]) < 0;
-      return isBelow ? ~0 : ~keys.length;
+  /** Returns 0 if some bytes begin with the prefix, and otherwise on which side of it they lie. */
+  private int compareWithPrefix(byte[] bytes, long start) {
+    if (prefixLength > Math.min(bytes.length, 2 * Long.BYTES)) {
+      return Arrays.compareUnsigned(
+          bytes, 0, Math.min(bytes.length, prefixLength), prefix, 0, prefixLength);
     }
-    long head = head(bytes, shared);
+    int side = Long.compareUnsigned(firstBytes(start, prefixLength), prefixHead);
+    return side != 0 || prefixLength <= Long.BYTES
+        ? side
+        : Long.compareUnsigned(
+            firstBytes(head(bytes, Long.BYTES), prefixLength - Long.BYTES), prefixTail);
+  }
+
+  private static long firstBytes(long word, int count) {
+    return count >= Long.BYTES ? word : word & ~(-1L >>> (Byte.SIZE * count));
+  }
+
+  private int searchBytes(byte[] bytes, long start, @Nullable Object key, Keys order) {
+    int side = compareWithPrefix(bytes, start);
+    if (side != 0) {
+      return side < 0 ? ~0 : ~keys.length;
+    }
+    long head = head(bytes, prefixLength);
     int first = firstNotBelow(head);
     if (first == heads.length || heads[first] != head) {
       return ~first;
-    } else if (bytes.length <= shared + Long.BYTES) {
+    } else if (bytes.length <= prefixLength + Long.BYTES) {
       return key == null ? ~first : first;
     }
     return searchTies(first, bytes, key, order);
