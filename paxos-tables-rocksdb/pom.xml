@@ -74,7 +74,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|Full|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
+        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|Full|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
       </properties>
     </profile>
   </profiles>

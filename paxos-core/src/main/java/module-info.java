@@ -107,6 +107,10 @@ module io.github.multipaxos.core {
       io.github.multipaxos.host,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
+  exports io.github.multipaxos.timing to
+      io.github.multipaxos.client,
+      io.github.multipaxos.operations,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.watch;
   exports io.github.multipaxos.wrapper to
       io.github.multipaxos.client,

@@ -710,9 +710,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
      * join-as}, {@code existing}, {@code bootstrap}, {@code development}, {@code suspect-silence},
-     * {@code erase-after}, {@code query-threads}, {@code tables.*}, {@code fail-calls} and {@code
-     * skip-commands}, and {@linkplain PaxosConfig#with those of the configuration}. What they leave
-     * out stays as it is.
+     * {@code erase-after}, {@code query-threads}, {@code slow-request-threshold}, {@code tables.*},
+     * {@code fail-calls} and {@code skip-commands}, and {@linkplain PaxosConfig#with those of the
+     * configuration}. What they leave out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -914,7 +914,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               settings.get("tables.store", TableLimits::namesDisk).orElse(tables.isOnDisk()),
               settings
                   .get("tables.memory", it -> TableLimits.checkedMemory(Values.size(it)))
-                  .orElse(tables.memoryBytes()));
+                  .orElse(tables.memoryBytes()),
+              settings
+                  .get("slow-request-threshold", Values::duration)
+                  .orElse(tables.slowRequest()));
     }
 
     /** A host gives its nodes their ids and members, also in development. */

@@ -1,5 +1,7 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.timing.RequestTimes;
+import io.github.multipaxos.timing.StatisticsAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +21,14 @@ public final class StateStatistics {
           List.of(),
           0,
           new Store("", 0, Duration.ZERO, Duration.ZERO, 0),
-          List.of());
+          List.of(),
+          new RequestTimes());
+
+  static {
+    StatisticsAccess.register(
+        it -> ((StateStatistics) it).requests,
+        (it, requests) -> ((StateStatistics) it).withRequests(requests));
+  }
 
   private record Store(
       String name,
@@ -34,6 +43,7 @@ public final class StateStatistics {
   private final long snapshotBytes;
   private final Store store;
   private final List<MigrationProgress> migrations;
+  private final RequestTimes requests; // live counts, which only the library reads
 
   private StateStatistics(
       List<TableSize> tables,
@@ -41,7 +51,9 @@ public final class StateStatistics {
       List<Failures> failures,
       long snapshotBytes,
       Store store,
-      List<MigrationProgress> migrations) {
+      List<MigrationProgress> migrations,
+      RequestTimes requests) {
+    this.requests = requests;
     this.migrations = List.copyOf(migrations);
     this.store = store;
     this.tables = List.copyOf(tables);
@@ -55,9 +67,15 @@ public final class StateStatistics {
     return EMPTY;
   }
 
+  private StateStatistics withRequests(RequestTimes requests) {
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
+  }
+
   /** Returns a copy with other {@link #tables}. */
   public StateStatistics withTables(List<TableSize> tables) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
   /**
@@ -66,17 +84,20 @@ public final class StateStatistics {
    * @since 0.1.0
    */
   public StateStatistics withIndexes(List<TableSize> indexes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
   /** Returns a copy with other {@link #failures}. */
   public StateStatistics withFailures(List<Failures> failures) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
   /** Returns a copy with other {@link #snapshotBytes}. */
   public StateStatistics withSnapshotBytes(long snapshotBytes) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
   /**
@@ -112,7 +133,8 @@ public final class StateStatistics {
    * @since 0.1.0
    */
   public StateStatistics withMigrations(List<MigrationProgress> migrations) {
-    return new StateStatistics(tables, indexes, failures, snapshotBytes, store, migrations);
+    return new StateStatistics(
+        tables, indexes, failures, snapshotBytes, store, migrations, requests);
   }
 
   /**
@@ -148,7 +170,8 @@ public final class StateStatistics {
             Objects.requireNonNull(lastRestore, "lastRestore"),
             this.store.diskStalls,
             this.store.pendingCompactionBytes),
-        migrations);
+        migrations,
+        requests);
   }
 
   /**
@@ -168,7 +191,8 @@ public final class StateStatistics {
             store.lastRestore,
             Objects.requireNonNull(diskStalls, "diskStalls"),
             pendingCompactionBytes),
-        migrations);
+        migrations,
+        requests);
   }
 
   /**

@@ -31,6 +31,7 @@ final class SettingKeys {
           inbox-bytes apply-queue-bytes apply-apart snapshot-bytes transfer-bytes-per-second
           lease-duration clock-drift upgrade-delay suspect-silence erase-after
           tables.stack tables.max-bytes tables.store tables.memory query-threads
+          slow-request-threshold
 
           data segment-bytes block-bytes durability unwritten-bytes
 

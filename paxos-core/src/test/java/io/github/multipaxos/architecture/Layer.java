@@ -25,8 +25,10 @@ enum Layer {
   UNUSED_SETTINGS("text.unused", "text"),
   /** The files in snapshots. */
   FILES("files", "model", "spi"),
+  /** The times of requests, which the statistics of the API carry. */
+  TIMING("timing", "logging"),
   /** The API for applications: the root package, except for the entry class. */
-  API("", "model", "spi", "text", "files"),
+  API("", "model", "spi", "text", "files", "timing"),
   /** Feeds, which a state machine fills and the node drives. */
   WATCH("watch", "", "failure", "logging"),
   /** Runs the tasks of leaders. */
@@ -50,6 +52,7 @@ enum Layer {
       "logging",
       "concurrent",
       "files",
+      "timing",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
   DOOR(
@@ -116,7 +119,12 @@ enum Layer {
   boolean sees(String outside) {
     return outside.startsWith("java.")
         || outside.startsWith("org.jspecify.")
-        || (this == NODE || this == TEXT || this == LOGGING || this == TASK || this == CONCURRENT)
+        || (this == NODE
+                || this == TEXT
+                || this == LOGGING
+                || this == TASK
+                || this == CONCURRENT
+                || this == TIMING)
             && outside.startsWith("org.slf4j.")
         || this == NODE && outside.startsWith("jdk.jfr.");
   }

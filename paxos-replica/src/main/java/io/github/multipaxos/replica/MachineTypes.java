@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param results encodes and compares results
  * @param service has the codecs
  * @param tables the components of the state of a {@link TableMachine}; null for another machine
+ * @param requests the class of the commands and queries
  */
 record MachineTypes<S, C, R>(
     CborState<S> state,
     Results results,
     Service<C, R, Object> service,
-    @Nullable Schema<S> tables) {
+    @Nullable Schema<S> tables,
+    Class<?> requests) {
 
   static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
@@ -73,7 +75,8 @@ record MachineTypes<S, C, R>(
             commands,
             ReplyCodec.around(results.codec()),
             new EventCodec(event, events.withNulls())),
-        tables);
+        tables,
+        Generics.erased(types.get(1)));
   }
 
   /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */

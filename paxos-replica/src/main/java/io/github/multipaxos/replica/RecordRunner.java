@@ -29,11 +29,17 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
+  private final TimedRequests timed;
   private final StateWarnings warnings = new StateWarnings(it -> LOG.warn("{}", it));
   private final StateComparison<S> comparison;
   private final RareWarning refusals = new RareWarning(Replica.class);
 
-  RecordRunner(RecordMachine<S, C, R> machine, CborState<S> type, LongSupplier ownDigest) {
+  RecordRunner(
+      RecordMachine<S, C, R> machine,
+      CborState<S> type,
+      LongSupplier ownDigest,
+      TimedRequests timed) {
+    this.timed = timed;
     this.machine = machine;
     this.type = type;
     this.comparison = new StateComparison<>(type, machine::state, ownDigest, warnings);
@@ -110,8 +116,12 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
       fired = polls.fired();
       try {
         machine.onTime(at);
+        if (fired != polls.fired()) {
+          timed.endTimer(null);
+        }
         break;
       } catch (RefusedException refusal) {
+        timed.endTimer(refusal);
         refusals.log("onTime() has refused, which no caller is told", refusal);
       }
     }
@@ -123,7 +133,9 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
     S before = machine.state();
     try {
       machine.onSessionEnd(session, hasExpired, at);
+      timed.endSession(null);
     } catch (RefusedException refusal) {
+      timed.endSession(refusal);
       refusals.log("onSessionEnd() has refused, which no caller is told", refusal);
     }
     adopt(before);

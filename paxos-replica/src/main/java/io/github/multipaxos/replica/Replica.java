@@ -467,13 +467,13 @@ public final class Replica<S, C, R> implements AutoCloseable {
 
   /** Runs a query like {@link #read(Function)}, at a level of your choice. */
   public <T> CompletableFuture<T> read(Consistency level, Function<? super S, ? extends T> query) {
-    return node.read(level, at -> served.read(query));
+    return node.read(level, at -> served.readTimed(query));
   }
 
   /** Runs a query like {@link #read(Function)}, at a level and with a timeout of your choice. */
   public <T> CompletableFuture<T> read(
       Consistency level, Function<? super S, ? extends T> query, Duration timeout) {
-    return node.read(level, at -> served.read(query), timeout);
+    return node.read(level, at -> served.readTimed(query), timeout);
   }
 
   /**

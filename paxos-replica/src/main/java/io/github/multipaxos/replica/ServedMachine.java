@@ -11,6 +11,7 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.timing.RequestTimes;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Wrapper;
@@ -30,11 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  */
 class ServedMachine<S, C, R>
-    implements ServiceMachine<C, Object, Object>, Sampler.Owner, Wrapper.Adapter {
+    implements ServiceMachine<C, Object, Object>,
+        Sampler.Owner,
+        RequestTimes.Owner,
+        Wrapper.Adapter {
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
   private final Results results;
+  private final TimedRequests timed;
   private final Runner<S, C> runner;
   private final boolean decidesRenewals;
   private final boolean limitsResults;
@@ -44,10 +49,11 @@ class ServedMachine<S, C, R>
     this.machine = machine;
     this.type = types.state();
     this.results = types.results();
+    this.timed = new TimedRequests(types.requests(), /* hasPool= */ types.tables() != null);
     this.runner =
         machine instanceof TableMachine<S, C, R> tables
-            ? new TableRunner<>(tables, types, this::ownDigest)
-            : new RecordRunner<>(machine, type, this::ownDigest);
+            ? new TableRunner<>(tables, types, this::ownDigest, timed)
+            : new RecordRunner<>(machine, type, this::ownDigest, timed);
     this.decidesRenewals = overrides(machine, "mayRenew", SessionId.class, Moment.class);
     this.limitsResults = overrides(machine, "maxCachedResultBytes", Moment.class);
   }
@@ -77,6 +83,11 @@ class ServedMachine<S, C, R>
   @Override
   public final Sampler sampler() {
     return runner.sampler();
+  }
+
+  @Override
+  public final RequestTimes requestTimes() {
+    return timed.times();
   }
 
   final RecordMachine<S, C, R> machine() {
@@ -129,16 +140,23 @@ class ServedMachine<S, C, R>
    * {@link UncopiedResult}.
    */
   Object run(C command, @Nullable SessionId session, Moment at) {
-    return runner.run(command, session, at);
+    Object reply = runner.run(command, session, at);
+    timed.onCommand(command, reply);
+    return reply;
   }
 
   <T> T read(Function<? super S, ? extends T> query) {
     return runner.read(() -> type.detach(query.apply(machine.state())));
   }
 
+  /** Runs the function of a {@code Replica.read}. */
+  final <T> T readTimed(Function<? super S, ? extends T> query) {
+    return timed.read(() -> read(query));
+  }
+
   @Override
   public final Object query(C query, Moment at) {
-    return results.reply(query, read(state -> machine.query(query, at)));
+    return timed.query(query, () -> results.reply(query, read(state -> machine.query(query, at))));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.timing.QueryTimer;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.DiskTables;
@@ -60,6 +61,7 @@ final class TableRunner<S, C>
   private final Transactions<S> transactions;
   private final LongSupplier digest;
   private final Results results;
+  private final TimedRequests timed;
   private final @Nullable IdempotencyKeys keys;
   private final MigrationWatch migrationWatch;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
@@ -71,7 +73,12 @@ final class TableRunner<S, C>
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
 
-  TableRunner(TableMachine<S, C, ?> machine, MachineTypes<S, C, ?> types, LongSupplier digest) {
+  TableRunner(
+      TableMachine<S, C, ?> machine,
+      MachineTypes<S, C, ?> types,
+      LongSupplier digest,
+      TimedRequests timed) {
+    this.timed = timed;
     this.machine = machine;
     this.transactions = Transactions.of(machine);
     this.migrationWatch = new MigrationWatch(transactions.migrations(), this::capacity);
@@ -83,6 +90,10 @@ final class TableRunner<S, C>
             ? new IdempotencyKeys(transactions.store(), ReplyCodec.around(results.codec()))
             : null;
     transactions.requireReadyToStart(machine.getClass());
+    transactions.onTimerEnd(timed::endTimer);
+    if (!transactions.migrations().declared().isEmpty()) {
+      timed.expectMigrations();
+    }
     transactions.store().backing().forgetClosedDisk();
     transactions
         .calls()
@@ -318,8 +329,14 @@ final class TableRunner<S, C>
   }
 
   @Override
+  public QueryTimer timerOf(Query<?, ?> query) {
+    return timed.timerOf(query);
+  }
+
+  @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-    transactions.endSession(() -> machine.onSessionEnd(session, hasExpired, at), at);
+    timed.endSession(
+        transactions.endSession(() -> machine.onSessionEnd(session, hasExpired, at), at));
   }
 
   @Override

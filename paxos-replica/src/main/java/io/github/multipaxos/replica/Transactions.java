@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -85,6 +86,7 @@ final class Transactions<S> {
   private int commandVersion;
   private boolean isStarted;
   private BiConsumer<String, Object> afterTimer = (timer, key) -> {};
+  private Consumer<@Nullable Throwable> timerEnds = failure -> {};
   private FailedAttempts failedAttempts = (call, cause, at) -> {};
 
   /** The timers that the present request has fired, also before an interruption. */
@@ -132,6 +134,13 @@ final class Transactions<S> {
   /** Sets who learns of each timer that has fired, and of its key. */
   void afterTimer(BiConsumer<String, Object> listener) {
     afterTimer = listener;
+  }
+
+  /**
+   * Sets who learns what the handler of each timer has thrown, which is null if it has returned.
+   */
+  void onTimerEnd(Consumer<@Nullable Throwable> listener) {
+    timerEnds = listener;
   }
 
   void onFailedAttempt(FailedAttempts listener) {
@@ -220,13 +229,17 @@ final class Transactions<S> {
     return one == other;
   }
 
-  /** Makes the call for the end of a session, which has no caller to tell of a failure. */
-  void endSession(Runnable call, Moment at) {
+  /**
+   * Makes the call for the end of a session, which has no caller to tell of a failure. Returns that
+   * failure, or null.
+   */
+  @Nullable Throwable endSession(Runnable call, Moment at) {
     setMoment(at);
     Throwable failure = attempt(SESSION_END, call);
     if (failure != null) {
       report(SESSION_END, WORK_IS_LOST, failure, at);
     }
+    return failure;
   }
 
   /** Returns what the call has thrown, or null if it has taken effect. */
@@ -345,6 +358,7 @@ final class Transactions<S> {
         };
     setMoment(at);
     Throwable failure = attempt(handler.description, call);
+    timerEnds.accept(failure);
     afterTimer.accept(handler.description, timer.key());
     if (failure instanceof RefusedException refusal
         && refusal.retryAfter().isPresent()) { // rule BD6

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.timing.StatisticsAccess;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,6 +103,14 @@ class TypedQueriesTest {
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> RUNNING.get() == count);
   }
 
+  private List<String> outcomesOf(String query) {
+    var times = StatisticsAccess.requestsOf(cluster.node(1).details().statistics());
+    return times.pooled(query).tallies().stream()
+        .filter(it -> it.count() > 0)
+        .map(it -> it.outcome().label() + " " + it.code())
+        .toList();
+  }
+
   @Test
   void aQueryThatDrawsATokenIsRefused() {
     assertThat(Desk.codeOf(cluster.replica(1).client().call(new Draw()))).isEqualTo("INVALID");
@@ -133,6 +142,7 @@ class TypedQueriesTest {
             .call(Consistency.LOCAL, new Scan(false), Duration.ofMillis(300));
 
     assertThat(Desk.codeOf(answer)).isEqualTo("DEADLINE");
+    assertThat(outcomesOf("Scan")).containsExactly("timeout none");
     awaitRunning(0);
   }
 
@@ -145,6 +155,8 @@ class TypedQueriesTest {
     client.close();
 
     awaitRunning(0);
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !outcomesOf("Scan").isEmpty());
+    assertThat(outcomesOf("Scan")).containsExactly("abandoned none");
   }
 
   @Test

@@ -1,11 +1,16 @@
 package io.github.multipaxos.client.logic;
 
+import static io.github.multipaxos.timing.RequestType.NO_CODE;
+
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.request.Query;
+import io.github.multipaxos.timing.QueryTimer;
+import io.github.multipaxos.timing.RequestOutcome;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +40,9 @@ public final class PooledQuery<T> {
      * @param hasEnded makes the tables of the version throw
      */
     Supplier<Object> prepare(Query<?, ?> query, Moment at, BooleanSupplier hasEnded);
+
+    /** Begins to time a query under its type. Called by any thread. */
+    QueryTimer timerOf(Query<?, ?> query);
   }
 
   private final CompletableFuture<Answer<T>> result = new CompletableFuture<>();
@@ -42,8 +50,14 @@ public final class PooledQuery<T> {
   private final Duration timeout;
   private final Source source;
   private final BooleanSupplier isAbandoned;
+  private final QueryTimer times;
 
-  public PooledQuery(Source source, Duration timeout, BooleanSupplier isAbandoned) {
+  /** Whether the handler has thrown no refusal. Its caller gets one all the same. */
+  private volatile boolean hasFailed;
+
+  public PooledQuery(
+      Source source, QueryTimer times, Duration timeout, BooleanSupplier isAbandoned) {
+    this.times = times;
     this.source = source;
     this.timeout = timeout;
     this.isAbandoned = isAbandoned;
@@ -53,21 +67,31 @@ public final class PooledQuery<T> {
     return result.isDone() || source.isClosed() || isAbandoned.getAsBoolean();
   }
 
+  /** Does what {@link Source#prepare} does, for this query. */
+  public Supplier<Object> prepare(Query<?, ?> query, Moment at) {
+    Supplier<Object> work = source.prepare(query, at, this::hasEnded);
+    return () -> {
+      try {
+        return work.get();
+      } catch (Throwable e) {
+        hasFailed = !(e instanceof RefusedException);
+        throw e;
+      }
+    };
+  }
+
   /** Runs the work that a read returns. Cancelling the result ends the query. */
   public CompletableFuture<Answer<T>> after(
       CompletableFuture<Answer<Supplier<T>>> read, boolean isUrgent) {
-    Futures.when(
-        read,
-        Serial.DIRECT,
-        work -> queue(work, source.pool(), isUrgent),
-        result::completeExceptionally);
+    Futures.when(read, Serial.DIRECT, work -> queue(work, source.pool(), isUrgent), this::fail);
     return result;
   }
 
   private void queue(Answer<Supplier<T>> work, QueryPool pool, boolean isUrgent) {
+    times.onVersion(work.slot());
     Runnable task = () -> run(work);
     if (!pool.offer(task, isUrgent)) {
-      result.completeExceptionally(
+      fail(
           new RejectedException(
               RejectionReason.OVERLOADED,
               QueryPool.MAX_WAITING
@@ -76,15 +100,14 @@ public final class PooledQuery<T> {
       return;
     }
     long leftNanos = ClientClock.bounded(timeout) - (System.nanoTime() - beganNanos);
-    Registration timer =
-        SystemClock.INSTANCE.after(
-            Math.max(0, leftNanos), () -> result.completeExceptionally(timedOut()));
+    Registration timer = SystemClock.INSTANCE.after(Math.max(0, leftNanos), () -> fail(timedOut()));
     var unused =
         result.whenComplete(
             (answer, failure) -> {
               timer.close();
               if (failure != null) {
                 pool.withdraw(task);
+                times.count(RequestOutcome.ABANDONED, NO_CODE); // if it was cancelled
               }
             });
   }
@@ -94,14 +117,41 @@ public final class PooledQuery<T> {
       if (hasEnded()) {
         throw timedOut();
       }
-      T value = work.value().get();
+      T value = runTimed(work.value());
       if (hasEnded()) { // The query may have caught what its tables have thrown.
         throw timedOut();
       }
+      times.count(RequestOutcome.SUCCESS, NO_CODE);
       result.complete(new Answer<>(value, work.slot()));
     } catch (Throwable e) {
-      result.completeExceptionally(hasEnded() ? timedOut() : e);
+      fail(hasEnded() ? timedOut() : e);
     }
+  }
+
+  private T runTimed(Supplier<T> work) {
+    times.beginRun();
+    try {
+      return work.get();
+    } finally {
+      times.endRun();
+    }
+  }
+
+  /** Counts the query first, so that a caller who has the failure finds it in the metrics. */
+  private void fail(Throwable failure) {
+    if (isAbandoned.getAsBoolean() || result.isCancelled()) {
+      times.count(RequestOutcome.ABANDONED, NO_CODE);
+    } else if (failure instanceof RejectedException rejected) {
+      boolean isTimeout = rejected.reason() == RejectionReason.DEADLINE;
+      times.count(
+          isTimeout ? RequestOutcome.TIMEOUT : RequestOutcome.REJECTED,
+          isTimeout ? NO_CODE : rejected.code());
+    } else if (failure instanceof RefusedException refusal && !hasFailed) {
+      times.count(RequestOutcome.REFUSED, refusal.code());
+    } else {
+      times.count(RequestOutcome.FAILED, NO_CODE);
+    }
+    result.completeExceptionally(failure);
   }
 
   private RejectedException timedOut() {

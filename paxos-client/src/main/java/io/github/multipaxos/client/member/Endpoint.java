@@ -243,10 +243,11 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     if (query instanceof Query<?, ?> typed
         && machine instanceof Sampler.Owner owner
         && owner.sampler() instanceof PooledQuery.Source source) {
-      PooledQuery<T> pooled = new PooledQuery<>(source, timeout, isAbandoned);
+      PooledQuery<T> pooled =
+          new PooledQuery<>(source, source.timerOf(typed), timeout, isAbandoned);
       Function<Moment, Supplier<T>> prepare =
           at -> {
-            Supplier<R> work = (Supplier<R>) source.prepare(typed, at, pooled::hasEnded);
+            Supplier<R> work = (Supplier<R>) pooled.prepare(typed, at);
             return () ->
                 Daemons.callWith(
                     query.getClass().getClassLoader(), () -> runner.apply(() -> run(work)));

@@ -1,7 +1,9 @@
 package io.github.multipaxos.node.base;
 
 import io.github.multipaxos.failure.LargeStack;
+import io.github.multipaxos.timing.RequestTimes;
 import io.github.multipaxos.wrapper.QueryPool;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param queries runs the typed queries (rule SV5)
  * @param isOnDisk whether the rows are on disk (rule ST1)
  * @param memoryBytes the budget of all tables on disk in the process (rule ST9)
+ * @param slowRequest the time from which a request is logged, also one of a {@code RecordMachine}
  */
 public record TableLimits(
     long stackBytes,
@@ -23,7 +26,8 @@ public record TableLimits(
     List<CallName> failedCalls,
     QueryPool queries,
     boolean isOnDisk,
-    long memoryBytes) {
+    long memoryBytes,
+    Duration slowRequest) {
   /** The default of the setting {@code tables.memory}. */
   public static final long DEFAULT_MEMORY_BYTES = 256 << 20;
 
@@ -37,7 +41,8 @@ public record TableLimits(
           List.of(),
           QueryPool.COMMON,
           false,
-          DEFAULT_MEMORY_BYTES);
+          DEFAULT_MEMORY_BYTES,
+          RequestTimes.DEFAULT_THRESHOLD);
 
   /** Returns the size if a thread can have such a stack, and throws otherwise. */
   public static long checkedStack(long bytes) {

@@ -84,11 +84,11 @@ public class PendingOperation<T> {
     return window != null && window.delay().probe() == this ? window : null;
   }
 
-  long beganNanos() {
+  public long beganNanos() {
     return beganNanos;
   }
 
-  long deadlineNanos() {
+  public long deadlineNanos() {
     return deadlineNanos;
   }
 

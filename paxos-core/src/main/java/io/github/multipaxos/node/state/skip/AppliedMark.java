@@ -82,6 +82,7 @@ public final class AppliedMark {
 
   private final @Nullable LocalFacts facts;
   private final long boot;
+  private final long loggedThrough;
   private final long doubtThrough;
   private final long earlierPeerThrough;
   private final Map<NodeId, StateHash> peers = new ConcurrentHashMap<>();
@@ -109,6 +110,7 @@ public final class AppliedMark {
         facts == null ? Stored.NONE : facts.get(FACT).flatMap(Stored::decode).orElse(Stored.NONE);
     this.facts = facts;
     this.boot = boot;
+    this.loggedThrough = loggedThrough;
     boolean isExact = found.finalBoot > 0 && found.finalBoot == boot - 1;
     doubtThrough = Math.max(found.doubtThrough, isExact ? 0 : loggedThrough);
     earlierPeerThrough = found.peerThrough;
@@ -116,6 +118,11 @@ public final class AppliedMark {
     saved = found.next;
     firstSkipped = found.firstSkipped;
     lastSkipped = found.lastSkipped;
+  }
+
+  /** Returns the last slot that the log had at the start. */
+  public long loggedThrough() {
+    return loggedThrough;
   }
 
   /** Follows the applier into a slot with commands. */
