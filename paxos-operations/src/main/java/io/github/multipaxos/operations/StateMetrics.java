@@ -5,6 +5,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.StateStatistics.Failures;
 import io.github.multipaxos.StateStatistics.TableSize;
+import io.github.multipaxos.timing.StatisticsAccess;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -32,12 +33,14 @@ final class StateMetrics {
   private final Tags tags;
   private final Set<Tags> known = ConcurrentHashMap.newKeySet();
   private final Queue<Meter> meters = new ConcurrentLinkedQueue<>();
+  private final RequestMetrics requests;
   private volatile boolean isClosed;
 
   StateMetrics(PaxosNode<?, ?> node, MeterRegistry registry, Tags tags) {
     this.node = node;
     this.registry = registry;
     this.tags = tags;
+    this.requests = new RequestMetrics(registry, tags, this::keep);
     keep(
         Gauge.builder("paxos.snapshot.size", node, it -> statistics().snapshotBytes())
             .description("the size of the newest snapshot; 0 if there is none")
@@ -75,7 +78,8 @@ final class StateMetrics {
   }
 
   /**
-   * Adds the series of new tables, migrations and kinds of failures, and returns what it has seen.
+   * Adds the series of new tables, migrations, requests and kinds of failures, and returns what it
+   * has seen.
    */
   StateStatistics addMissing() {
     StateStatistics now = statistics();
@@ -86,6 +90,7 @@ final class StateMetrics {
           .filter(MigrationProgress::isDeclared)
           .forEach(it -> addMigration(it.table(), it.version()));
       now.failures().forEach(it -> addFailures(it.command(), it.exception()));
+      requests.addMissing(StatisticsAccess.requestsOf(now));
     }
     return now;
   }

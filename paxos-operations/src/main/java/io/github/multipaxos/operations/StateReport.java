@@ -23,6 +23,7 @@ final class StateReport {
     json.put("tables", state.tables().stream().map(StateReport::json).toList());
     json.put("indexes", state.indexes().stream().map(StateReport::json).toList());
     json.put("failures", state.failures().stream().map(StateReport::json).toList());
+    json.put("requests", new RequestReport(state).json());
     return json;
   }
 
@@ -53,7 +54,8 @@ final class StateReport {
             List.of("FAILED COMMAND", "EXCEPTION", "COUNT"),
             state.failures().stream()
                 .map(it -> List.of(it.command(), it.exception(), number(it.count())))
-                .toList());
+                .toList())
+        + new RequestReport(state).text();
   }
 
   private static String store(StateStatistics state) {

@@ -252,6 +252,7 @@ function cell(value, column) {
 /** Returns the counts of the state in the form of the application's tables, without empty ones. */
 function counts({ state, migrations }) {
   const size = (it) => [it.name, number.format(it.rows), bytes(it.bytes)];
+  const time = (micros) => (micros < 1000 ? `${(micros / 1000).toFixed(3)}\u00a0ms` : millis(micros));
   return [{
     title: 'State',
     columns: ['Table', 'Rows', 'Size in memory'],
@@ -265,6 +266,11 @@ function counts({ state, migrations }) {
     columns: ['Table', 'Version', 'State', 'Rows done', 'Rows left', 'Note'],
     rows: (migrations ?? []).filter((it) => !it.past).map((it) =>
       [it.table, `${it.version}`, it.state, number.format(it.rowsDone), number.format(it.rowsLeft), it.note]),
+  }, {
+    title: 'Requests of the last five minutes',
+    columns: ['Request', 'Thread', 'Count', 'Share', 'Mean', 'Maximum', 'Mean wait'],
+    rows: (state.requests ?? []).map((it) => [it.type, it.thread, number.format(it.count),
+      `${Math.round(it.share * 100)}%`, time(it.meanMicros), time(it.maxMicros), time(it.meanWaitMicros)]),
   }, {
     title: 'Failed commands',
     columns: ['Command', 'Exception', 'Count'],

@@ -81,7 +81,7 @@ class StatusPageTest {
         Browser browser = Browser.start(profile)) {
       var old = MigrationProgress.of(1, "old", 5, 0).withFinishedSlot(1).withDeclared(false);
       var next = MigrationProgress.of(2, "<b>jobs</b>", 0, 2000);
-      StateStatistics state = StateStatistics.empty().withMigrations(List.of(old, next));
+      StateStatistics state = RequestReportTest.statistics().withMigrations(List.of(old, next));
       var migrations = new MigrationReport(cluster.node(1).details().withStatistics(state)).json();
       String status = Json.of(Map.of("state", StateReport.json(state), "migrations", migrations));
       browser.open(server.page(), 1280, 812, true);
@@ -91,6 +91,7 @@ class StatusPageTest {
 
       assertThat(shown.replaceAll("\\s+", " "))
           .contains("<b>jobs</b> 2 waiting 0 2,000 begins when the cluster uses command version 2")
+          .containsPattern("T12 apply 100 15% 12.ms 12.ms 0.500.ms T11 apply 100 14% 11.ms 11.ms –")
           .doesNotContain("old");
     }
   }

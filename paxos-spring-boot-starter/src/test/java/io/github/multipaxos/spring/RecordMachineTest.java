@@ -138,11 +138,13 @@ class RecordMachineTest {
               assertThat(user.client()).isSameAs(user.untyped()).isSameAs(user.any());
               assertThat(calls).contains("apply");
               assertThat(context.getBean(PaxosNode.class)).isSameAs(user.replica().node());
-              assertThat(context.getBean(HealthIndicator.class).health().getDetails())
-                  .containsEntry("node", 1);
               SimpleMeterRegistry meters = new SimpleMeterRegistry();
               context.getBean(MeterBinder.class).bindTo(meters);
               assertThat(meters.getMeters()).hasSizeGreaterThan(10);
+              var refusals = meters.get("paxos.requests").tags("type", "Add", "outcome", "refused");
+              assertThat(refusals.functionCounter().count()).isOne();
+              assertThat(context.getBean(HealthIndicator.class).health().getDetails())
+                  .containsEntry("node", 1);
             });
   }
 
