@@ -30,7 +30,17 @@ class HeapTreeTest {
   private record Kept(Tree tree, NavigableMap<Object, byte[]> rows) {}
 
   private static final List<String> TEXTS =
-      List.of("", "a", "a\0", "a long common prefix ", "a long common prefix \uD83D", "\uFFFF");
+      List.of(
+          "",
+          "a",
+          "a\0",
+          "a medium prefix",
+          "a medium prefiy",
+          "a medium 1",
+          "a medium 2",
+          "a long common prefix ",
+          "a long common prefix \uD83D",
+          "\uFFFF");
 
   private final ThreadLocal<Boolean> isUndoing = ThreadLocal.withInitial(() -> false);
   private final Keys order =
