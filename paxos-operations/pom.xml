@@ -37,6 +37,11 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
+    <!-- Loaded only when somebody types a key as JSON. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- Only for HostOperations, HostMetrics and HostHealth. -->
     <dependency>
       <groupId>io.github.multipaxos</groupId>
@@ -87,6 +92,11 @@
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-replica</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -252,11 +262,6 @@
         <first>1</first>
       </properties>
       <dependencies>
-        <dependency>
-          <groupId>io.github.multipaxos</groupId>
-          <artifactId>paxos-replica</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>org.ow2.asm</groupId>
           <artifactId>asm</artifactId>

@@ -70,12 +70,14 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.names to
       io.github.multipaxos.codec,
+      io.github.multipaxos.operations,
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.state.skip to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.port to
       io.github.multipaxos.client,
-      io.github.multipaxos.operations;
+      io.github.multipaxos.operations,
+      io.github.multipaxos.replica;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.epoch to
@@ -101,6 +103,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.text.development to
       io.github.multipaxos.host,
+      io.github.multipaxos.operations,
       io.github.multipaxos.replica,
       io.github.multipaxos.spring;
   exports io.github.multipaxos.text.unused to

@@ -9,6 +9,7 @@ module io.github.multipaxos.operations {
   requires io.netty.handler;
   requires io.netty.transport;
   requires org.slf4j;
+  requires static com.fasterxml.jackson.core; // keys that are typed as JSON
   requires static com.google.protobuf;
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.codec;

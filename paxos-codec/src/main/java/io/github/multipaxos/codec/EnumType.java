@@ -88,6 +88,8 @@ final class EnumType implements StoredType {
         typeName,
         label -> {
           constantByName.keySet().forEach(it -> names.add("constant", label, TypeNames.ANY, it));
+          constantByName.forEach(
+              (stored, it) -> names.addPresentName(label, ((Enum<?>) it).name(), stored));
           removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
         });
   }

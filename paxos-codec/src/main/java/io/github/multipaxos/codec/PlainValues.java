@@ -28,8 +28,20 @@ final class PlainValues {
 
   private final TypeGraph types;
 
+  private final boolean hasPresentNames;
+
   PlainValues(TypeGraph types) {
+    this(types, /* hasPresentNames= */ false);
+  }
+
+  /** Creates a reader that may show the names in Java in place of the stored ones. */
+  PlainValues(TypeGraph types, boolean hasPresentNames) {
     this.types = types;
+    this.hasPresentNames = hasPresentNames;
+  }
+
+  private String shown(@Nullable Composite type, String stored) {
+    return hasPresentNames && type != null ? type.presentName(stored) : stored;
   }
 
   /** Reads a value of the type with this label. Without a known type, it reads the bare CBOR. */
@@ -47,6 +59,7 @@ final class PlainValues {
       case "record" -> components(type, in);
       case "list" -> elements(part(type, "element"), in);
       case "map" -> entries(part(type, "element"), part(type, "value"), in);
+      case "enum" -> hasPresentNames ? shown(type, in.readText()) : untyped(in);
       default -> untyped(in);
     };
   }
@@ -68,7 +81,7 @@ final class PlainValues {
     String name = startVariant(in);
     Composite content = types.type(part(type, name));
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put(TYPE, name);
+    fields.put(TYPE, shown(type, name));
     if (content == null ? in.nextMajorType() == MajorType.MAP : content.kind.equals("record")) {
       fields.putAll(components(content, in));
     } else {
@@ -82,18 +95,19 @@ final class PlainValues {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (int left = in.startMap(); left > 0; left--) {
       String name = in.readText();
-      if (fields.containsKey(escaped(name))) {
+      if (fields.containsKey(escaped(shown(type, name)))) {
         throw in.path().error("a component is there twice; the bytes are damaged");
       }
-      fields.put(escaped(name), read(part(type, name), in));
+      fields.put(escaped(shown(type, name)), read(part(type, name), in));
     }
     in.end();
     if (type != null) {
       type.defaults()
           .forEach(
               (name, hex) -> {
-                if (!fields.containsKey(escaped(name))) {
-                  fields.put(escaped(name), readDefault(part(type, name), hex, in.path()));
+                if (!fields.containsKey(escaped(shown(type, name)))) {
+                  fields.put(
+                      escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
                 }
               });
     }

@@ -236,6 +236,11 @@ record RecordField(
     return value.equals(whenMissing) ? null : optional.unwrap(value);
   }
 
+  /** Returns the name of this component in Java. */
+  String presentName() {
+    return step().isEmpty() ? name : accessor.getName();
+  }
+
   /** Returns this component as a part of a path in Java. */
   String step() {
     return accessor.getDeclaringClass() == BareType.Value.class ? "" : "." + accessor.getName();

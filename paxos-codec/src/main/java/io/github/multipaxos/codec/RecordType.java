@@ -422,6 +422,7 @@ final class RecordType implements StoredType {
               names.add(TypeGraph.MEANING, label, field.meaning(), field.name());
             }
             names.addForm(label, field);
+            names.addPresentName(label, field.presentName(), field.name());
             if (field.whenMissing() != null) {
               names.addNullable(label, field.element(), field.name());
             } else if (field.isOptional()) {

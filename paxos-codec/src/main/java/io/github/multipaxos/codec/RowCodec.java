@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.format.StoredRows;
@@ -103,6 +104,11 @@ record RowCodec(
       }
     }
     return bytes;
+  }
+
+  @Override
+  public PlainFormat plain() {
+    return new PresentRows(key, value);
   }
 
   @Override

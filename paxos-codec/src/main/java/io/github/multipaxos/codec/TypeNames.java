@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * meaning-nullable TYPE - NAME    meaning-hashed
  * meaning-queries    meaning-query TYPE - NAME
  * meaning-migration VERSION TABLE    meaning-oldest VERSION
+ * meaning-name TYPE PRESENT NAME
  * </pre>
  *
  * <p>{@code nullable} says that a component, or the {@code element} (also a key) or {@code value}
@@ -49,6 +50,9 @@ import java.util.stream.Stream;
  * that of a {@code TableMachine}. {@code meaning-order} numbers the components or constants of a
  * key, which is named by its table and the components that lead to it. An insertion renumbers these
  * facts, which only a state has.
+ *
+ * <p>{@code meaning-name} gives the name in Java of a part of a state that has a {@link
+ * StoredName}. It is only shown, and no member compares it.
  *
  * <p>{@code meaning-discard} names a removed table whose rows are given up on purpose.
  *
@@ -82,7 +86,7 @@ final class TypeNames {
   private final Subject subject;
   private int removals;
 
-  private TypeNames(Subject subject) {
+  TypeNames(Subject subject) {
     this.subject = subject;
   }
 
@@ -114,6 +118,18 @@ final class TypeNames {
     TypeNames names = new TypeNames(Subject.STATE);
     root.describe(names);
     return names.removals;
+  }
+
+  /** Returns the types that have been described so far. */
+  TypeGraph graph() {
+    return new TypeGraph(facts);
+  }
+
+  /** States the name in Java of a part of a state, unless that is stored or the library's own. */
+  void addPresentName(String label, String present, String stored) {
+    if (isState() && !present.equals(stored) && !stored.startsWith("paxos:")) {
+      add(TypeGraph.PRESENT, label, word(present), stored);
+    }
   }
 
   void onRemoved(String component) {
@@ -179,7 +195,7 @@ final class TypeNames {
 
   /** States the order of the enums that sort a set or a map. All types must have been described. */
   private void addSortingConstants() {
-    TypeGraph graph = new TypeGraph(facts);
+    TypeGraph graph = graph();
     labels.forEach(
         (type, label) -> {
           if (type instanceof EnumType constants && graph.isSorted(label)) {

@@ -26,6 +26,7 @@ final class VariantType implements StoredType {
   private final Set<String> removed;
   private final Map<Class<?>, Variant> variantByClass = new HashMap<>();
   private final Map<String, StoredType> typeByName = new HashMap<>();
+  private final Map<String, String> presentNames = new HashMap<>();
 
   /** A record or enum, and its stored name in CBOR. */
   private record Variant(Class<?> owner, EncodedName encodedName, String use, StoredType type) {}
@@ -56,6 +57,7 @@ final class VariantType implements StoredType {
                   TypeGraph.use(type.getSimpleName(), name),
                   stored));
           typeByName.put(name, stored);
+          presentNames.put(name, each.raw().getSimpleName());
         });
     isImmutable = typeByName.values().stream().allMatch(StoredType::isImmutable);
     few =
@@ -170,6 +172,7 @@ final class VariantType implements StoredType {
         label -> {
           new TreeMap<>(typeByName)
               .forEach((name, it) -> names.add("variant", label, it.describe(names), name));
+          presentNames.forEach((stored, present) -> names.addPresentName(label, present, stored));
           removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
         });
   }

@@ -1,4 +1,8 @@
-/** What the client port tells the status port, whose modules do not require each other. */
+/**
+ * What the client port and a replica tell the status port, whose module requires neither.
+ *
+ * <p>The rules that this package cites are in {@code docs/internals/tables.md}.
+ */
 @NullMarked
 package io.github.multipaxos.port;
 

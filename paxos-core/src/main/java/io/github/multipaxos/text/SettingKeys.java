@@ -41,6 +41,7 @@ final class SettingKeys {
           tls.key-store tls.key-store-password tls.key-store-password-file
 
           status.listen status.password status.password-file status.changes status.tls
+          status.rows
 
           serve.listen serve.addresses serve.password serve.password-file serve.certificates
           serve.trusted-network serve.tls.cert-file serve.tls.key-file serve.tls.ca-cert-file

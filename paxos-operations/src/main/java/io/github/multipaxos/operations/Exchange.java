@@ -16,9 +16,11 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,28 @@ final class Exchange {
 
   String path() {
     return URI.create(request.uri()).getPath();
+  }
+
+  /** Returns what follows the question mark, as it was sent. */
+  String rawQuery() {
+    return Objects.requireNonNullElse(URI.create(request.uri()).getRawQuery(), "");
+  }
+
+  /** Returns the address of the client, for the log. */
+  String client() {
+    return connection.channel().remoteAddress() instanceof InetSocketAddress address
+        ? address.getHostString()
+        : "unknown";
+  }
+
+  /** Returns whether the connection has closed. Called by any thread. */
+  boolean isAbandoned() {
+    return !connection.channel().isOpen();
+  }
+
+  /** Returns whether a client asks for text where JSON is the default. */
+  boolean wantsText() {
+    return "text/plain".equals(header("Accept"));
   }
 
   /** Returns the first header of the request with this name; null if there is none. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.development.DevelopmentSettings;
 import java.io.IOException;
 
 /**
@@ -49,6 +50,15 @@ public final class HostOperations {
                 () ->
                     new IllegalArgumentException(
                         "the status page needs " + settings.nameOf("status.listen")));
-    return ImplicitServer.start(options, () -> start(host, options))::close;
+    boolean showsRows = DevelopmentSettings.showsRows(settings);
+    ImplicitServer.Opening opening =
+        () -> {
+          OperationsServer server = start(host, options);
+          if (showsRows) {
+            server.showRows();
+          }
+          return server;
+        };
+    return ImplicitServer.start(options, opening)::close;
   }
 }

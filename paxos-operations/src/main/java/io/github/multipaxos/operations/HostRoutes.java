@@ -4,6 +4,7 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.operations.text.TerminalText;
+import io.github.multipaxos.port.RowSource;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -204,6 +205,13 @@ final class HostRoutes implements Routes {
                 new IllegalArgumentException(
                     "nothing was erased: use --all or --group NAME (/groups/NAME/erase)"))
         .erase(options);
+  }
+
+  @Override
+  public RowSource rows() {
+    return main()
+        .orElseThrow(() -> new IllegalStateException(withoutMain("/tables").getMessage()))
+        .rows();
   }
 
   /** Returns the main group if there is no other, for an answer that must hold for all data. */

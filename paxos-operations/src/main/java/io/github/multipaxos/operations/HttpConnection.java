@@ -45,7 +45,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private static final int MAX_PIPELINED = 16;
 
   // The refusals quote nothing, because a request may hold a password.
-  private static final String MALFORMED = "the request is malformed; send HTTP/1.1\n";
+  private static final String MALFORMED =
+      "the request is malformed; send HTTP/1.1, and percent-encode the URL\n";
   private static final String TOO_LARGE =
       "the request is larger than 128 KiB, or has more than 200 headers\n";
 

@@ -41,6 +41,11 @@ final class ImplicitServer {
     return started;
   }
 
+  static boolean showsRowsAt(InetSocketAddress address) {
+    ImplicitServer open = OPEN.get(address);
+    return open != null && open.server.showsRows();
+  }
+
   /** Closes the server on an address, if there is one. */
   static void vacate(InetSocketAddress address) {
     ImplicitServer open = OPEN.get(address);

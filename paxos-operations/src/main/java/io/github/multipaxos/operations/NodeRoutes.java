@@ -9,6 +9,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.port.PortCertificates;
+import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.text.Values;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -132,6 +133,16 @@ final class NodeRoutes implements Routes {
   @Override
   public CompletableFuture<Erasure> erase(ErasureOptions options) {
     return node.erase(options);
+  }
+
+  @Override
+  public RowSource rows() {
+    return RowSource.of(node)
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "this member runs no TableMachine in this group, or is a witness; ask another"
+                        + " member or group, or read the state with 'paxos backup' and 'paxos export'"));
   }
 
   @Override

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  *       both is {@code true} or {@code false}
  *   <li>{@code /members} has the members, as text
  *   <li>{@code /metrics} has the metrics, in the format of Prometheus
+ *   <li>{@code /tables} has the tables and their rows, after {@link #showRows}
  * </ul>
  *
  * <p>{@code HostOperations} starts a server for a host with several groups.
@@ -55,6 +56,7 @@ public final class OperationsServer implements AutoCloseable {
   private final BackupTransfers backups;
   private final StatusTables tables;
   private final Routes routes;
+  private final RowRoutes rows;
 
   private OperationsServer(
       HttpListener server,
@@ -63,7 +65,9 @@ public final class OperationsServer implements AutoCloseable {
       MetricsText metrics,
       BackupTransfers backups,
       StatusTables tables,
-      Routes routes) {
+      Routes routes,
+      RowRoutes rows) {
+    this.rows = rows;
     this.routes = routes;
     this.tables = tables;
     this.backups = backups;
@@ -130,6 +134,10 @@ public final class OperationsServer implements AutoCloseable {
       Function<StatusTables, Routes> routesOf,
       Function<Consumer<Runnable>, PrometheusMetrics> own)
       throws IOException {
+    RowRoutes rows = new RowRoutes();
+    if (ImplicitServer.showsRowsAt(options.listen())) { // This server takes that one's place.
+      rows.switchOn();
+    }
     RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
     HttpListener server = listen(options, threads);
     StatusTables tables = new StatusTables();
@@ -139,9 +147,9 @@ public final class OperationsServer implements AutoCloseable {
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(options, backups);
-    server.start(new RequestHandler(routes, metrics, options, requests)::handle);
+    server.start(new RequestHandler(routes, metrics, options, requests, rows)::handle);
     String scheme = options.tls().isPresent() ? "https" : "http";
-    return new OperationsServer(server, scheme, threads, metrics, backups, tables, routes);
+    return new OperationsServer(server, scheme, threads, metrics, backups, tables, routes, rows);
   }
 
   private static HttpListener listen(OperationsOptions options, RequestThreads threads)
@@ -188,6 +196,28 @@ public final class OperationsServer implements AutoCloseable {
    */
   public void addTable(String title, List<String> columns, Supplier<List<List<String>>> rows) {
     tables.add(title, columns, rows);
+  }
+
+  /**
+   * Lets everybody who may see the status also read the rows of each {@code TableMachine}: on the
+   * page, with {@code paxos get} and {@code paxos scan}, and below {@code /tables}. The setting
+   * {@code status.rows} does the same for a server that settings have started.
+   *
+   * <p>Rows are shown as they are stored. A component whose accessor masks it therefore stays
+   * masked, but {@code toString()} hides nothing. Without a password or TLS, the server listens
+   * only on the loopback interface, where every program of this machine can read the rows.
+   *
+   * <p>The logger {@code io.github.multipaxos.operations.rows} notes each page that is read, with
+   * its table and the client's address, and without any key or value.
+   *
+   * @since 0.1.0
+   */
+  public void showRows() {
+    rows.switchOn();
+  }
+
+  boolean showsRows() {
+    return rows.isOn();
   }
 
   StatusTables tables() {

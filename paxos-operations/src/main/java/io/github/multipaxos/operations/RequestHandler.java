@@ -21,10 +21,16 @@ final class RequestHandler {
   private final MetricsText metrics;
   private final AccessControl access;
   private final OperatorRequests requests;
+  private final RowRoutes rows;
   private final Map<String, HttpAnswer> files;
 
   RequestHandler(
-      Routes root, MetricsText metrics, OperationsOptions options, OperatorRequests requests) {
+      Routes root,
+      MetricsText metrics,
+      OperationsOptions options,
+      OperatorRequests requests,
+      RowRoutes rows) {
+    this.rows = rows;
     this.root = root;
     this.metrics = metrics;
     this.requests = requests;
@@ -34,6 +40,9 @@ final class RequestHandler {
             "/", file("status.html", "text/html; charset=utf-8"),
             "/status.css", file("status.css", "text/css; charset=utf-8"),
             "/status.js", file("status.js", "text/javascript; charset=utf-8"),
+            "/tables.html", file("tables.html", "text/html; charset=utf-8"),
+            "/tables.css", file("tables.css", "text/css; charset=utf-8"),
+            "/tables.js", file("tables.js", "text/javascript; charset=utf-8"),
             "/icon.svg", file("icon.svg", "image/svg+xml"));
   }
 
@@ -49,7 +58,7 @@ final class RequestHandler {
   void handle(Exchange exchange) {
     switch (exchange.method()) {
       case "POST" -> requests.handle(exchange, Target.of(root, exchange.path()));
-      case "GET", "HEAD" -> exchange.send(answer(exchange));
+      case "GET", "HEAD" -> read(exchange, Target.of(root, exchange.path()));
       default -> {
         exchange.setHeader("Allow", "GET, HEAD, POST");
         exchange.send(new HttpAnswer(405, TEXT, "only GET, HEAD and POST are allowed\n"));
@@ -57,8 +66,17 @@ final class RequestHandler {
     }
   }
 
-  private HttpAnswer answer(Exchange exchange) {
-    Target target = Target.of(root, exchange.path());
+  private void read(Exchange exchange, Target target) {
+    if (RowRoutes.serves(target.path())
+        && target.routes().isPresent()
+        && access.isAllowed(exchange)) {
+      rows.handle(exchange, target.routes().get(), target.path());
+    } else {
+      exchange.send(answer(exchange, target));
+    }
+  }
+
+  private HttpAnswer answer(Exchange exchange, Target target) {
     String path = target.path();
     Optional<Routes> routes = target.routes();
     boolean isAllowed = access.isAllowed(exchange);
@@ -76,6 +94,9 @@ final class RequestHandler {
       String name = exchange.path().substring("/groups/".length());
       exchange.setHeader("Location", URLEncoder.encode(name, StandardCharsets.UTF_8) + "/");
       return new HttpAnswer(302, TEXT, "add a slash to the path\n");
+    }
+    if (path.equals("/status") && rows.hasRows(routes.get())) {
+      exchange.setHeader("Paxos-Rows", "true"); // The page then links to the tables.
     }
     if (path.equals("/metrics")) {
       return metrics

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.port.RowSource;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,11 @@ interface Routes extends AutoCloseable {
 
   /** Begins an erasure, or throws an {@link IllegalArgumentException}. */
   CompletableFuture<Erasure> erase(ErasureOptions options);
+
+  /**
+   * Returns the tables, or throws an {@link IllegalStateException} that says why there are none.
+   */
+  RowSource rows();
 
   /** Returns the routes of a group; empty if none has this name. */
   Optional<Routes> group(String name);

@@ -4,6 +4,7 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.node.base.StartProgress;
+import io.github.multipaxos.port.RowSource;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,11 @@ record StartingRoutes(StartProgress start) implements Routes {
   @Override
   public CompletableFuture<Erasure> erase(ErasureOptions options) {
     throw new IllegalArgumentException(TOO_EARLY);
+  }
+
+  @Override
+  public RowSource rows() {
+    throw new IllegalStateException(TOO_EARLY);
   }
 
   @Override

@@ -4,6 +4,8 @@
  * <p>The data is read from {@link io.github.multipaxos.PaxosNode#status()} when a client asks for
  * it. Read {@link io.github.multipaxos.operations.OperationsServer} first.
  *
+ * <p>The rules that this package cites are in {@code docs/internals/tables.md}.
+ *
  * @since 0.1.0
  */
 @NullMarked

@@ -310,6 +310,7 @@ async function update() {
     }
     const status = await answer.json();
     answered = new Date();
+    byId('browse').hidden = !answer.headers.has('Paxos-Rows');
     text('node', status.host ? `Host ${status.host.node}`
       : GROUP ? `Group ${decodeURIComponent(GROUP)} on host ${status.node % HOSTS}` : `Node ${status.node}`);
     text('cluster', `cluster ${(status.host ?? status).cluster}`);

@@ -136,6 +136,16 @@ final class Browser implements AutoCloseable {
     return new String(Base64.getDecoder().decode(valueIn(answer)), StandardCharsets.UTF_8);
   }
 
+  /** Saves a picture of the page, if the property {@code screenshots} names a directory. */
+  void screenshot(String name) throws IOException {
+    String directory = System.getProperty("screenshots");
+    if (directory != null) {
+      String answer = call("Page.captureScreenshot", Map.of("format", "webp", "quality", 90));
+      String data = answer.replaceAll("(?s).*\"data\":\"([^\"]*)\".*", "$1");
+      Files.write(Path.of(directory, name + ".webp"), Base64.getDecoder().decode(data));
+    }
+  }
+
   private static String valueIn(String answer) {
     Matcher value = VALUE.matcher(answer);
     if (!value.find()) {

@@ -160,6 +160,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
       throw e;
     }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
+    runner.offerRows(node);
     trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
     migrator = runner.migrator(node, step -> propose((C) step));

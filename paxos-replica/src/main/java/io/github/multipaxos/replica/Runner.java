@@ -59,6 +59,9 @@ interface Runner<S, C> {
     return Optional.empty();
   }
 
+  /** Lets the status port of a node read the tables, if there are any. */
+  default void offerRows(PaxosNode<?, ?> node) {}
+
   /** Reports that a replica begins to run the machine, or has ceased to. */
   default void setRunning(boolean isRunning) {}
 

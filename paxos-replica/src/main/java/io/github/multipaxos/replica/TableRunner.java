@@ -14,6 +14,7 @@ import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
@@ -72,6 +73,9 @@ final class TableRunner<S, C>
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
+
+  @SuppressWarnings("UnusedVariable") // The status port refers to it only weakly.
+  private @Nullable RowReads rowReads;
 
   TableRunner(
       TableMachine<S, C, ?> machine,
@@ -216,6 +220,13 @@ final class TableRunner<S, C>
     return Optional.of(transactions.migrations())
         .filter(it -> !it.declared().isEmpty())
         .map(it -> new Migrator(it, migrationWatch, node, propose, isSkipped));
+  }
+
+  @Override
+  public void offerRows(PaxosNode<?, ?> node) {
+    RowReads reads = new RowReads(node, this, store().newCatalog(), timed.times());
+    rowReads = reads;
+    RowSource.add(node, reads);
   }
 
   @Override

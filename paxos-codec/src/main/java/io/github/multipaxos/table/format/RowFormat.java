@@ -54,6 +54,9 @@ public interface RowFormat {
 
   Object decodeValue(byte[] bytes);
 
+  /** Creates what shows the rows to people. */
+  PlainFormat plain();
+
   /** Returns whether no decoded value can change, so that one copy serves several readers. */
   boolean isImmutable();
 }

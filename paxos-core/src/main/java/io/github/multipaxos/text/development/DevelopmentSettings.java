@@ -21,6 +21,13 @@ public final class DevelopmentSettings {
   }
 
   /**
+   * Returns whether the status port shows rows, which it does in development unless told not to.
+   */
+  public static boolean showsRows(Settings settings) {
+    return settings.has("status.rows") ? settings.isOn("status.rows") : isOn(settings);
+  }
+
+  /**
    * Refuses the settings that a member in development cannot have. They are not ignored, because
    * each server of a deployment that has the setting by mistake would then serve data of its own.
    *

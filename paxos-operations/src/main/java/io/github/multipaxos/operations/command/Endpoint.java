@@ -132,7 +132,28 @@ final class Endpoint {
 
   /** Returns the response to a query. Its status is 200, 503 for a probe, or 404 for no host. */
   HttpResponse<String> get(String path) throws Failure, IOException, InterruptedException {
-    HttpRequest request = request(path).build();
+    HttpResponse<String> answer = getAny(path, null);
+    int status = answer.statusCode();
+    if (status == 404 && path.startsWith("/groups/")) {
+      throw new Failure(REJECTED, TerminalText.line(answer.body().strip()));
+    }
+    boolean isProbe = path.endsWith("/live") || path.endsWith("/ready");
+    if (status != 200
+        && !(status == 503 && isProbe)
+        && !(status == 202 && path.endsWith(ERASE))
+        && !(status == 404 && path.equals(GROUP_NAMES))) {
+      throw unreachable("something else answers there, with the HTTP status " + status);
+    }
+    return answer;
+  }
+
+  /**
+   * Returns the response to a query for a type of content, whatever its status, if it is allowed.
+   */
+  HttpResponse<String> getAny(String path, @Nullable String type)
+      throws Failure, IOException, InterruptedException {
+    HttpRequest request =
+        (type == null ? request(path) : request(path).setHeader("Accept", type)).build();
     Future<HttpResponse<String>> pending = client().sendAsync(request, BodyHandlers.ofString());
     HttpResponse<String> answer;
     try {
@@ -146,19 +167,9 @@ final class Endpoint {
     int status = answer.statusCode();
     if (status == 401 && endsInSpace()) {
       password = Secret.of(password().reveal().stripTrailing());
-      return get(path);
+      return getAny(path, type);
     }
     requireAllowed(status, answer.body());
-    if (status == 404 && path.startsWith("/groups/")) {
-      throw new Failure(REJECTED, TerminalText.line(answer.body().strip()));
-    }
-    boolean isProbe = path.endsWith("/live") || path.endsWith("/ready");
-    if (status != 200
-        && !(status == 503 && isProbe)
-        && !(status == 202 && path.endsWith(ERASE))
-        && !(status == 404 && path.equals(GROUP_NAMES))) {
-      throw unreachable("something else answers there, with the HTTP status " + status);
-    }
     return answer;
   }
 

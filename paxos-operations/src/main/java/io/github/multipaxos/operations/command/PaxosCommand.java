@@ -40,6 +40,8 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  paxos status                                  why does this node not answer?",
       "  paxos status --endpoint host-b:8081           and that one?",
+      "  paxos get jobs 17                             what is in job 17?",
+      "  paxos scan jobs --reverse --limit 5           and in the last five?",
       "  paxos members replace 3 4 host-d:7001         replace a lost machine",
       "  paxos transfer 2                              before maintenance of the leader",
       "  paxos backup shop.backup                      save the whole cluster",
@@ -55,7 +57,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done; of 'status': the node is ready",
-      "1:'status': the node is not ready; 'log', 'export': the log is damaged; 'erase': something remains; 'config', 'elect', 'revoke': there is none",
+      "1:'status': the node is not ready; 'log', 'export': the log is damaged; 'erase': something remains; 'get', 'config', 'elect', 'revoke': there is none",
       "64:wrong arguments",
       "65:written by another release, in a format that a node of this one cannot open; 'migrate': there is nothing to migrate; 'export': only the application can read the state",
       "66:a file or directory does not exist, is in use, or cannot be read or written; 'recover': the directories are refused",
@@ -65,7 +67,7 @@ import picocli.CommandLine.Spec;
       "74:the lock is lost, or may be",
       "75:rejected by the node, nothing was changed; the message says whether to retry",
       "76:the outcome is unknown; look before you retry",
-      "77:not allowed: a password is missing, or the node does not allow changes"
+      "77:not allowed: a password is missing, or the node does not allow changes or show rows"
     })
 public final class PaxosCommand implements Callable<Integer> {
 
@@ -115,6 +117,9 @@ public final class PaxosCommand implements Callable<Integer> {
     CommandLine paxos =
         new CommandLine(new PaxosCommand())
             .addSubcommand(new StatusCommand())
+            .addSubcommand(new TablesCommand())
+            .addSubcommand(new GetCommand())
+            .addSubcommand(new ScanCommand())
             .addSubcommand(new MembersCommand())
             .addSubcommand(new LeadershipTransferCommand())
             .addSubcommand(new SnapshotCommand())

@@ -1,6 +1,8 @@
 package io.github.multipaxos.operations.json;
 
 import io.github.multipaxos.operations.text.TerminalText;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
@@ -17,7 +19,24 @@ public final class Json {
 
   private static final int REPLACEMENT = 0xFFFD;
 
+  /** The command prints UTF-8 in place of ASCII. */
+  private static final boolean IS_OUTPUT_UNICODE =
+      List.of(StandardCharsets.UTF_8, StandardCharsets.US_ASCII).contains(Charset.defaultCharset());
+
   private Json() {}
+
+  /** Returns a line of JSON in ASCII, if the output could not represent all of its characters. */
+  public static String printable(String line) {
+    if (IS_OUTPUT_UNICODE) {
+      return line;
+    }
+    StringBuilder ascii = new StringBuilder();
+    for (int i = 0; i < line.length(); i++) {
+      char next = line.charAt(i);
+      ascii.append(next <= '~' ? String.valueOf(next) : "\\u" + HexFormat.of().toHexDigits(next));
+    }
+    return ascii.toString();
+  }
 
   /**
    * Returns the JSON text of a value.

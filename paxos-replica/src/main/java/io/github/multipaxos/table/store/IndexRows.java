@@ -120,7 +120,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     return entries.showing(joinedWith(table));
   }
 
-  private JoinedIndex joinedWith(Rows table) {
+  JoinedIndex joinedWith(Rows table) {
     return new JoinedIndex(entries.tree(), table.tree(), table.format(), function);
   }
 

@@ -55,6 +55,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
   /** Passes on entries that share their rows. It reads the others in growing batches. */
   private final class Join implements Cursor {
     private final Cursor entry;
+    private final boolean isCounted;
     private final boolean checks = isOnDisk() || function.mayHaveStaleEntries();
     private Object[] batch = NO_BATCH;
     private Object[] keys = NO_BATCH;
@@ -66,8 +67,9 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     private int index;
     private boolean hasValues;
 
-    Join(Cursor entry) {
+    Join(Cursor entry, boolean isCounted) {
       this.entry = entry;
+      this.isCounted = isCounted;
     }
 
     @Override
@@ -113,7 +115,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
         }
         table.findAll(keys, count, values);
         hasValues = true;
-        if (!checks) {
+        if (!checks && isCounted) {
           function.use.onLookups(count);
         }
       }
@@ -131,7 +133,7 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     }
   }
 
-  private static Object keyOf(Object entry) {
+  static Object keyOf(Object entry) {
     return entry instanceof Indexed<?, ?> indexed ? indexed.key() : ((Entry) entry).key;
   }
 
@@ -196,7 +198,12 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
 
   @Override
   public Cursor scan(KeyRange range, boolean isDescending) {
-    return new Join(entries.scan(range, isDescending));
+    return new Join(entries.scan(range, isDescending), /* isCounted= */ true);
+  }
+
+  /** Scans for a person, whose look at the rows must not make later updates slower (rule IX8). */
+  Cursor scanUncounted(KeyRange range, boolean isDescending) {
+    return new Join(entries.scan(range, isDescending), /* isCounted= */ false);
   }
 
   /**

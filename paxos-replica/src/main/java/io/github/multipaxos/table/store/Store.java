@@ -128,6 +128,11 @@ public final class Store<S> {
     state = schema.create().apply(Arrays.copyOf(views, schema.parts().size()));
   }
 
+  /** Creates what shows the components of the application to people. */
+  public Catalog newCatalog() {
+    return new Catalog(schema.parts(), owners, journal, access);
+  }
+
   public Backing backing() {
     return backing;
   }

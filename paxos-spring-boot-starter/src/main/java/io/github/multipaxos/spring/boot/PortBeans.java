@@ -12,6 +12,7 @@ import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.spring.boot.Groups.Served;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
+import io.github.multipaxos.text.development.DevelopmentSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -115,9 +116,13 @@ final class PortBeans {
   @Bean
   @Conditional(OnProperties.StatusPort.class)
   @ConditionalOnMissingBean
-  OperationsServer paxosOperationsServer(Connection connection, EarlyStatus early)
-      throws IOException {
+  OperationsServer paxosOperationsServer(
+      Connection connection, EarlyStatus early, PaxosProperties properties) throws IOException {
+    boolean showsRows = DevelopmentSettings.showsRows(properties.settings());
     OperationsServer page = early.handOver(connection);
+    if (showsRows) {
+      page.showRows();
+    }
     connection.coordination().ifPresent(it -> LockStatus.of(it).addTo(page));
     connection.coordination().ifPresent(it -> InDoubtStatus.of(it).addTo(page));
     return page;

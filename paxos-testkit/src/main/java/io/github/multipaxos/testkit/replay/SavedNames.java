@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the names of the running code with those that a saved release has announced. */
@@ -70,7 +71,17 @@ public final class SavedNames {
 
   /** Returns whether the running code has exactly the saved types. */
   public boolean areEqual() {
-    return release.equals(running.names().in(saved.configuration()));
+    return withoutPresentNames(release)
+        .equals(withoutPresentNames(running.names().in(saved.configuration())));
+  }
+
+  /** The names in Java are only shown, and earlier releases of the library have not stated them. */
+  private static ReleaseNames withoutPresentNames(ReleaseNames names) {
+    return new ReleaseNames(
+        names.commands(),
+        names.state().stream()
+            .filter(it -> !it.contains(" " + TypeGraph.PRESENT + " "))
+            .collect(Collectors.toSet()));
   }
 
   /** Returns whether the saved release and the running code both declare an index. */

@@ -65,6 +65,9 @@ public final class TypeGraph {
   /** The fact that the digest of a state is a hash of its stored bytes. */
   public static final String HASHED = MEANING + "-hashed";
 
+  /** Begins the fact that gives the name in Java of a part with another stored name. */
+  public static final String PRESENT = MEANING + "-name";
+
   /** Begins the fact that a variant of the requests is a query. */
   private static final String QUERY = MEANING + "-query";
 
@@ -114,10 +117,17 @@ public final class TypeGraph {
     /** Whether it is a sorted set or map, or lies within the key of one. */
     boolean isSorted;
 
+    private final Map<String, String> presentNames = new TreeMap<>();
+
     private final Map<String, String> nameByAlias = new TreeMap<>();
 
     private Composite(String label) {
       name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;
+    }
+
+    /** Returns the name in Java of a variant, a component or a constant. */
+    public String presentName(String stored) {
+      return presentNames.getOrDefault(stored, stored);
     }
 
     /** Returns the encoded default values of the components that have one, in hex. */
@@ -193,6 +203,8 @@ public final class TypeGraph {
         case ABSENT + "/4" -> declare(words[1]).absences.put(words[3], words[2]);
         case FORM + "/4" -> declare(words[1]).forms.put(words[3], words[2]);
         case NULLABLE + "/4" -> declare(words[1]).nullableInRow.add(words[3]);
+        case PRESENT + "/4" ->
+            declare(words[1]).presentNames.put(words[3], words[2].replace("%20", " "));
         case KEY + "/2" -> keys.add(words[1]);
         case SORTED + "/2" -> sorted.add(words[1]);
         case QUERY + "/4" -> queries.add(words[3]);
@@ -323,6 +335,18 @@ public final class TypeGraph {
   public boolean isSorted(String label) {
     Composite type = types.get(label);
     return type != null && type.isSorted;
+  }
+
+  /** Returns for each type with renamed parts their names in Java, by their stored names. */
+  public Map<String, Map<String, String>> presentNames() {
+    Map<String, Map<String, String>> all = new TreeMap<>();
+    for (var entry : new TreeMap<>(types).entrySet()) {
+      Composite type = entry.getValue();
+      if (!type.presentNames.isEmpty()) { // Only the label tells two types of one name apart.
+        all.put(all.containsKey(type.name) ? entry.getKey() : type.name, type.presentNames);
+      }
+    }
+    return all;
   }
 
   /** Returns the label of the whole value. */

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "Writes the state in a backup or a data directory as JSON Lines.",
       "",
       "It needs no class of the application for a TableMachine, a RecordMachine or the lock"
-          + " service. The first line names the slot, each further one has a row, and the last one"
+          + " service. The first line names the slot and the present names of renamed components, each further one has a row, and the last one"
           + " counts the rows. Of a directory it reads the newest snapshot, and says whether the"
           + " log goes further. It only reads, also while a node is running. See"
           + " docs/operate/data.md.",
@@ -178,6 +178,9 @@ final class ExportCommand implements Callable<Integer> {
     header.put("lastSlot", data.lastSlot());
     if (!data.damage().isEmpty()) {
       header.put("isDamaged", true); // the log may have gone further than it seems
+    }
+    if (!state.presentNames().isEmpty()) {
+      header.put("presentNames", state.presentNames());
     }
     out.line(json.text(Map.of("export", header)));
     state.read(

@@ -1,22 +1,13 @@
 package io.github.multipaxos.operations.command.file;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.github.multipaxos.operations.json.Json;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The option {@code --json} of the subcommands that work on files. */
 final class JsonOption {
-
-  /** The command prints UTF-8 in place of ASCII. */
-  private static final boolean IS_OUTPUT_UNICODE =
-      List.of(UTF_8, US_ASCII).contains(Charset.defaultCharset());
 
   private final Function<Object, String> writer;
 
@@ -41,16 +32,7 @@ final class JsonOption {
    * output has an encoding that could not represent all characters.
    */
   String text(Object value) {
-    String line = writer.apply(value);
-    if (IS_OUTPUT_UNICODE) {
-      return line;
-    }
-    StringBuilder ascii = new StringBuilder();
-    for (int i = 0; i < line.length(); i++) {
-      char next = line.charAt(i);
-      ascii.append(next <= '~' ? String.valueOf(next) : "\\u" + HexFormat.of().toHexDigits(next));
-    }
-    return ascii.toString();
+    return Json.printable(writer.apply(value));
   }
 
   /** Prints an object as one line of JSON if {@code --json} is set. */

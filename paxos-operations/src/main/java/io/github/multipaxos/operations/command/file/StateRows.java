@@ -3,6 +3,7 @@ package io.github.multipaxos.operations.command.file;
 import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.node.state.Checkpoint;
 import io.github.multipaxos.node.state.MachineKind;
+import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.operations.command.file.CodecOption.Choice;
 import io.github.multipaxos.operations.command.file.Decoders.Decoder;
 import io.github.multipaxos.operations.command.file.FileCommands.Failure;
@@ -95,6 +96,11 @@ final class StateRows {
 
   Checkpoint head() {
     return head;
+  }
+
+  /** Returns for each type with renamed parts their present names, by their stored ones. */
+  Map<String, Map<String, String>> presentNames() {
+    return new TypeGraph(firstPart(head.written().names())).presentNames();
   }
 
   /** Returns whether only the form of the state can say that it is the lock service's. */

@@ -1,0 +1,103 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph.Composite;
+import io.github.multipaxos.table.format.PlainFormat;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the rows of a running member, which unlike an export knows the order of the components. */
+final class PresentRows implements PlainFormat {
+  private final StoredType key;
+  private final StoredType value;
+  private final String keyLabel;
+  private final String valueLabel;
+  private final TypeGraph types;
+  private final PlainValues values;
+
+  PresentRows(StoredType key, StoredType value) {
+    TypeNames names = new TypeNames(TypeNames.Subject.TABLES);
+    this.key = key;
+    this.value = value;
+    this.keyLabel = key.describe(names);
+    this.valueLabel = value.describe(names);
+    this.types = names.graph();
+    this.values = new PlainValues(types, /* hasPresentNames= */ true);
+  }
+
+  @Override
+  public @Nullable Object key(byte[] encoded) {
+    return read(key, keyLabel, encoded);
+  }
+
+  @Override
+  public @Nullable Object value(byte[] encoded) {
+    return read(value, valueLabel, encoded);
+  }
+
+  private @Nullable Object read(StoredType type, String label, byte[] encoded) {
+    ValuePath path = new ValuePath("read a stored", Object.class).forState();
+    Object plain = values.read(label, new CborReader(ByteBuffer.wrap(encoded), path));
+    if (!(plain instanceof Map<?, ?> stored) || componentsOf(type).isEmpty()) {
+      return plain;
+    }
+    Map<Object, @Nullable Object> declared = new LinkedHashMap<>();
+    for (RecordField field : componentsOf(type)) {
+      String name = PlainValues.escaped(field.presentName());
+      if (stored.containsKey(name)) {
+        declared.put(name, null);
+      }
+    }
+    declared.putAll(stored);
+    return declared;
+  }
+
+  private static List<RecordField> componentsOf(StoredType type) {
+    return type instanceof RecordType record ? record.components() : List.of();
+  }
+
+  @Override
+  public boolean hasRecords() {
+    Composite type = types.type(valueLabel);
+    return type != null && (type.kind.equals("record") || type.kind.equals("sealed"));
+  }
+
+  @Override
+  public String keyType() {
+    return describe(key, keyLabel);
+  }
+
+  @Override
+  public String valueType() {
+    return describe(value, valueLabel);
+  }
+
+  private String describe(StoredType type, String label) {
+    String components =
+        componentsOf(type).stream()
+            .map(it -> nameOf(partOf(label, it.name())) + " " + it.presentName())
+            .collect(Collectors.joining(", "));
+    return nameOf(label) + (components.isEmpty() ? "" : "(" + components + ")");
+  }
+
+  private String partOf(String label, String part) {
+    return PlainValues.part(types.type(label), part);
+  }
+
+  private String nameOf(String label) {
+    Composite type = types.type(label);
+    if (type == null) {
+      return label.equals(TypeGraph.ANY) ? "Object" : label.replace(TypeGraph.SCALAR, "");
+    }
+    return switch (type.kind) {
+      case "list" -> nameOf(partOf(label, "element")) + "[]";
+      case "map" ->
+          "Map<" + nameOf(partOf(label, "element")) + ", " + nameOf(partOf(label, "value")) + ">";
+      default -> type.name;
+    };
+  }
+}

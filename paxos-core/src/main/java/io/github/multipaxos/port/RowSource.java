@@ -1,0 +1,68 @@
+package io.github.multipaxos.port;
+
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the tables of a node for its status port (rule SV13). Each read is linearizable, and ends
+ * early once its argument {@code isAbandoned} is true. Thread-safe.
+ */
+public abstract class RowSource {
+  /** A source refers to its node, so a strong value would keep the weak key forever. */
+  private static final Map<Object, WeakReference<RowSource>> BY_NODE = new WeakHashMap<>();
+
+  /** Creates a source that no port knows yet. */
+  protected RowSource() {}
+
+  /** Notes the source of a node. Something that lives as long as the node must keep it. */
+  public static synchronized void add(Object node, RowSource source) {
+    BY_NODE.put(node, new WeakReference<>(source));
+  }
+
+  /** Returns the source of a node; empty if its state machine has no tables. */
+  public static synchronized Optional<RowSource> of(Object node) {
+    return Optional.ofNullable(BY_NODE.get(node)).map(WeakReference::get);
+  }
+
+  /** Returns the name of the group, for the log. */
+  public abstract String group();
+
+  /**
+   * Describes the components of the state, with the fields that docs/reference/status-port.md
+   * lists.
+   */
+  public abstract CompletableFuture<List<Map<String, Object>>> tables(BooleanSupplier isAbandoned);
+
+  /**
+   * Reads one page. The future fails with an {@link IllegalArgumentException} if the request has a
+   * wrong name or key.
+   */
+  public abstract CompletableFuture<Page> read(RowRequest request, BooleanSupplier isAbandoned);
+
+  /**
+   * The answer to a request.
+   *
+   * @param table the present name of the component that was read
+   * @param hasDeadlines whether each value is a deadline
+   * @param hasColumns whether each value is a record, whose components suit columns
+   * @param rows the rows as an export has them, but with the present names; none for a count
+   * @param count the number of the rows that were read or counted
+   * @param next where the next page begins; null if no row follows
+   * @param slot the last slot that the read has seen
+   */
+  @SuppressWarnings("ArrayRecordComponent") // pages are never compared
+  public record Page(
+      String table,
+      boolean hasDeadlines,
+      boolean hasColumns,
+      List<Map<String, @Nullable Object>> rows,
+      long count,
+      byte @Nullable [] next,
+      long slot) {}
+}

@@ -1,0 +1,120 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.operations.json.TypedJson;
+import io.github.multipaxos.port.RowRequest;
+import io.github.multipaxos.port.RowRequest.Action;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the query of a request for rows. It refuses what it does not know, because an ignored
+ * parameter would give other rows than were asked for.
+ */
+final class RowParameters {
+  private static final int DEFAULT_LIMIT = 100;
+
+  private RowParameters() {}
+
+  /** Returns the request, or throws an {@link IllegalArgumentException}. */
+  static RowRequest parse(Action action, String table, String query) {
+    Map<String, String> given = split(query, namesOf(action));
+    return new RowRequest(
+        action,
+        table,
+        given.get("index"),
+        given.get("key"),
+        given.get("prefix"),
+        given.get("from"),
+        given.get("to"),
+        positionOf(given.get("after")),
+        isReverse(given.get("reverse")),
+        limitOf(given.get("limit")),
+        RowParameters::json);
+  }
+
+  private static List<String> namesOf(Action action) {
+    return switch (action) {
+      case ROW -> List.of("key");
+      case ROWS -> List.of("index", "prefix", "from", "to", "after", "reverse", "limit");
+      case COUNT -> List.of("index", "prefix", "from", "to", "after");
+    };
+  }
+
+  private static Map<String, String> split(String query, List<String> names) {
+    Map<String, String> given = new HashMap<>();
+    for (String pair : query.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      String name = parts[0].toLowerCase(Locale.ROOT);
+      if (pair.isEmpty()) {
+        continue;
+      }
+      if (!names.contains(name)) {
+        throw new IllegalArgumentException(
+            "a parameter is unknown; this path takes " + String.join(", ", names));
+      } else if (given.put(name, parts.length == 1 ? "" : decode(parts[1])) != null) {
+        throw new IllegalArgumentException("the parameter " + name + " is given twice; remove one");
+      }
+    }
+    return given;
+  }
+
+  /** Each character of a request is one byte, also where a client has not encoded its UTF-8. */
+  private static String decode(String encoded) {
+    String bytes = URLDecoder.decode(encoded, StandardCharsets.ISO_8859_1);
+    try {
+      return StandardCharsets.UTF_8
+          .newDecoder()
+          .decode(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)))
+          .toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException("a parameter is not UTF-8; encode it as that", e);
+    }
+  }
+
+  static String textOf(byte[] position) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(position);
+  }
+
+  private static byte @Nullable [] positionOf(@Nullable String text) {
+    try {
+      return text == null || text.isBlank() ? null : Base64.getUrlDecoder().decode(text.strip());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'after' takes the header Paxos-Next of the previous page; to begin at a key, use 'from'",
+          e);
+    }
+  }
+
+  private static boolean isReverse(@Nullable String text) {
+    if (text != null && !text.matches("(?i)|true|false|1|0")) {
+      throw new IllegalArgumentException("'reverse' is true or false");
+    }
+    return text != null && !text.matches("(?i)false|0");
+  }
+
+  private static int limitOf(@Nullable String text) {
+    if (text != null && !text.matches("0*[1-9][0-9]{0,17}")) {
+      throw new IllegalArgumentException("'limit' is a number of rows, at least 1");
+    }
+    return text == null ? DEFAULT_LIMIT : (int) Math.min(Long.parseLong(text), Integer.MAX_VALUE);
+  }
+
+  private static @Nullable Object json(String text) {
+    try {
+      return TypedJson.read(text);
+    } catch (LinkageError e) {
+      throw new IllegalStateException(
+          "this member cannot read a key in JSON; add com.fasterxml.jackson.core:jackson-core to its"
+              + " class path, or start it with --add-modules com.fasterxml.jackson.core",
+          e);
+    }
+  }
+}

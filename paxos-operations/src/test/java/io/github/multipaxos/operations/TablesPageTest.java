@@ -1,0 +1,232 @@
+package io.github.multipaxos.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.operations.json.Json;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.table.Cell;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.text.Settings;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The browser for tables in a real Chromium. Skipped on a machine without one. With {@code
+ * -Dscreenshots=DIRECTORY} it saves what it sees, also the picture of docs/operate/data.md.
+ */
+@Tag("full")
+class TablesPageTest {
+  private static final String SCRIPT = "<script>document.title='run'</script><img src=x>";
+
+  private static Replica<State, String, Long> replica;
+  private static OperationsServer server;
+  private static Browser browser;
+
+  enum Status {
+    WAITING,
+    DONE,
+    FAILED
+  }
+
+  record Job(String tenant, Status status, String task, int attempts, Instant submitted) {}
+
+  record Standing(String tenant, Status status) {}
+
+  record Note(
+      String text, String longText, List<String> tags, Map<String, Long> counts, long large) {}
+
+  record State(
+      Table<Long, Job> jobs,
+      Deadlines<Long> retries,
+      Table<String, Note> notes,
+      Table<Long, String> mails,
+      Cell<Long> limit) {}
+
+  static final class Jobs extends TableMachine<State, String, Long> {
+    Jobs() {
+      declareIndex(
+          State::jobs,
+          Index.of("standing", Standing.class, (Job it) -> new Standing(it.tenant(), it.status())));
+      onDue(State::retries, (id, at) -> {});
+    }
+
+    @Override
+    public Long apply(String command, Moment at) {
+      List<String> tasks = List.of("send the invoices", "resize the images", "export the orders");
+      for (int id = 1; id <= 60; id++) {
+        Status status = id % 7 == 3 ? Status.FAILED : id > 50 ? Status.WAITING : Status.DONE;
+        Job job =
+            new Job(
+                id % 4 == 0 ? "north" : "acme",
+                status,
+                tasks.get(id % 3),
+                status == Status.FAILED ? 5 : status == Status.DONE ? 1 : 0,
+                Instant.parse("2030-05-17T14:00:00Z").plusSeconds(37L * id));
+        state().jobs().put((long) id, job);
+      }
+      state().retries().schedule(17L, 4_102_444_800_000L);
+      Map<String, Long> counts = new LinkedHashMap<>(Map.of("__proto__", 1L));
+      String wide = "wide".repeat(500) + "\nend\u202e";
+      state().notes().put(SCRIPT, new Note(SCRIPT, wide, List.of(SCRIPT), counts, Long.MAX_VALUE));
+      state().notes().put("plain", new Note("", "a", List.of(), Map.of(), 1));
+      state().limit().set(5L);
+      return 0L;
+    }
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path data, @TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    replica =
+        Replica.start(
+            new Jobs(),
+            Settings.of(Map.of("development", true, "data", data, "segment-bytes", "1m")));
+    replica.propose("fill", Duration.ofMinutes(1)).join();
+    server = HostOperations.start(replica.host(), OperationsOptions.onPort(0));
+    server.showRows();
+    browser = Browser.start(profile);
+  }
+
+  @AfterAll
+  @SuppressWarnings("try")
+  static void stop() {
+    try (var member = replica;
+        var port = server;
+        var chromium = browser) {
+      // Each of them is null if the start has ended before it.
+    }
+  }
+
+  private static void open(String page, int width, boolean isDark) {
+    browser.open(URI.create("about:blank"), width, 760, isDark);
+    await().until(() -> browser.evaluate("location.href").equals("about:blank"));
+    browser.open(server.page().resolve(page), width, 760, isDark);
+  }
+
+  private static String textOf(String selector) {
+    return browser.evaluate("document.querySelector(" + Json.of(selector) + ")?.innerText ?? ''");
+  }
+
+  private static void awaitText(String selector, String part) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(textOf(selector)).contains(part));
+  }
+
+  private static void click(String selector) {
+    browser.evaluate("document.querySelector(" + Json.of(selector) + ").click()");
+  }
+
+  private static void search(String key, String prefix) {
+    browser.evaluate("byId('key').value = " + Json.of(key));
+    browser.evaluate("byId('prefix').value = " + Json.of(prefix));
+    click("#search button");
+  }
+
+  private static String keys() {
+    return browser.evaluate(
+        "[...document.querySelectorAll('#rows button')].map(it => it.innerText).join()");
+  }
+
+  @Test
+  void leadsFromTheStatusToTheTablesAndPagesThroughOne() throws Exception {
+    open("", 1100, false);
+    awaitText("#browse:not([hidden])", "Browse the tables");
+    browser.screenshot("status");
+    click("#browse");
+
+    awaitText("#position", "Rows 1 to 25");
+    assertThat(textOf("#columns")).isEqualTo("key\ttenant\tstatus\ttask\tattempts\tsubmitted");
+    click("#next");
+    awaitText("#position", "Rows 26 to 50");
+    click("#next");
+    awaitText("#position", "Rows 51 to 60");
+    assertThat(textOf("#next:disabled")).isEqualTo("Next");
+    click("#previous");
+    awaitText("#position", "Rows 26 to 50");
+    assertThat(keys()).startsWith("26,27,");
+    click("#reverse");
+    awaitText("#position", "Rows 1 to 25");
+    assertThat(keys()).startsWith("60,59,");
+  }
+
+  @Test
+  void goesToAKeyAndOpensItsRow() throws Exception {
+    open("groups/main/tables.html", 1100, true);
+    awaitText("#position", "Rows 1 to 25");
+
+    search("17", "");
+    awaitText("#row[open]", "jobs 17");
+    assertThat(textOf("#parts")).contains("status\nFAILED", "attempts\n5");
+    browser.screenshot("row");
+    click("#close");
+    search("0", "");
+    awaitText("#message", "No row has this key");
+    search("seventeen", "");
+    awaitText("#message", "a key of jobs is a whole number");
+    assertThat(keys()).isEmpty();
+  }
+
+  @Test
+  void findsRowsThroughAnIndex() throws Exception {
+    open("tables.html", 1100, false);
+    awaitText("#sources .index", "standing");
+    click("#sources .index");
+    awaitText("#title", "jobs by standing");
+
+    search("", "[\"acme\",\"FAILED\"]");
+
+    awaitText("#position", "Rows 1 to 7");
+    assertThat(keys()).isEqualTo("3,10,17,31,38,45,59");
+    browser.screenshot("tables-page");
+  }
+
+  @Test
+  void showsTextsAsTextAndKeepsWideRowsOnThePage() throws Exception {
+    for (int width : List.of(1100, 375)) {
+      open("tables.html#table=notes", width, false);
+      awaitText("#rows", SCRIPT);
+      assertThat(
+              browser.evaluate(
+                  "`${document.documentElement.scrollWidth <= innerWidth} ${innerWidth}`"))
+          .isEqualTo("true " + width);
+      browser.screenshot("wide-" + width);
+      click("#rows button");
+
+      assertThat(textOf("#parts"))
+          .contains(SCRIPT, "wide".repeat(500) + "\nend\\u202e", "__proto__", "" + Long.MAX_VALUE);
+      assertThat(browser.evaluate("`${byId('row').scrollWidth <= byId('row').clientWidth}`"))
+          .isEqualTo("true");
+      assertThat(browser.evaluate("`${document.querySelectorAll('body script, img').length}`"))
+          .isEqualTo("0");
+      browser.screenshot("wide-row-" + width);
+    }
+  }
+
+  @Test
+  void showsAnEmptyTableTimersAndACell() throws Exception {
+    open("tables.html#table=mails", 1100, false);
+    awaitText("#message", "mails has no rows.");
+    browser.screenshot("empty");
+    click("a[href$=retries]");
+    awaitText("#rows", "2100-01-01T00:00:00.000Z");
+    click("a[href$=limit]");
+    awaitText("#rows", "Open\t5");
+  }
+}

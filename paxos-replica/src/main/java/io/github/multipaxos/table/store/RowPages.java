@@ -1,0 +1,184 @@
+package io.github.multipaxos.table.store;
+
+import io.github.multipaxos.port.RowRequest;
+import io.github.multipaxos.port.RowRequest.Action;
+import io.github.multipaxos.port.RowSource.Page;
+import io.github.multipaxos.table.format.KeyRange;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.PlainFormat;
+import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.tree.Tree;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one page from a version of a table, of some deadlines or of a cell (rule SV13). */
+final class RowPages {
+  private static final int MAX_ROWS = 1000;
+
+  /** A page ends with the row that reaches this size. */
+  private static final int MAX_BYTES = 256 << 10;
+
+  private final String name;
+  private final Rows rows;
+  private final PlainFormat plain;
+  private final RowRequest request;
+  private final @Nullable IndexRows index;
+
+  /** Prepares a request for the component with this present name. */
+  RowPages(String name, Rows rows, PlainFormat plain, RowRequest request) {
+    this.name = name;
+    this.rows = rows;
+    this.plain = plain;
+    this.request = request;
+    this.index = request.index() == null ? null : indexNamed(request.index());
+  }
+
+  private IndexRows indexNamed(String typed) {
+    List<String> names = rows.indexes().stream().map(it -> it.function().rule().name()).toList();
+    int at = TypedNames.find(typed, names, names);
+    if (at < 0) {
+      throw new IllegalArgumentException(
+          names.isEmpty()
+              ? name + " has no index; scan it by its keys"
+              : name + " has no such index; it has " + String.join(", ", names));
+    }
+    return rows.indexes().get(at);
+  }
+
+  /** Refuses a request that gives a key to a component without keys. */
+  static void requireNoKeys(String name, RowRequest request) {
+    if (request.key() != null
+        || request.index() != null
+        || request.prefix() != null
+        || request.from() != null
+        || request.to() != null) {
+      throw new IllegalArgumentException(
+          name + " has a single value, and no keys or indexes; give only its name");
+    }
+  }
+
+  private boolean hasKeys() {
+    return rows.format().kind() != RowFormat.Kind.CELL;
+  }
+
+  private KeyRange range() {
+    if (!hasKeys()) {
+      requireNoKeys(name, request);
+      return KeyRange.ALL;
+    }
+    KeyText keys =
+        index == null
+            ? new KeyText(rows.keys(), "a key of " + name, request.json())
+            : new KeyText(
+                index.function().values(),
+                "a value of the index " + index.function().rule().name(),
+                request.json());
+    if (request.action() == Action.ROW) {
+      if (request.key() == null) {
+        throw new IllegalArgumentException("the key is missing; " + keys.expected());
+      }
+      return keys.only(request.key());
+    }
+    KeyRange range = bounds(keys);
+    if (request.prefix() != null) {
+      range = range.and(keys.startingWith(request.prefix(), "prefix"));
+    }
+    if (request.after() != null) {
+      KeyRange last = KeyRange.startingWith(request.after());
+      range = range.and(request.isDescending() ? last.below(false) : last.above(false));
+    }
+    return range;
+  }
+
+  private KeyRange bounds(KeyText keys) {
+    KeyRange above =
+        request.from() == null
+            ? KeyRange.ALL
+            : keys.startingWith(request.from(), "lower bound").above(true);
+    KeyRange below =
+        request.to() == null
+            ? KeyRange.ALL
+            : keys.startingWith(request.to(), "upper bound").below(false);
+    if (Arrays.compareUnsigned(above.from(), below.to()) > 0) {
+      throw new IllegalArgumentException(
+          "'from' is above 'to'; swap them, because 'from' is the lower bound in both directions");
+    }
+    return above.and(below);
+  }
+
+  /**
+   * Reads the page.
+   *
+   * @param isTimeUp ends the page after the present row
+   */
+  Page read(long slot, BooleanSupplier isTimeUp) {
+    KeyRange range = range();
+    boolean isCount = request.action() == Action.COUNT;
+    boolean needsRows = index != null && (!isCount || index.function().isUnreliable());
+    Tree tree = index == null ? rows.tree() : index.entries().tree();
+    List<Map<String, @Nullable Object>> found = new ArrayList<>();
+    if (isCount && !needsRows && !tree.isOnDisk()) {
+      return page(found, tree.count(range), null, slot);
+    } else if (isCount && index == null && range.isAll()) {
+      return page(found, rows.size(), null, slot);
+    }
+    Tree.Cursor row =
+        index != null && needsRows
+            ? index.joinedWith(rows).scanUncounted(range, request.isDescending())
+            : tree.scan(range, request.isDescending());
+    int limit = Math.min(request.limit(), MAX_ROWS);
+    long count = 0;
+    long bytes = 0;
+    while (row.advance()) {
+      count++;
+      if (!isCount) {
+        byte[] key = rows.format().encodeKey(index == null ? row.key() : primaryKey(row));
+        found.add(shown(key, row.value()));
+        bytes += key.length + row.value().length;
+      }
+      if (isTimeUp.getAsBoolean() || (!isCount && (count >= limit || bytes >= MAX_BYTES))) {
+        Object last = row.key();
+        return page(found, count, row.advance() ? sortBytesOf(last) : null, slot);
+      }
+    }
+    return page(found, count, null, slot);
+  }
+
+  private static Object primaryKey(Tree.Cursor entry) {
+    return JoinedIndex.keyOf(entry.key());
+  }
+
+  private byte[] sortBytesOf(Object key) {
+    Keys order = index == null ? rows.keys() : index.entries().keys();
+    if (!(key instanceof JoinedIndex.Entry stored)) {
+      return order.sortBytes(key);
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.writeBytes(stored.valueBytes());
+    bytes.writeBytes(rows.keys().sortBytes(stored.key()));
+    return bytes.toByteArray();
+  }
+
+  private Map<String, @Nullable Object> shown(byte[] key, byte[] value) {
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    row.put("table", name);
+    if (hasKeys()) {
+      row.put("key", Objects.requireNonNull(plain.key(key)));
+    }
+    row.put("value", plain.value(value));
+    return row;
+  }
+
+  private Page page(
+      List<Map<String, @Nullable Object>> found, long count, byte @Nullable [] next, long slot) {
+    boolean hasDeadlines = rows.format().kind() == RowFormat.Kind.DEADLINES;
+    return new Page(name, hasDeadlines, plain.hasRecords(), found, count, next, slot);
+  }
+}
