@@ -8,6 +8,7 @@ module io.github.multipaxos.client {
   requires io.netty.codec;
   requires io.netty.common;
   requires org.slf4j;
+  requires static micrometer.observation; // only for the package tracing
   requires static org.jspecify;
 
   exports io.github.multipaxos.client;
@@ -18,5 +19,6 @@ module io.github.multipaxos.client {
       io.github.multipaxos.replica;
   exports io.github.multipaxos.client.member;
   exports io.github.multipaxos.client.remote;
+  exports io.github.multipaxos.client.tracing;
   exports io.github.multipaxos.request;
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ final class ClientState<C, R, E> {
   private final Context<C, R, E> context;
   private final ClientOptions options;
   private final LongSupplier keys;
+  private final AtomicReference<@Nullable CallTracer> tracer;
 
   // Apart, so that a query that needs no leader never waits behind those that do.
   private final Queries<R> localQueries;
@@ -57,6 +59,7 @@ final class ClientState<C, R, E> {
             new AtomicLong());
     this.options = options;
     this.keys = keys;
+    this.tracer = link.tracerPlace();
     this.localQueries = new Queries<>(context.attempts());
     this.staleQueries = new Queries<>(context.attempts());
     this.leaderQueries = new Queries<>(context.attempts());
@@ -77,6 +80,16 @@ final class ClientState<C, R, E> {
 
   int era() {
     return era.get();
+  }
+
+  void setTracer(CallTracer next) {
+    tracer.set(next);
+  }
+
+  /** Begins the span of a call; returns null if it is not recorded. */
+  CallTracer.@Nullable Span beginSpan(C request) {
+    CallTracer present = tracer.get();
+    return present == null ? null : present.beginCall(request, context.link().hasOtherMembers());
   }
 
   Optional<String> cluster() {
@@ -120,11 +133,12 @@ final class ClientState<C, R, E> {
     return opened;
   }
 
-  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+  CompletableFuture<Answer<R>> query(
+      Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
     if (isClosing) {
       return CompletableFuture.failedFuture(stopped());
     }
-    Read read = new Read(level, context.link().copy(query));
+    Read read = new Read(level, context.link().copy(query), trace);
     Queries<R> queries =
         level.equals(Consistency.LOCAL)
             ? localQueries
@@ -135,18 +149,20 @@ final class ClientState<C, R, E> {
   /** A query that must not see less than the client has seen before it began. */
   private final class Read {
     private final C query;
+    private final @Nullable TraceHeaders trace;
     private final long floor = context.seenSlot().get();
     private volatile Consistency level;
 
-    Read(Consistency level, C query) {
+    Read(Consistency level, C query, @Nullable TraceHeaders trace) {
       this.level = level;
       this.query = query;
+      this.trace = trace;
     }
 
     CompletableFuture<Answer<R>> attempt(Duration timeout) {
       CompletableFuture<Answer<R>> result = new CompletableFuture<>();
       Futures.when(
-          context.link().query(level, query, timeout),
+          context.link().query(level, query, timeout, trace),
           Runnable::run,
           answer -> {
             // The slot that was seen falls only when the cluster is replaced.

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,12 @@ public interface Link<C, R, E> {
   /** Proposes an Open, an Exec, a KeepAlive or a Close. */
   CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout);
 
+  /** Proposes a request, and names the caller's span to a member in another process. */
+  default CompletableFuture<SessionResponse<R>> propose(
+      SessionRequest<C> request, Duration timeout, @Nullable TraceHeaders trace) {
+    return propose(request, timeout);
+  }
+
   /**
    * Returns how many commands the member lets a session have in flight now, if those beyond the
    * session's own window are {@linkplain SessionRequest#wide wide}; 0 if it takes none of these.
@@ -63,6 +70,17 @@ public interface Link<C, R, E> {
   }
 
   CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout);
+
+  /** Runs a query, and names the caller's span to a member in another process. */
+  default CompletableFuture<Answer<R>> query(
+      Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
+    return query(level, query, timeout);
+  }
+
+  /** Returns where the client keeps its tracer; an embedded one uses its member's. Called once. */
+  default AtomicReference<@Nullable CallTracer> tracerPlace() {
+    return new AtomicReference<>();
+  }
 
   /**
    * Watches on one member. The subscription fails with a {@code PaxosException} if that is lost.

@@ -73,7 +73,21 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   @Override
   public CompletableFuture<R> exec(C command, Duration timeout) {
-    return state.session().exec(command, timeout, callbacks, Answer::value);
+    return execIn(state.session(), state, command, timeout, callbacks, Answer::value);
+  }
+
+  private static <C, R, T> CompletableFuture<T> execIn(
+      LiveSession<C, R> session,
+      ClientState<C, R, ?> state,
+      C command,
+      Duration timeout,
+      Executor callbacks,
+      Function<Answer<R>, T> view) {
+    Objects.requireNonNull(command, "exec(…) needs a command, which is null");
+    CallTracer.Span span = state.beginSpan(command);
+    return span == null
+        ? session.exec(command, timeout, null, callbacks, view)
+        : TracedCall.within(span, trace -> session.exec(command, timeout, trace, callbacks, view));
   }
 
   @Override
@@ -94,8 +108,16 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     Objects.requireNonNull(level, "query(…) needs a level of consistency, which is null");
     Objects.requireNonNull(query, "query(…) needs a query, which is null");
+    CallTracer.Span span = state.beginSpan(query);
+    return span == null
+        ? ask(level, query, timeout, null)
+        : TracedCall.within(span, trace -> ask(level, query, timeout, trace));
+  }
+
+  private CompletableFuture<Answer<R>> ask(
+      Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
     return Futures.map(
-        state.query(level, query, timeout),
+        state.query(level, query, timeout, trace),
         callbacks,
         it -> TypedReply.open(it, query, /* isQuery= */ true));
   }
@@ -113,7 +135,12 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   @Override
   public ClientSession<C, R> session() {
     return new SessionView<>(
-        state.session(), callbacks, callbacks.equals(Serial.DIRECT) ? callbacks : signals);
+        state.session(), state, callbacks, callbacks.equals(Serial.DIRECT) ? callbacks : signals);
+  }
+
+  /** Records the calls of this client, of its views and, if it is embedded, of its member. */
+  public void setTracer(CallTracer tracer) {
+    state.setTracer(tracer);
   }
 
   /** Returns how often a client has found its servers to belong to another cluster. */
@@ -157,7 +184,8 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
     }
   }
 
-  private record SessionView<C, R>(LiveSession<C, R> session, Executor executor, Executor signals)
+  private record SessionView<C, R>(
+      LiveSession<C, R> session, ClientState<C, R, ?> state, Executor executor, Executor signals)
       implements ClientSession<C, R> {
 
     @Override
@@ -177,7 +205,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
     @Override
     public CompletableFuture<Answer<R>> exec(C command, Duration timeout) {
-      return session.exec(command, timeout, executor, Function.identity());
+      return execIn(session, state, command, timeout, executor, Function.identity());
     }
 
     @Override

@@ -99,7 +99,7 @@ final class LiveSession<C, R> {
     Futures.when(
         context
             .attempts()
-            .begin(timeout -> sendUnlessEnded(open, null, timeout), graceNanos)
+            .begin(timeout -> sendUnlessEnded(open, null, null, timeout), graceNanos)
             .outcome(),
         context.serial(),
         this::onOpened,
@@ -134,7 +134,7 @@ final class LiveSession<C, R> {
 
   private CompletableFuture<Timed<R>> send(SessionCommand<C> command, Duration timeout) {
     Stamp sent = stamp();
-    return timed(command, sent, propose(command, null, timeout));
+    return timed(command, sent, propose(command, null, null, timeout));
   }
 
   /** Follows an attempt to its end. */
@@ -170,7 +170,10 @@ final class LiveSession<C, R> {
   }
 
   private CompletableFuture<SessionResponse<R>> propose(
-      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
+      SessionCommand<C> command,
+      @Nullable Bytes encoded,
+      @Nullable TraceHeaders trace,
+      Duration timeout) {
     SessionRequest<C> request =
         command instanceof SessionCommand.Exec<C> exec && isWide(exec)
             ? SessionRequest.wide(key, exec)
@@ -180,7 +183,7 @@ final class LiveSession<C, R> {
       return why == null
           ? context
               .link()
-              .propose(encoded == null ? request : request.withEncoded(encoded), timeout)
+              .propose(encoded == null ? request : request.withEncoded(encoded), timeout, trace)
           : CompletableFuture.failedFuture(why);
     }
   }
@@ -198,16 +201,22 @@ final class LiveSession<C, R> {
   }
 
   CompletableFuture<Timed<R>> sendUnlessEnded(
-      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
+      SessionCommand<C> command,
+      @Nullable Bytes encoded,
+      @Nullable TraceHeaders trace,
+      Duration timeout) {
     Stamp sent = stamp();
-    return timed(command, sent, proposeUnlessEnded(command, encoded, timeout));
+    return timed(command, sent, proposeUnlessEnded(command, encoded, trace, timeout));
   }
 
   CompletableFuture<SessionResponse<R>> proposeUnlessEnded(
-      SessionCommand<C> command, @Nullable Bytes encoded, Duration timeout) {
+      SessionCommand<C> command,
+      @Nullable Bytes encoded,
+      @Nullable TraceHeaders trace,
+      Duration timeout) {
     RuntimeException ended = end;
     return ended == null
-        ? propose(command, encoded, timeout)
+        ? propose(command, encoded, trace, timeout)
         : CompletableFuture.failedFuture(
             noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
   }
@@ -277,7 +286,7 @@ final class LiveSession<C, R> {
     isRenewalDue = false;
     Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
     Futures.when(
-        sendUnlessEnded(new SessionCommand.KeepAlive<>(session), null, timeout),
+        sendUnlessEnded(new SessionCommand.KeepAlive<>(session), null, null, timeout),
         context.serial()::executeFirst,
         timed -> {
           onReply(timed);
@@ -355,8 +364,12 @@ final class LiveSession<C, R> {
   }
 
   <T> CompletableFuture<T> exec(
-      C command, Duration timeout, Executor callbacks, Function<Answer<R>, T> view) {
-    return commands.add(command, timeout, callbacks, view);
+      C command,
+      Duration timeout,
+      @Nullable TraceHeaders trace,
+      Executor callbacks,
+      Function<Answer<R>, T> view) {
+    return commands.add(command, timeout, trace, callbacks, view);
   }
 
   Optional<SessionId> id() {

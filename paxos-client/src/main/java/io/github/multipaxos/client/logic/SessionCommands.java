@@ -65,6 +65,7 @@ final class SessionCommands<C, R> {
     final HeldCommands<C>.Held held;
     final C command;
     final long timeoutNanos;
+    final @Nullable TraceHeaders trace;
     final Executor callbacks;
     final Function<Answer<R>, T> view;
     final CompletableFuture<T> result = new CompletableFuture<>();
@@ -76,12 +77,14 @@ final class SessionCommands<C, R> {
     Call(
         HeldCommands<C>.Held held,
         long timeoutNanos,
+        @Nullable TraceHeaders trace,
         Executor callbacks,
         Function<Answer<R>, T> view) {
       super(queue, timeoutNanos, false); // no command overtakes another of its session
       this.held = held;
       this.command = held.command;
       this.timeoutNanos = timeoutNanos;
+      this.trace = trace;
       this.callbacks = callbacks;
       this.view = view;
     }
@@ -182,12 +185,15 @@ final class SessionCommands<C, R> {
    * @param view returns what the caller wants of the answer
    */
   <T> CompletableFuture<T> add(
-      C command, Duration timeout, Executor callbacks, Function<Answer<R>, T> view) {
-    Objects.requireNonNull(command, "exec(…) needs a command, which is null");
+      C command,
+      Duration timeout,
+      @Nullable TraceHeaders trace,
+      Executor callbacks,
+      Function<Answer<R>, T> view) {
     long timeoutNanos = ClientClock.bounded(timeout);
     Call<T> call;
     try {
-      call = new Call<>(heldCommands.hold(command), timeoutNanos, callbacks, view);
+      call = new Call<>(heldCommands.hold(command), timeoutNanos, trace, callbacks, view);
     } catch (Exception | Error e) { // of the codec
       return CompletableFuture.failedFuture(e);
     }
@@ -227,7 +233,7 @@ final class SessionCommands<C, R> {
     CompletableFuture<SessionResponse<R>> first;
     try {
       Duration timeout = Duration.ofNanos(context.attempts().ofQueued().attemptNanos(leftNanos));
-      first = owner.proposeUnlessEnded(command, call.held.encoded(), timeout);
+      first = owner.proposeUnlessEnded(command, call.held.encoded(), call.trace, timeout);
     } catch (Exception | Error e) { // of the codec; the number must still be released
       call.onOutcome(() -> onFailure(call, e, false));
       return;
@@ -259,7 +265,8 @@ final class SessionCommands<C, R> {
                 timeout ->
                     isFirst.getAndSet(false)
                         ? first
-                        : owner.sendUnlessEnded(exec(call, id), call.held.encoded(), timeout),
+                        : owner.sendUnlessEnded(
+                            exec(call, id), call.held.encoded(), call.trace, timeout),
                 leftNanos,
                 call);
     Futures.when(

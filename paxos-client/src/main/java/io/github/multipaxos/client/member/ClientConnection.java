@@ -144,7 +144,7 @@ final class ClientConnection extends FramedConnection<Wire.ToServer> {
           request,
           Load.overload("the member is behind with applying commands; retry after a pause"));
     } else {
-      requests.accept(request, cluster, sinceNanos);
+      requests.accept(ServedSpan.withBoundedHeaders(request), cluster, sinceNanos);
     }
   }
 

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.logic.PooledQuery;
@@ -26,10 +27,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member that runs a service: its node, with sessions, timers and the feed connected.
@@ -59,6 +62,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
   private final Semaphore upkeep = new Semaphore(MAX_URGENT);
   private final WindowOffer offer;
   private final Trials<C, SessionResponse<R>> trials;
+  private final AtomicReference<@Nullable CallTracer> tracer = new AtomicReference<>();
 
   private Endpoint(
       Service<C, R, E> service,
@@ -276,6 +280,11 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       }
       throw RefusedException.causedBy(e);
     }
+  }
+
+  /** Returns where the tracer is that the embedded clients and the client port share. */
+  AtomicReference<@Nullable CallTracer> tracerPlace() {
+    return tracer;
   }
 
   boolean encodesQueries() {

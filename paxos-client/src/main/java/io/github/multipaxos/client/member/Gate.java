@@ -31,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -64,9 +65,14 @@ final class Gate<C, R, E> {
    *
    * @param onSize is told the size that a command will have in the log, and may throw
    */
-  SessionRequest<C> admit(String principal, long key, Wire.Request request, IntConsumer onSize) {
+  SessionRequest<C> admit(
+      String principal,
+      long key,
+      Wire.Request request,
+      IntConsumer onSize,
+      @Nullable ServedSpan span) {
     if (request.hasExec()) {
-      return exec(principal, key, request.getExec(), onSize);
+      return exec(principal, key, request.getExec(), onSize, span);
     }
     SessionCommand<C> command =
         switch (request.getKindCase()) {
@@ -85,9 +91,13 @@ final class Gate<C, R, E> {
    * The log gets the bytes that the codec writes, not those that the client sent. So what counts is
    * the command that those bytes decode to.
    */
-  private SessionRequest<C> exec(String principal, long key, Wire.Exec exec, IntConsumer onSize) {
+  private SessionRequest<C> exec(
+      String principal, long key, Wire.Exec exec, IntConsumer onSize, @Nullable ServedSpan span) {
     Codec<C> codec = endpoint.service().requests();
     C sent = decode(exec.getCommand());
+    if (span != null) {
+      span.begin(sent);
+    }
     byte[] bytes = codec.encode(sent);
     ByteString logged = UnsafeByteOperations.unsafeWrap(bytes);
     onSize.accept(logged.size());
@@ -136,10 +146,14 @@ final class Gate<C, R, E> {
       String principal,
       Wire.Request request,
       Function<Supplier<R>, T> runner,
-      BooleanSupplier isAbandoned) {
+      BooleanSupplier isAbandoned,
+      @Nullable ServedSpan span) {
     Wire.Query query = request.getQuery();
     Consistency level = level(query);
     C decoded = decode(query.getQuery());
+    if (span != null) {
+      span.begin(decoded);
+    }
     require(
         () ->
             !(decoded instanceof Removal

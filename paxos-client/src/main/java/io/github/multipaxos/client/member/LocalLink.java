@@ -3,6 +3,7 @@ package io.github.multipaxos.client.member;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.model.Bytes;
@@ -19,6 +20,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,11 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
   @Override
   public C copy(C request) {
     return encodings.copy(request);
+  }
+
+  @Override
+  public AtomicReference<@Nullable CallTracer> tracerPlace() {
+    return endpoint.tracerPlace();
   }
 
   @Override

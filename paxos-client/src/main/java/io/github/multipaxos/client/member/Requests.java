@@ -7,6 +7,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.CallTracer;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.LoopQueue;
@@ -98,26 +99,34 @@ final class Requests<C, R> {
     load.arrived.increment();
     long id = request.getId();
     Room room = new Room();
+    CallTracer tracer = gate.endpoint().tracerPlace().get();
+    ServedSpan span = tracer == null ? null : new ServedSpan(tracer, request);
     Consumer<Throwable> onFailure =
         failure -> {
           room.release();
           Throwable why = SessionAttempt.failure(failure);
+          if (span != null) {
+            span.end(why);
+          }
           send(failed(id, room.isQuery ? ofQuery(request, why) : why));
         };
     try {
       room.take(request, nowNanos);
       if (request.hasQuery() || request.hasProbe()) {
         Futures.when(
-            request.hasProbe() ? gate.probe(request) : room.query(request),
+            request.hasProbe() ? gate.probe(request) : room.query(request, span),
             loop,
             answer -> {
               room.release();
+              if (span != null) {
+                span.end(null);
+              }
               hold(reply(id, answer.slot()).setResult(answer.value()));
             },
             onFailure);
       } else {
         SessionRequest<C> admitted =
-            gate.admit(principal, keys.of(cluster, request), request, room::growTo);
+            gate.admit(principal, keys.of(cluster, request), request, room::growTo, span);
         Duration timeout = Gate.timeout(request);
         Futures.when(
             request.hasExec()
@@ -128,6 +137,9 @@ final class Requests<C, R> {
             loop,
             response -> {
               room.release();
+              if (span != null) {
+                span.endWith(response.reply());
+              }
               if (wideRoom > 0 && response.reply() instanceof SessionReply.Applied) {
                 output.encodeInTurn(room.resultBytes, () -> onResponse(request, response));
               } else {
@@ -207,7 +219,7 @@ final class Requests<C, R> {
       bytes += more;
     }
 
-    CompletableFuture<Answer<ByteString>> query(Wire.Request request) {
+    CompletableFuture<Answer<ByteString>> query(Wire.Request request, @Nullable ServedSpan span) {
       long id = request.getId();
       isQuery = true;
       running.onAccepted();
@@ -215,7 +227,8 @@ final class Requests<C, R> {
           principal,
           request,
           query -> running.run(id, () -> answer(query)),
-          () -> running.isAbandoned(id));
+          () -> running.isAbandoned(id),
+          span);
     }
 
     CompletableFuture<SessionResponse<R>> write(SessionRequest<C> request, Duration timeout) {

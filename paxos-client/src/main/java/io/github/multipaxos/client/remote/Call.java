@@ -12,6 +12,7 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.TraceHeaders;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
@@ -182,6 +183,12 @@ final class Call<T> {
               SessionReply.RejectionCause.valueOf(reply.getSessionRejection()));
       case RESULT, FAILURE, KIND_NOT_SET -> new SessionReply.Applied<>(result(service, reply));
     };
+  }
+
+  void setTrace(TraceHeaders trace) {
+    request
+        .setTraceparent(ByteString.copyFromUtf8(trace.parent()))
+        .setTracestate(ByteString.copyFromUtf8(trace.state()));
   }
 
   /** The server gets less time than the call has, because it knows better why it failed. */

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.Encodings;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.client.logic.MeanSize;
+import io.github.multipaxos.client.logic.TraceHeaders;
 import io.github.multipaxos.client.wire.LoopQueue;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
@@ -90,7 +91,13 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   @Override
   public CompletableFuture<SessionResponse<R>> propose(
       SessionRequest<C> request, Duration timeout) {
-    return submit(() -> Call.of(service, request, timeout));
+    return propose(request, timeout, null);
+  }
+
+  @Override
+  public CompletableFuture<SessionResponse<R>> propose(
+      SessionRequest<C> request, Duration timeout, @Nullable TraceHeaders trace) {
+    return submit(() -> Call.of(service, request, timeout), trace);
   }
 
   @Override
@@ -111,12 +118,21 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
-    return submit(() -> Call.of(service, level, query, timeout));
+    return query(level, query, timeout, null);
   }
 
-  private <T> CompletableFuture<T> submit(Supplier<Call<T>> encoder) {
+  @Override
+  public CompletableFuture<Answer<R>> query(
+      Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
+    return submit(() -> Call.of(service, level, query, timeout), trace);
+  }
+
+  private <T> CompletableFuture<T> submit(Supplier<Call<T>> encoder, @Nullable TraceHeaders trace) {
     int madeIn = era.get();
     Call<T> call = Daemons.callWith(loader, encoder);
+    if (trace != null) {
+      call.setTrace(trace);
+    }
     if (call.isExec) {
       commands.add(call.size);
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import org.jspecify.annotations.Nullable;
 
 /** A link whose attempts a test answers. Those that it leaves alone time out. */
 final class FakeLink implements Link<String, String, String> {
@@ -71,6 +72,7 @@ final class FakeLink implements Link<String, String, String> {
 
   final List<Proposal> proposals = new ArrayList<>();
   final List<Query> queries = new ArrayList<>();
+  final List<@Nullable TraceHeaders> traces = new ArrayList<>();
   final List<Stream> streams = new ArrayList<>();
   Runnable onOtherCluster = () -> {};
   Runnable onReconnect = () -> {};
@@ -142,6 +144,20 @@ final class FakeLink implements Link<String, String, String> {
       Consistency level, String query, Duration timeout) {
     queries.add(new Query(level, within(timeout)));
     return lastQuery().result;
+  }
+
+  @Override
+  public CompletableFuture<SessionResponse<String>> propose(
+      SessionRequest<String> request, Duration timeout, @Nullable TraceHeaders trace) {
+    traces.add(trace);
+    return propose(request, timeout);
+  }
+
+  @Override
+  public CompletableFuture<Answer<String>> query(
+      Consistency level, String query, Duration timeout, @Nullable TraceHeaders trace) {
+    traces.add(trace);
+    return query(level, query, timeout);
   }
 
   @Override

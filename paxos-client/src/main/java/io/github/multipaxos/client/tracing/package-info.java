@@ -1,0 +1,10 @@
+/**
+ * Calls as spans of the caller's trace. Only this package needs {@code
+ * io.micrometer:micrometer-observation}.
+ *
+ * @since 0.1.0
+ */
+@NullMarked
+package io.github.multipaxos.client.tracing;
+
+import org.jspecify.annotations.NullMarked;
