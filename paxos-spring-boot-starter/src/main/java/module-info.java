@@ -12,6 +12,7 @@ module io.github.multipaxos.spring {
   requires static jakarta.persistence;
   requires static jakarta.transaction;
   requires static micrometer.core;
+  requires static micrometer.observation;
   requires static net.javacrumbs.shedlock.core;
   requires static org.jspecify;
   requires static spring.beans;

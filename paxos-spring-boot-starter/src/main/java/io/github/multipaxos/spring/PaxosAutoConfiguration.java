@@ -69,7 +69,8 @@ import org.springframework.context.annotation.Import;
  *
  * <p>Your own exception handlers take precedence. The body has the error code in the field {@code
  * code}. A controller may return a watch as server-sent events, with the library {@code
- * reactive-streams}.
+ * reactive-streams}. If the application has Micrometer Tracing, Spring MVC needs {@code
+ * reactor-core} for that.
  *
  * <ul>
  *   <li>400: the request is refused, or the command cannot be encoded.
@@ -96,6 +97,14 @@ import org.springframework.context.annotation.Import;
  * runners end after a failure. To use another code, define an {@code ExitCodeGenerator}. The
  * starter ends the process only if {@code main} is in the same jar or directory as one of your
  * beans.
+ *
+ * <h2>Traces</h2>
+ *
+ * <p>If the application has an {@code ObservationRegistry}, the starter calls {@code
+ * PaxosTracing.bind} for every bean that is a {@code PaxosClient}, a {@code Replica} or an {@code
+ * Endpoint}. It does so when all singletons exist, so a call during the creation of a bean is not
+ * observed. In Spring Boot, {@code management.observations.enable.paxos=false} switches the
+ * observations off.
  *
  * <h2>Start and shutdown</h2>
  *

@@ -13,8 +13,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
-/** Probes, the health indicator {@code paxos}, and metrics. */
+/** Probes, the health indicator {@code paxos}, metrics and traces. */
 @Configuration(proxyBeanMethods = false)
 final class HealthBeans {
 
@@ -74,6 +75,17 @@ final class HealthBeans {
     @ConditionalOnMissingBean({NodeMetrics.class, HostMetrics.class})
     Meters paxosMeters(Connection connection, ConfigurableListableBeanFactory beans) {
       return new Meters(connection, Declared.all(InDoubtStatus.class, beans).isEmpty());
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "io.micrometer.observation.ObservationRegistry")
+  static final class Traces {
+
+    @Bean
+    @Lazy(false)
+    static Observations paxosObservations(ConfigurableListableBeanFactory beans) {
+      return new Observations(beans);
     }
   }
 }
