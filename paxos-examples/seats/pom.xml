@@ -56,9 +56,10 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
-      <!-- With it, Spring MVC sends a Flow.Publisher as server-sent events. -->
-      <groupId>org.reactivestreams</groupId>
-      <artifactId>reactive-streams</artifactId>
+      <!-- With it, Spring MVC sends a Flow.Publisher as server-sent events. Without a tracer,
+           reactive-streams alone would do. -->
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
     </dependency>
     <dependency>
       <!-- Spring 7 needs it at run time, and the parent makes it provided. -->
@@ -70,6 +71,22 @@
       <!-- A test restores a backup with the paxos command. -->
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- A test follows a request through its trace. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-micrometer-tracing-opentelemetry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-otel</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
