@@ -145,13 +145,14 @@ class FleetGuardsTest {
       fleet.driver.await(() -> !HostedGroup.isWaiting(fleet.node(3, "orders").status()));
       fleet.crash(3);
 
-      fleet.detach(5);
-      fleet.startPod(5, fleet.groups);
+      // A replacement would be promoted on its own, but a new host waits for the other joiner.
+      fleet.resize(6);
+      fleet.startPod(6, fleet.groups);
       fleet.pass(ofSeconds(20));
 
-      assertThat(fleet.node(5, "orders").status().members().all(Kind.JOINING)).hasSize(2);
-      assertThat(fleet.node(5, "main").whenReady()).isCompleted();
-      assertThat(fleet.node(5, "main").details().health().isReady()).isFalse();
+      assertThat(fleet.node(6, "orders").status().members().all(Kind.JOINING)).hasSize(2);
+      assertThat(fleet.node(6, "main").whenReady()).isCompleted();
+      assertThat(fleet.node(6, "main").details().health().isReady()).isFalse();
     }
   }
 
