@@ -79,9 +79,14 @@ final class PresentRows implements PlainFormat {
   private String describe(StoredType type, String label) {
     String components =
         componentsOf(type).stream()
-            .map(it -> nameOf(partOf(label, it.name())) + " " + it.presentName())
+            .map(it -> typeOf(it, label) + " " + it.presentName())
             .collect(Collectors.joining(", "));
     return nameOf(label) + (components.isEmpty() ? "" : "(" + components + ")");
+  }
+
+  private String typeOf(RecordField component, String record) {
+    String name = nameOf(partOf(record, component.name()));
+    return component.optional() == null ? name : "Optional<" + name + ">";
   }
 
   private String partOf(String label, String part) {

@@ -57,12 +57,21 @@ final class RequestHandler {
 
   void handle(Exchange exchange) {
     switch (exchange.method()) {
-      case "POST" -> requests.handle(exchange, Target.of(root, exchange.path()));
+      case "POST" -> change(exchange, Target.of(root, exchange.path()));
       case "GET", "HEAD" -> read(exchange, Target.of(root, exchange.path()));
       default -> {
         exchange.setHeader("Allow", "GET, HEAD, POST");
         exchange.send(new HttpAnswer(405, TEXT, "only GET, HEAD and POST are allowed\n"));
       }
+    }
+  }
+
+  private void change(Exchange exchange, Target target) {
+    if (RowRoutes.serves(target.path())) {
+      exchange.setHeader("Allow", "GET, HEAD");
+      exchange.send(new HttpAnswer(405, TEXT, "rows can only be read; use GET, as curl -G does\n"));
+    } else {
+      requests.handle(exchange, target);
     }
   }
 

@@ -89,7 +89,7 @@ final class RequestReport {
         ? ""
         : "\nrequests of the last "
             + RequestType.RECENT_MINUTES
-            + " minutes, by their share of the thread's work (with this member's queries only):\n"
+            + " minutes, by their share of the thread's work (for the queries of other members, ask those):\n"
             + TerminalText.table(
                 List.of("REQUEST", "THREAD", "COUNT", "SHARE", "MEAN", "MAX", "MEAN WAIT"),
                 rows.stream().map(RequestReport::cells).toList());

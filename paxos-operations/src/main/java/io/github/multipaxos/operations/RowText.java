@@ -52,8 +52,13 @@ final class RowText {
   /** Returns a line for each component of the first row, with its whole value. */
   static String row(Page page) {
     List<List<String>> lines = new ArrayList<>();
-    cellsOf(page.rows().get(0), page)
-        .forEach((column, text) -> lines.add(List.of(column.strip(), text)));
+    for (var cell : cellsOf(page.rows().get(0), page).entrySet()) {
+      String name = cell.getKey().strip();
+      for (String line : cell.getValue().replace("\t", "    ").split("\r?\n", -1)) {
+        lines.add(List.of(name, line));
+        name = "";
+      }
+    }
     return TerminalText.table(lines.get(0), lines.subList(1, lines.size()));
   }
 

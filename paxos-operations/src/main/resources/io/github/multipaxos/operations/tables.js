@@ -99,6 +99,12 @@ function showRows(lines) {
   byId('grid').hidden = !rows.length;
 }
 
+/** Returns how many rows the search has. A member counts a large range on disk only in part. */
+async function totalOf(path) {
+  const { count, partialCount } = await (await ask(`${path}/count`, { from: range.from, prefix: range.prefix, index: index?.name })).json();
+  return count === undefined ? `more than ${number.format(partialCount)}` : number.format(count);
+}
+
 /** Shows the last of some pages. With a key, it also opens that row. */
 async function show(wanted, key) {
   const request = ++newest;
@@ -109,17 +115,19 @@ async function show(wanted, key) {
     const lines = (await answer.text()).split('\n').filter(Boolean);
     const exact = key ? await ask(`${path}/row`, { key }).catch(() => null) : null; // A part of a key has no row.
     const found = exact?.ok ? (await exact.text()).trim() : null;
+    const total = start.total ?? await totalOf(path);
     if (request !== newest) {
       return;
     }
+    start.total = total;
     const after = answer.headers.get('Paxos-Next');
     pages = wanted;
-    following = after && { after, rows: start.rows + lines.length };
+    following = after && { after, rows: start.rows + lines.length, total };
     showRows(lines);
     byId('pager').hidden = !lines.length && pages.length === 1;
     byId('previous').disabled = pages.length === 1;
     byId('next').disabled = !following;
-    byId('position').textContent = lines.length ? `Rows ${number.format(start.rows + 1)} to ${number.format(start.rows + lines.length)}` : '';
+    byId('position').textContent = lines.length ? `Rows ${number.format(start.rows + 1)} to ${number.format(start.rows + lines.length)} of ${total}` : '';
     const isWhole = !range.from && !range.prefix && pages.length === 1;
     if (found) {
       say('');

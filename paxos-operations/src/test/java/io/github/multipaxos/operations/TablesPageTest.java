@@ -156,7 +156,7 @@ class TablesPageTest {
     click("#next");
     awaitText("#position", "Rows 26 to 50");
     click("#next");
-    awaitText("#position", "Rows 51 to 60");
+    awaitText("#position", "Rows 51 to 60 of 60");
     assertThat(textOf("#next:disabled")).isEqualTo("Next");
     click("#previous");
     awaitText("#position", "Rows 26 to 50");
@@ -192,7 +192,7 @@ class TablesPageTest {
 
     search("", "[\"acme\",\"FAILED\"]");
 
-    awaitText("#position", "Rows 1 to 7");
+    awaitText("#position", "Rows 1 to 7 of 7");
     assertThat(keys()).isEqualTo("3,10,17,31,38,45,59");
     browser.screenshot("tables-page");
   }

@@ -350,6 +350,8 @@ class RowsTest {
       }
       assertThat(member.failure(64, "scan", "byTenant", "--index=standing", "--prefix=['a','B']"))
           .contains("one of READY, FAILED");
+      assertThat(member.failure(64, "scan", "byTenant", "--index=standing", "--prefix=acme,FAILED"))
+          .contains("one component or several");
       assertThat(member.failure(64, "scan", "jobs", "--from=9", "--to=1")).contains("swap them");
     }
 
@@ -365,6 +367,9 @@ class RowsTest {
       assertThat(member.paxos("scan", "users", "--prefix", "ann")).hasSize(2);
       assertThat(member.paxos("scan", "users", "--prefix", "[\"ann\"]")).hasSize(1);
       assertThat(member.paxos("scan", "empty")).isEmpty();
+      String day = "--prefix=['" + ID + "','FAILED','2030-05-17','2030-05-%d']";
+      assertThat(member.paxos("scan", "scalars", day.formatted(17))).hasSize(1);
+      assertThat(member.paxos("scan", "scalars", day.formatted(16))).isEmpty();
     }
 
     @Test
@@ -382,7 +387,8 @@ class RowsTest {
           .isEqualTo(all.stream().sorted((a, b) -> all.indexOf(b) - all.indexOf(a)).toList());
       assertThat(member.paxos("scan", "byTenant", index, "--prefix=['acme','FAILED']", "--count"))
           .containsExactly("" + failed.size());
-      assertThat(member.paxos("scan", "jobs", "--index=tenant", "--prefix=['acme']", "--count"))
+      assertThat(
+              member.paxos("scan", "jobs", "--index=tasks.tenant", "--prefix=['acme']", "--count"))
           .containsExactly("" + all.size());
       assertThat(member.paxos("scan", "jobs", "--count", "--json"))
           .containsExactly("{'count':2501}");
@@ -500,7 +506,7 @@ class RowsTest {
       assertThat(member.http(row, "Host: rebound.example")).startsWith("HTTP/1.1 401");
       assertThat(member.http(row, "Sec-Fetch-Site: same-site")).startsWith("HTTP/1.1 403");
       assertThat(member.http(row, "Origin: http://a.example")).startsWith("HTTP/1.1 403");
-      assertThat(member.http("POST /tables/jobs/row?key=1")).startsWith("HTTP/1.1 403");
+      assertThat(member.http("POST /tables/jobs/row?key=1")).startsWith("HTTP/1.1 405");
       assertThat(member.http("GET /tables/users/row?key=a/b+c%2Bd%26é")).startsWith("HTTP/1.1 200");
       for (String query :
           List.of("prefx=1", "limit=0", "to=1&to=2", "after=*", "reverse=no", "from=%FF")) {

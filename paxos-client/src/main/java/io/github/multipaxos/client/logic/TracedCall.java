@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result type
  */
-final class TracedCall<T> extends CompletableFuture<T> {
+final class TracedCall<T> extends TracedStage<T> {
 
   private final CompletableFuture<T> untraced;
 
-  private TracedCall(CompletableFuture<T> untraced) {
+  private TracedCall(CompletableFuture<T> untraced, CallTracer.Span span) {
+    super(span);
     this.untraced = untraced;
   }
 
@@ -27,7 +28,7 @@ final class TracedCall<T> extends CompletableFuture<T> {
       CallTracer.Span span, Function<@Nullable TraceHeaders, CompletableFuture<T>> call) {
     TracedCall<T> traced;
     try {
-      traced = new TracedCall<>(call.apply(span.headers()));
+      traced = new TracedCall<>(call.apply(span.headers()), span);
     } catch (RuntimeException | Error e) {
       span.end(e);
       throw e;

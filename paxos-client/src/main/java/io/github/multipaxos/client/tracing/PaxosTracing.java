@@ -37,8 +37,8 @@ import java.util.Objects;
  *
  * <p>The callbacks of a future run in the observation that was current at the call, so their log
  * lines have its trace id. If none was current, they run in that of the call, so a loop of calls
- * and callbacks is one trace. A method such as {@code thenApplyAsync} moves its callback to another
- * executor, which must carry the context itself.
+ * and callbacks is one trace. That includes those of methods such as {@code thenApplyAsync}. If you
+ * pass such a method an executor, that must carry the context itself.
  *
  * <h2>Remote clients</h2>
  *

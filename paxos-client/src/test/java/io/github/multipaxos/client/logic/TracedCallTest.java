@@ -119,6 +119,19 @@ class TracedCallTest extends WithFakeLink {
   }
 
   @Test
+  void runsAnAsynchronousCallbackOfADependentFutureInTheCallersTrace() {
+    Observation ann = Observation.start("ann", registry);
+    var seen =
+        within(ann, () -> client.exec("c"))
+            .thenApply(String::length)
+            .thenApplyAsync(any -> registry.getCurrentObservation());
+
+    link.only(Exec.class).reply(new Applied<>("done"));
+
+    assertThat(seen.join()).isSameAs(ann);
+  }
+
+  @Test
   void recordsOnlyTheCodeOfAFailureAndPassesTheFailureOn() {
     RefusedException refusal = RefusedException.invalid("ann has no money").withCode("POOR");
     var result = client.exec("pay ann");

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
       "Ending this command does not cancel a change that it has requested from the cluster. If a subcommand with --all or --in-place is interrupted, run it again.",
       "",
       "Examples:",
-      "  paxos status                                  why does this node not answer?",
+      "  paxos status                                  why does this node not answer? What is slow?",
       "  paxos status --endpoint host-b:8081           and that one?",
       "  paxos get jobs 17                             what is in job 17?",
       "  paxos scan jobs --reverse --limit 5           and in the last five?",

@@ -6,6 +6,8 @@ import io.github.multipaxos.operations.command.file.FileCommands.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -42,6 +44,9 @@ import picocli.CommandLine.Spec;
       "  paxos scan jobs | jq -c 'select(.value.attempts > 3)'"
     })
 final class ScanCommand implements Callable<Integer> {
+  /** The exit code for an output that cannot be written. */
+  private static final int CLOSED_PIPE = 66;
+
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -62,7 +67,7 @@ final class ScanCommand implements Callable<Integer> {
       paramLabel = "KEY",
       description =
           "Only the keys whose first components are exactly those of this JSON array. If the keys"
-              + " are texts, a plain text selects all that begin with it.")
+              + " are texts, a plain text selects all that begin with it. A date selects all times of that day, in UTC.")
   private @Nullable String prefix;
 
   @Option(
@@ -100,7 +105,9 @@ final class ScanCommand implements Callable<Integer> {
     }
     boolean isText = member.wantsTable();
     try {
-      scan(isText);
+      if (!scan(isText)) {
+        return CLOSED_PIPE;
+      }
     } catch (Failure e) {
       if (rows > 0) {
         note("the scan is incomplete; it has ended after " + TextFormat.count(rows, "row"));
@@ -115,14 +122,18 @@ final class ScanCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void scan(boolean isText) throws Failure, IOException, InterruptedException {
+  /** Returns false if the reader of a pipe has had enough, as {@code head} does. */
+  private boolean scan(boolean isText) throws Failure, IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     long reportedNanos = System.nanoTime();
     String next = null;
     do {
       HttpResponse<String> page = member.get(pathAfter(next), isText);
       if (!isCount && !RowPaths.print(out, page, isText)) {
-        throw new IOException("the scan has ended, because its output is closed or full");
+        if (Files.isRegularFile(Path.of("/dev/stdout"))) {
+          throw new IOException("cannot write the output, which is incomplete; check its disk");
+        }
+        return false;
       }
       rows += page.headers().firstValueAsLong("Paxos-Count").orElseThrow();
       next = page.headers().firstValue("Paxos-Next").orElse(null);
@@ -131,6 +142,7 @@ final class ScanCommand implements Callable<Integer> {
         note(TextFormat.count(rows, "row") + " so far");
       }
     } while (next != null && rows < limit);
+    return true;
   }
 
   private String pathAfter(@Nullable String position) throws Failure {

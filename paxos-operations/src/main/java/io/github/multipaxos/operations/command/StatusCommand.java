@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
       "Shows whether a node is ready, why not, and what to do.",
       "",
       "Also shows the members as this node sees them, how far each is behind, the migrations, and recent events."
+          + " It lists the types of requests that have taken the most time, and the slowest. A query runs on only one member, so ask each."
           + " A host also has a line for each group."
           + " The exit code is 0 if the node is ready, and 1 if it is not.",
       ""

@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,11 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
     } else if (typed instanceof List<?> parts && parts.isEmpty()) {
       return KeyRange.ALL;
     } else if (order.isNatural() && typed instanceof List<?> parts && parts.size() == 1) {
-      return rangeOf(parts.get(0), role, /* isWhole= */ true);
+      return rangeOf(parts.get(0), role, /* isWhole= */ false);
+    } else if (!order.isNatural() && typed instanceof String bare && bare.matches("(?s).*[, ].*")) {
+      throw new IllegalArgumentException(
+          "the %s may be one component or several; give them in a JSON array, as in [\"a\",\"b\"]. Here, %s"
+              .formatted(role, expected()));
     }
     return rangeOf(typed, role, /* isWhole= */ false);
   }
@@ -74,9 +79,11 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
   }
 
   private KeyRange rangeOf(@Nullable Object typed, String role, boolean isWhole) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ByteArrayOutputStream first = new ByteArrayOutputStream();
+    ByteArrayOutputStream dayLater = new ByteArrayOutputStream();
     try {
-      write(order, typed, isWhole, bytes);
+      write(order, typed, isWhole, 0, first);
+      write(order, typed, isWhole, 1, dayLater);
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
       throw new IllegalArgumentException(
           "the %s has another form; %s%s"
@@ -87,24 +94,33 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
                       ? ""
                       : ". Give its first components, as an object or in an array"));
     }
-    return KeyRange.startingWith(bytes.toByteArray());
+    return Arrays.equals(first.toByteArray(), dayLater.toByteArray())
+        ? KeyRange.startingWith(first.toByteArray())
+        : KeyRange.between(first.toByteArray(), dayLater.toByteArray());
   }
 
   String expected() {
     return owner + " is " + formOf(order);
   }
 
+  /**
+   * Writes the sort bytes of a key, or of its first components.
+   *
+   * @param days is added if a prefix ends with a date in place of a time, so that it covers that
+   *     day
+   */
   private static void write(
-      Keys order, @Nullable Object typed, boolean isWhole, ByteArrayOutputStream out) {
+      Keys order, @Nullable Object typed, boolean isWhole, int days, ByteArrayOutputStream out) {
     if (order.isNatural()) {
-      out.writeBytes(order.sortBytes(order.checked(scalar(order.type(), textOf(typed)))));
+      Object scalar = scalar(order.type(), textOf(typed), isWhole ? 0 : days);
+      out.writeBytes(order.sortBytes(order.checked(scalar)));
       return;
     }
     List<RecordComponent> components = List.of(order.type().getRecordComponents());
     List<?> parts = partsOf(typed, components);
     require(isWhole ? parts.size() == components.size() : parts.size() <= components.size());
     for (int i = 0; i < parts.size(); i++) {
-      write(order.part(i), parts.get(i), isWhole || i < parts.size() - 1, out);
+      write(order.part(i), parts.get(i), isWhole || i < parts.size() - 1, days, out);
     }
   }
 
@@ -142,7 +158,7 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
         : fields.containsKey("$integer") ? fields.get("$integer") : fields.get("$decimal");
   }
 
-  private static Object scalar(Class<?> type, String typed) {
+  private static Object scalar(Class<?> type, String typed, int days) {
     if (type == String.class) {
       return typed;
     }
@@ -165,20 +181,22 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
     } else if (type.isEnum()) {
       return type.getEnumConstants()[positionOf(text, constantsOf(type))];
     }
-    return time(type, text.replace(' ', 'T'));
+    return time(type, text.replace(' ', 'T'), days);
   }
 
-  /** A date alone stands for its midnight, which suits the bounds of a scan. */
-  private static Object time(Class<?> type, String text) {
+  /** A date alone stands for its midnight, so many days later. */
+  private static Object time(Class<?> type, String text, int days) {
     boolean isDate = !text.contains(":");
     if (type == YearMonth.class) {
       return YearMonth.parse(text);
     } else if (type == LocalDate.class) {
       return LocalDate.parse(text);
     } else if (type == LocalDateTime.class) {
-      return isDate ? LocalDate.parse(text).atStartOfDay() : LocalDateTime.parse(text);
+      return isDate
+          ? LocalDate.parse(text).plusDays(days).atStartOfDay()
+          : LocalDateTime.parse(text);
     } else if (isDate) {
-      return LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
+      return LocalDate.parse(text).plusDays(days).atStartOfDay().toInstant(ZoneOffset.UTC);
     }
     try {
       return Instant.parse(text);

@@ -42,11 +42,12 @@ final class RowPages {
 
   private IndexRows indexNamed(String typed) {
     List<String> names = rows.indexes().stream().map(it -> it.function().rule().name()).toList();
-    int at = TypedNames.find(typed, names, names);
+    List<String> inStatus = names.stream().map(it -> rows.format().name() + "." + it).toList();
+    int at = TypedNames.find(typed, names, inStatus);
     if (at < 0) {
       throw new IllegalArgumentException(
           names.isEmpty()
-              ? name + " has no index; scan it by its keys"
+              ? name + " has no index; 'paxos tables' shows which tables have one"
               : name + " has no such index; it has " + String.join(", ", names));
     }
     return rows.indexes().get(at);
