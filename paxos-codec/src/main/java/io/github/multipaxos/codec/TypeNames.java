@@ -52,7 +52,7 @@ import java.util.stream.Stream;
  * facts, which only a state has.
  *
  * <p>{@code meaning-name} gives the name in Java of a part of a state that has a {@link
- * StoredName}. It is only shown, and no member compares it.
+ * StoredName}. Only snapshots have this fact, and no member announces it.
  *
  * <p>{@code meaning-discard} names a removed table whose rows are given up on purpose.
  *

@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.node.state.names.TypeGraph;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -172,7 +173,13 @@ final class VariantType implements StoredType {
         label -> {
           new TreeMap<>(typeByName)
               .forEach((name, it) -> names.add("variant", label, it.describe(names), name));
-          presentNames.forEach((stored, present) -> names.addPresentName(label, present, stored));
+          // Records in different classes may share a name, and then only the stored one is exact.
+          presentNames.forEach(
+              (stored, present) -> {
+                if (Collections.frequency(presentNames.values(), present) == 1) {
+                  names.addPresentName(label, present, stored);
+                }
+              });
           removed.forEach(it -> names.add("removed", label, TypeNames.ANY, it));
         });
   }

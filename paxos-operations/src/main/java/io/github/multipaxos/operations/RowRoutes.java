@@ -62,7 +62,10 @@ final class RowRoutes {
                   + " call showRows() on an OperationsServer that your code starts"));
       return;
     } else if (isForeign(exchange)) {
-      exchange.send(text(403, "another site cannot ask for rows; open the status page itself"));
+      exchange.send(
+          noted(
+              text(403, "another site cannot ask for rows; open the status page itself"),
+              exchange));
       return;
     }
     exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
@@ -72,7 +75,16 @@ final class RowRoutes {
     } catch (IllegalArgumentException | IllegalStateException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    var unused = answer.exceptionally(RowRoutes::failed).thenAccept(exchange::send);
+    var unused =
+        answer
+            .exceptionally(failure -> noted(failed(failure), exchange))
+            .thenAccept(exchange::send);
+  }
+
+  /** Logs a refusal without its table, whose name is only what somebody has typed. */
+  private static HttpAnswer noted(HttpAnswer refusal, Exchange exchange) {
+    LOG.info("shows no rows status={} client={}", refusal.code(), exchange.client());
+    return refusal;
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.RemovedComponents;
+import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.table.Table;
 import java.io.IOException;
@@ -131,6 +132,39 @@ class TableReleasesTest {
       assertThat(cluster.replica(3).propose("bob").join()).isEqualTo(9);
       cluster.rest();
       assertThat(cluster.failures()).isEmpty();
+    }
+  }
+
+  static class Renames extends TableMachine<Renames.State, String, Integer> {
+    static volatile boolean altersRows;
+
+    record Row(@StoredName("name") String login, int age) {
+      Row {
+        age = altersRows ? 0 : age;
+      }
+    }
+
+    record State(Table<String, Row> rows) {}
+
+    @Override
+    public Integer apply(String name, Moment at) {
+      state().rows().put(name, new Row(name, 7));
+      return state().rows().size();
+    }
+  }
+
+  @Test
+  void thePresentNamesInASnapshotDoNotExcuseAnotherDigest() {
+    try (var cluster = new Replicas(3, id -> new Renames())) {
+      cluster.propose("ann");
+      cluster.rest();
+      cluster.caughtUp(2).snapshot().join();
+      cluster.stop(2);
+      Renames.altersRows = true;
+
+      assertThatThrownBy(() -> cluster.start(2)).hasStackTraceContaining("has another digest");
+    } finally {
+      Renames.altersRows = false;
     }
   }
 

@@ -119,7 +119,7 @@ class RowsTest {
         state.byTenant().put(new OfTenant(job.tenant(), id), job);
       }
       state.jobs().put(Long.MIN_VALUE, new Job("other", Status.READY));
-      for (String name : List.of("ann", "anna", "bob", "17", "a/b c+d&é", "\"x\"", "")) {
+      for (String name : List.of("ann", "anna", "bob", "17", "a/b c+d&é", "\"x\"", "", "[1] a")) {
         state.users().put(name, new User("4111111111111234", "\u001b[2J" + "n".repeat(60)));
       }
       for (int id = 0; id < 5; id++) {
@@ -366,6 +366,7 @@ class RowsTest {
           .containsExactly(2498L, 2499L);
       assertThat(member.paxos("scan", "users", "--prefix", "ann")).hasSize(2);
       assertThat(member.paxos("scan", "users", "--prefix", "[\"ann\"]")).hasSize(1);
+      assertThat(member.paxos("scan", "users", "--prefix", "[1]")).hasSize(1);
       assertThat(member.paxos("scan", "empty")).isEmpty();
       String day = "--prefix=['" + ID + "','FAILED','2030-05-17','2030-05-%d']";
       assertThat(member.paxos("scan", "scalars", day.formatted(17))).hasSize(1);
@@ -472,6 +473,7 @@ class RowsTest {
 
         assertThat(log.take())
             .noneMatch(it -> it.contains("anna"))
+            .contains("INFO shows no rows status=400 client=127.0.0.1")
             .containsOnlyOnce(
                 "INFO shows rows group=main table=users request=row client=127.0.0.1");
       }

@@ -47,8 +47,8 @@ import java.util.Objects;
  * never enters the log or the state, so {@code apply} and the code of a query do not run in it. A
  * member with an earlier library ignores it.
  *
- * <p>A member calls the handlers on the threads of its client port, so they must not block. If a
- * handler throws, the library logs a warning, and the request goes on.
+ * <p>The handlers run on the threads of the client port and of the callbacks, so they must not
+ * block. If a handler throws, the library logs a warning, and the request goes on.
  *
  * @since 0.1.0
  */

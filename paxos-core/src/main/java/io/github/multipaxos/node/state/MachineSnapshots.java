@@ -5,6 +5,7 @@ import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -149,7 +150,10 @@ public final class MachineSnapshots {
           "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
               + " diskState(…) of the builder");
     }
-    Checkpoint.Written written = hasChecks ? describe(context) : Checkpoint.Written.UNKNOWN;
+    Checkpoint.Written written =
+        hasChecks
+            ? describe(context, library.configuration().versions())
+            : Checkpoint.Written.UNKNOWN;
     if (isMixed) {
       requireReadable(library, written, context);
     } else {
@@ -169,13 +173,15 @@ public final class MachineSnapshots {
         });
   }
 
-  private Checkpoint.Written describe(SnapshotContext context) {
+  private Checkpoint.Written describe(SnapshotContext context, Versions versions) {
     if (context.parts().isEmpty() && own.state().isEmpty()) {
       return Checkpoint.Written.UNKNOWN;
     }
     long digest = machine.digest();
+    Set<String> names = context.parts().isEmpty() ? own.state() : namesWith(context, digest);
+    // A member of level 11 would take further names for those of a state that was converted.
     return new Checkpoint.Written(
-        context.parts().isEmpty() ? own.state() : namesWith(context, digest),
+        versions.hasReleaseChecks() ? StateNames.withPresentNames(names, context.parts()) : names,
         isSampled() ? StateMachine.NO_DIGEST : digest);
   }
 
@@ -251,10 +257,11 @@ public final class MachineSnapshots {
     deleted.afterRestore(library); // The other checks would advise to discard its rows.
     Set<String> read = StateNames.of(context.parts(), Optional.empty());
     var members = library.names().releases().values();
+    Set<String> ofWriter = StateNames.withoutPresentNames(written.names());
     converts =
         !own.state().containsAll(read)
             || (!written.names().isEmpty()
-                && members.stream().noneMatch(it -> it.state().equals(written.names())));
+                && members.stream().noneMatch(it -> it.state().equals(ofWriter)));
     for (Gap gap : StateNames.gaps(written.names(), read)) {
       if (gap.kind() == Kind.EMPTIED) {
         throw new IOException(

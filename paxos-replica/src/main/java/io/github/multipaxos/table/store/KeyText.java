@@ -66,11 +66,10 @@ record KeyText(Keys order, String owner, Function<String, @Nullable Object> json
 
   /** A text counts as JSON only where a person would not mean it literally. */
   private Object typed(String text, boolean isWhole) {
-    boolean isText = order.type() == String.class;
-    String marks = !isText ? "\"[{" : isWhole ? "\"" : "\"[";
-    String start = isText ? text : text.strip();
-    boolean mayBeJson = !start.isEmpty() && marks.indexOf(start.charAt(0)) >= 0;
-    Object parsed = mayBeJson ? json.apply(start) : null;
+    String start =
+        order.type() != String.class ? "\\s*[\"\\[{]" : isWhole ? "\"" : "(\"|\\[\\s*[\"'])";
+    boolean mayBeJson = text.matches("(?s)" + start + ".*");
+    Object parsed = mayBeJson ? json.apply(text) : null;
     if (mayBeJson && parsed == null && !order.isNatural()) {
       throw new IllegalArgumentException(
           "this is not valid JSON, which a shell keeps only between single quotes; " + expected());

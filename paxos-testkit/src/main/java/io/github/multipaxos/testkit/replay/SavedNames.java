@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the names of the running code with those that a saved release has announced. */
@@ -71,17 +70,7 @@ public final class SavedNames {
 
   /** Returns whether the running code has exactly the saved types. */
   public boolean areEqual() {
-    return withoutPresentNames(release)
-        .equals(withoutPresentNames(running.names().in(saved.configuration())));
-  }
-
-  /** The names in Java are only shown, and earlier releases of the library have not stated them. */
-  private static ReleaseNames withoutPresentNames(ReleaseNames names) {
-    return new ReleaseNames(
-        names.commands(),
-        names.state().stream()
-            .filter(it -> !it.contains(" " + TypeGraph.PRESENT + " "))
-            .collect(Collectors.toSet()));
+    return release.equals(running.names().in(saved.configuration()));
   }
 
   /** Returns whether the saved release and the running code both declare an index. */

@@ -24,11 +24,38 @@ public final class StateNames {
     Set<String> names = new TreeSet<>();
     for (int number = 0; number < parts.size(); number++) {
       for (String name : parts.get(number)) {
-        names.add(number + " " + name);
+        if (!isPresentName(name)) {
+          names.add(number + " " + name);
+        }
       }
     }
     digestVersion.ifPresent(it -> names.add(DIGEST + (it + TypeGraph.aliasesIn(names))));
     return Collections.unmodifiableSet(names);
+  }
+
+  private static boolean isPresentName(String fact) {
+    return fact.startsWith(TypeGraph.PRESENT + " ");
+  }
+
+  /**
+   * Adds the names in Java of the first part, for a snapshot. They are no names of a release,
+   * because a renaming must not make it another one.
+   */
+  public static Set<String> withPresentNames(Set<String> names, List<Set<String>> parts) {
+    Set<String> all = new TreeSet<>(names);
+    parts.stream()
+        .limit(1)
+        .flatMap(Set::stream)
+        .filter(StateNames::isPresentName)
+        .forEach(it -> all.add("0 " + it));
+    return Collections.unmodifiableSet(all);
+  }
+
+  /** Returns the names of the release that has written a snapshot with these names. */
+  public static Set<String> withoutPresentNames(Set<String> written) {
+    Set<String> names = new TreeSet<>(written);
+    names.removeIf(it -> isPresentName(it.substring(it.indexOf(' ') + 1)));
+    return names;
   }
 
   /** Returns whether a release of the library that states meanings has written these names. */

@@ -343,7 +343,13 @@ public final class TypeGraph {
     for (var entry : new TreeMap<>(types).entrySet()) {
       Composite type = entry.getValue();
       if (!type.presentNames.isEmpty()) { // Only the label tells two types of one name apart.
-        all.put(all.containsKey(type.name) ? entry.getKey() : type.name, type.presentNames);
+        boolean isShared =
+            types.values().stream()
+                    .filter(it -> it.name.equals(type.name) && it.kind.equals(type.kind))
+                    .count()
+                > 1;
+        all.put(
+            isShared || all.containsKey(type.name) ? entry.getKey() : type.name, type.presentNames);
       }
     }
     return all;
