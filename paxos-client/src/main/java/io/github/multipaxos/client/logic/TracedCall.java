@@ -37,7 +37,7 @@ final class TracedCall<T> extends TracedStage<T> {
         traced.untraced.handle(
             (value, failure) -> {
               span.end(failure);
-              span.runInTrace(() -> traced.settle(value, failure));
+              traced.settle(value, failure);
               return null;
             });
     return traced;

@@ -2,10 +2,13 @@ package io.github.multipaxos.client.logic;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A future whose asynchronous callbacks run in the trace of a call, unless they have an executor of
- * their own. The futures that depend on it do the same.
+ * A future whose callbacks run in the trace of a call, unless they have an executor of their own.
+ * The futures that depend on it do the same.
  *
  * @param <T> the result type
  */
@@ -15,6 +18,23 @@ class TracedStage<T> extends CompletableFuture<T> {
 
   TracedStage(CallTracer.Span span) {
     this.span = span;
+  }
+
+  /** A timeout of the caller completes the future on a thread of the JDK, which has no trace. */
+  @Override
+  public final boolean complete(@Nullable T value) {
+    return inTrace(() -> super.complete(value));
+  }
+
+  @Override
+  public final boolean completeExceptionally(Throwable failure) {
+    return inTrace(() -> super.completeExceptionally(failure));
+  }
+
+  private boolean inTrace(BooleanSupplier completion) {
+    AtomicBoolean hasCompleted = new AtomicBoolean();
+    span.runInTrace(() -> hasCompleted.set(completion.getAsBoolean()));
+    return hasCompleted.get();
   }
 
   @Override

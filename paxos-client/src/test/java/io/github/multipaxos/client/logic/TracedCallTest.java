@@ -15,6 +15,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,17 @@ class TracedCallTest extends WithFakeLink {
             .thenApplyAsync(any -> registry.getCurrentObservation());
 
     link.only(Exec.class).reply(new Applied<>("done"));
+
+    assertThat(seen.join()).isSameAs(ann);
+  }
+
+  @Test
+  void runsTheCallbackOfTheCallersOwnTimeoutInItsTrace() {
+    Observation ann = Observation.start("ann", registry);
+    var call = within(ann, () -> client.exec("c"));
+    var seen = seenByCallback(call);
+
+    var unused = call.orTimeout(1, TimeUnit.NANOSECONDS);
 
     assertThat(seen.join()).isSameAs(ann);
   }

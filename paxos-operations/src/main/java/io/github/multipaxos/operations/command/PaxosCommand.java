@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "",
       "If the cluster does not answer, begin with 'paxos status' on each node that still runs.",
       "",
-      "In a script, add --json and check the exit code. Errors and progress go to the standard error stream, and their wording may change. With --json, a rejection is usually an object with the fields message and code. An argument @FILE reads further arguments from a file, in which # begins a comment.",
+      "In a script, add --json and check the exit code. Errors and progress go to the standard error stream, and their wording may change. With --json, a rejection is usually an object with the fields message and code. An argument @FILE reads further arguments from a file, in which # begins a comment. After config, get and scan, it is taken literally.",
       "",
       "Ending this command does not cancel a change that it has requested from the cluster. If a subcommand with --all or --in-place is interrupted, run it again.",
       "",
@@ -98,13 +98,14 @@ public final class PaxosCommand implements Callable<Integer> {
 
   /**
    * Keeps {@code lock NAME -- curl -d @body} from reading {@code body} as a file of options, and
-   * {@code config put KEY "$value"} from publishing a file.
+   * {@code config put KEY "$value"} from publishing a file. A key of {@code get} or {@code scan}
+   * may begin with that sign too.
    */
   static String[] quoteUsersWords(String... arguments) {
     String[] words = arguments.clone();
-    boolean isConfig = words.length > 0 && words[0].equals("config");
-    int last = isConfig ? 0 : List.of(words).indexOf("--");
-    if (isConfig || (last > 0 && words[0].matches(WITH_COMMAND))) {
+    boolean takesData = words.length > 0 && words[0].matches("config|get|scan");
+    int last = takesData ? 0 : List.of(words).indexOf("--");
+    if (takesData || (last > 0 && words[0].matches(WITH_COMMAND))) {
       for (int i = last + 1; i < words.length; i++) {
         words[i] = words[i].startsWith("@") ? "@" + words[i] : words[i];
       }

@@ -47,6 +47,9 @@ final class ScanCommand implements Callable<Integer> {
   /** The exit code for an output that cannot be written. */
   private static final int CLOSED_PIPE = 66;
 
+  /** 64 KiB in Base64. A request of the status port has at most 128 KiB. */
+  private static final int MAX_POSITION = (64 << 10) / 3 * 4;
+
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -146,6 +149,12 @@ final class ScanCommand implements Callable<Integer> {
   }
 
   private String pathAfter(@Nullable String position) throws Failure {
+    if (position != null && position.length() > MAX_POSITION) {
+      throw new Failure(
+          Endpoint.REJECTED,
+          "a scan cannot go on after a key or an indexed value of more than 64 KiB; scan without"
+              + " the index, or use 'paxos export'");
+    }
     Map<String, @Nullable String> parameters = new LinkedHashMap<>();
     parameters.put("index", index);
     parameters.put("prefix", prefix);
