@@ -72,7 +72,29 @@ public final class MigrationFormats {
                   readWithoutCode(bytes);
                 })
             .computed("digest", () -> String.valueOf(halfWay().digest()).getBytes(UTF_8))
-            .computed("name", () -> NOTES.fact().getBytes(UTF_8)));
+            .computed("name", () -> NOTES.fact().getBytes(UTF_8)),
+        new Format("empty-state")
+            .example(
+                "snapshot",
+                () -> Values.bytesOf(filledAfterVersionTwo().snapshot()),
+                MigrationFormats::readEmptyVersion));
+  }
+
+  /** The state was empty at version 2, so the first migration has nothing to do. */
+  private static ServedMachine<State, Object, Object> filledAfterVersionTwo() {
+    var notes = served(new Notes());
+    notes.onTime(at(4, 2));
+    notes.apply("a", at(5, 2));
+    return notes;
+  }
+
+  private static void readEmptyVersion(byte[] snapshot) throws IOException {
+    var notes = served(new Notes());
+    notes.restore(new ByteArrayInputStream(snapshot));
+
+    assertThat(notes.sampler().statistics().migrations())
+        .extracting(MigrationProgress::table, MigrationProgress::finishedSlot)
+        .containsExactly(tuple("notes", 4L), tuple("lengths", 0L));
   }
 
   private static byte[] retryKeyOf(byte[] step) {

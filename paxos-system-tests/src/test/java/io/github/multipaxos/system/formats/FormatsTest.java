@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.github.multipaxos.log.segment.LogFormats;
 import io.github.multipaxos.node.state.NodeFormats;
+import io.github.multipaxos.node.state.PresentNameFormat;
 import io.github.multipaxos.node.state.hash.HashFormats;
 import io.github.multipaxos.register.RegisterFormats;
 import io.github.multipaxos.replica.MigrationFormats;
@@ -38,6 +39,7 @@ class FormatsTest {
               PartFormats.all(),
               TableFormats.all(),
               MigrationFormats.all(),
+              PresentNameFormat.all(),
               CoordinationFormats.all(),
               ParticipantFormats.all(),
               RegisterFormats.all(),
