@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
             + " standbys of PostgreSQL, if that is installed. All take turns, and the sums of all"
             + " copies are checked at the end. As root, PostgreSQL runs as the user nobody, who"
             + " must be able to enter --directory. JIT is the share of the machine's CPU time that"
-            + " the compilers took; if it is high, use a longer --warmup.",
+            + " the compilers took; if it is high, use a longer --warmup, or add"
+            + " -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 to --jvm.",
     footerHeading = "%nExit codes: 0 success, 1 a failure or a wrong sum, 2 invalid options.%n")
 public final class ServiceCommand implements Callable<Integer> {
 
