@@ -80,6 +80,13 @@ public final class SimulatedFileSystem extends FileSystem {
     }
   }
 
+  /** Removes the name of a file for good, as a repair of the file system does with a broken one. */
+  public void lose(Path file) {
+    Entry directory = find(file.getParent()).orElseThrow();
+    directory.children.remove(file.getFileName().toString());
+    directory.durableChildren.remove(file.getFileName().toString());
+  }
+
   /** Returns the content of a file, also while the process is halted. */
   public Optional<byte[]> peek(Path file) {
     return find(file).map(it -> it.content.cached().clone());

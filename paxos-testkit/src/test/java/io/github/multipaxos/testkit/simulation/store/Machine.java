@@ -83,6 +83,12 @@ final class Machine {
     return isDamaged;
   }
 
+  void lose(Path file) {
+    isDamaged = true;
+    site.tell(this + " loses " + file);
+    disks.lose(file);
+  }
+
   void damage(Path file) {
     isDamaged = true;
     site.tell(this + ": a bit flips in " + file);

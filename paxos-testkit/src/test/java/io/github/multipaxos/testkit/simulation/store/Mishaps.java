@@ -95,15 +95,16 @@ final class Mishaps {
   }
 
   /**
-   * Leaves the store as the only trace of a fetch: the log has not synced its record, and the next
-   * start deletes the snapshots. Another start follows, often before a peer can help.
+   * Leaves the store as the only trace of a fetch: the log has not synced its record, and the
+   * snapshots are damaged or gone. Another start follows, often before a peer can help.
    */
   private void loseFetched(Machine machine) {
     site.count(machine, "fetched snapshot lost");
     machine.crash();
+    Consumer<Path> harm = random.chance(0.5) ? machine::damage : machine::lose;
     machine.disks().namesIn(machine.dataPath()).stream()
         .filter(name -> name.startsWith("snapshot-"))
-        .forEach(name -> machine.damage(machine.dataPath().resolve(name)));
+        .forEach(name -> harm.accept(machine.dataPath().resolve(name)));
     isolate(machine);
     unlessOver(random.below(2 * Site.SECONDS), machine::crash);
   }
