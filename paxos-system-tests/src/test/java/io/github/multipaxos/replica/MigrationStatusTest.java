@@ -34,6 +34,9 @@ import org.junit.jupiter.api.Test;
 /** What an operator sees of the migrations of three members, in virtual time. */
 class MigrationStatusTest {
 
+  /** Matches each name of the library but those of its types of requests. */
+  private static final String HIDDEN_TABLE = "paxos:(?!(migration|read|sessions|timers)\\b)";
+
   private static final Settings BY_HAND =
       Settings.of(Map.of("upgrade-delay", "0s", "snapshot-bytes", "0"));
 
@@ -114,10 +117,10 @@ class MigrationStatusTest {
         .contains(
             "\nnotes 2 running 1 2 ",
             "\nlengths 3 waiting 0 1 begins after that of notes to version 2\n")
-        .doesNotContain("paxos:");
+        .doesNotContainPattern(HIDDEN_TABLE);
     assertThat(get("/status"))
         .contains("{'table':'notes','version':2,'state':'running','rowsDone':1,'rowsLeft':2,")
-        .doesNotContain("paxos:");
+        .doesNotContainPattern(HIDDEN_TABLE);
     assertThat(List.of(rows("done"), rows("left"))).containsExactly(1.0, 2.0);
 
     step(NOTES, 5);

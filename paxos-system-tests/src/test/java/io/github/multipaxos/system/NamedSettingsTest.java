@@ -63,6 +63,7 @@ class NamedSettingsTest {
           "backlogBytes",
           "clientAddresses",
           "diskBytes",
+          "maxMicros",
           "orTimeout",
           "serve.tls",
           "storedBytes",
