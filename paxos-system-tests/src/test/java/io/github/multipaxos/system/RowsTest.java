@@ -444,9 +444,14 @@ class RowsTest {
       String next = first.replaceAll("(?s).*Paxos-Next: (\\S+).*", "$1");
       long count = Long.parseLong(first.replaceAll("(?s).*Paxos-Count: (\\S+).*", "$1"));
 
-      assertThat(count).isBetween(1L, 1000L);
-      assertThat(member.http("GET /tables/byTenant/count?index=standing&after=" + next))
-          .endsWith("{\"count\":" + (JOBS - count) + "}");
+      assertThat(count).isBetween(100L, 1000L);
+      String rest = member.http("GET /tables/byTenant/count?index=standing&after=" + next);
+      while (rest.contains("partialCount")) { // A slow disk ends a page early.
+        count += Long.parseLong(rest.replaceAll("(?s).*Paxos-Count: (\\S+).*", "$1"));
+        next = rest.replaceAll("(?s).*Paxos-Next: (\\S+).*", "$1");
+        rest = member.http("GET /tables/byTenant/count?index=standing&after=" + next);
+      }
+      assertThat(rest).endsWith("{\"count\":" + (JOBS - count) + "}");
       assertThat(member.http("GET /tables/large/rows"))
           .contains("Paxos-Next")
           .hasSizeLessThan(310_000);

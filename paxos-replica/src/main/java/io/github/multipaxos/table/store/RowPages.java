@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class RowPages {
   private static final int MAX_ROWS = 1000;
 
+  /** Time ends no page before this, or a busy member would answer a small request row by row. */
+  private static final int MIN_TIMED_ROWS = 100;
+
   /** A page ends with the row that reaches this size. */
   private static final int MAX_BYTES = 256 << 10;
 
@@ -117,7 +120,7 @@ final class RowPages {
   /**
    * Reads the page.
    *
-   * @param isTimeUp ends the page after the present row
+   * @param isTimeUp ends a page that has some rows
    */
   Page read(long slot, BooleanSupplier isTimeUp) {
     KeyRange range = range();
@@ -144,7 +147,8 @@ final class RowPages {
         found.add(shown(key, row.value()));
         bytes += key.length + row.value().length;
       }
-      if (isTimeUp.getAsBoolean() || (!isCount && (count >= limit || bytes >= MAX_BYTES))) {
+      if ((count >= MIN_TIMED_ROWS && isTimeUp.getAsBoolean())
+          || (!isCount && (count >= limit || bytes >= MAX_BYTES))) {
         Object last = row.key();
         return page(found, count, row.advance() ? sortBytesOf(last) : null, slot);
       }
