@@ -35,6 +35,9 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   /** The command version from which a resolver can close a decision in a full store. */
   static final int VERSION_3 = 3;
 
+  /** The command version from which a restored cluster, whose tokens lead its clock, gives ids. */
+  static final int VERSION_4 = 4;
+
   private static final int FORMAT = 1;
 
   /** Has revoked claims, which a release that reads only the first format would take for valid. */
@@ -88,9 +91,14 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
     };
   }
 
-  /** Tokens that ran far ahead of the clock would be drawn again after a restore. */
+  /**
+   * Tokens that ran far ahead of the clock would be drawn again after a restore. The lead counts
+   * from the first token of an unused source, which is years above the clock in a restored cluster.
+   */
   private Reply reserveIds(int count, Moment at) {
-    return tokens.last() / 1000 - at.timeMillis() > Limits.TOKEN_LEAD_MILLIS
+    long baseMillis =
+        at.commandVersion() >= VERSION_4 ? new Tokens().next(at) / 1000 : at.timeMillis();
+    return tokens.last() / 1000 - baseMillis > Limits.TOKEN_LEAD_MILLIS
         ? Replies.of(
             Reply.Status.FULL, "more than a million ids a second are reserved; retry after a pause")
         : Replies.token(tokens.next(at, count));
@@ -142,12 +150,12 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
 
   @Override
   public int foundingCommandVersion() {
-    return VERSION_3;
+    return VERSION_4;
   }
 
   @Override
   public int newestCommandVersion() {
-    return VERSION_3;
+    return VERSION_4;
   }
 
   @Override

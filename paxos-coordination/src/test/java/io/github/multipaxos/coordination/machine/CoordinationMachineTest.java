@@ -182,6 +182,26 @@ class CoordinationMachineTest {
   }
 
   @Test
+  void aRestoredClusterGivesIdsAtTheSameRateFromCommandVersion4() {
+    Request ids =
+        Request.newBuilder().setReserveIds(Request.ReserveIds.newBuilder().setCount(1000)).build();
+    long restoredSlot = 1L << 51;
+    long millis = 1_800_000_000_000L;
+    SessionId session = new SessionId(1, 0);
+    Moment earlier = new Moment(restoredSlot, millis, 3);
+    Moment at = new Moment(restoredSlot, millis, 4);
+    replica.machine.apply(acquire("a", waiting(1, 1)), session, earlier);
+
+    // A member of the earlier release refuses this, and all members must have the same result.
+    assertThat(replica.machine.apply(ids, session, earlier).getStatus()).isEqualTo(Status.FULL);
+    int calls = 0;
+    while (calls < 5000 && replica.machine.apply(ids, session, at).getStatus() == Status.OK) {
+      calls++;
+    }
+    assertThat(calls).isBetween(1000, 1002);
+  }
+
+  @Test
   void listsAPrefixPageByPage() {
     List<String> keys = new ArrayList<>();
     for (int i = 10; i < 30; i++) {
