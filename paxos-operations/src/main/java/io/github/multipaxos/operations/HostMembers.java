@@ -2,16 +2,22 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows and changes the members of all groups of a host. */
 final class HostMembers {
@@ -61,14 +67,36 @@ final class HostMembers {
   }
 
   CompletableFuture<String> change(Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
+    // A new member is refused for a moment while it takes its id, which deserves no warning.
+    Set<NodeId> refused =
+        groups.all().values().stream()
+            .flatMap(it -> refusedMembers(it.details().status()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
     return host.changeMembers(edit)
-        .thenApply(done -> byText(groups.all(), it -> resultIn(it.details())));
+        .thenApply(done -> byText(groups.all(), it -> resultIn(it.details(), refused)));
   }
 
-  private String resultIn(NodeDetails group) {
+  private String resultIn(NodeDetails group, Set<NodeId> refusedBefore) {
     return group.status().chosenSlot() == 0
         ? "not formed yet; it takes the hosts of the other groups"
-        : "the hosts are " + hosts(group);
+        : "the hosts are " + hosts(group) + warnings(group.status(), refusedBefore);
+  }
+
+  /** Adding a host that is listed already succeeds, even if that host has lost its data. */
+  private static String warnings(NodeStatus status, Set<NodeId> refusedBefore) {
+    return refusedMembers(status)
+        .filter(it -> refusedBefore.contains(it.getKey()))
+        .flatMap(it -> it.getValue().describeProblem(it.getKey()).stream())
+        .map(it -> "\nwarning: " + it)
+        .collect(Collectors.joining());
+  }
+
+  private static Stream<Map.Entry<NodeId, PeerStatus>> refusedMembers(NodeStatus status) {
+    Set<NodeId> joining = status.members().all(Kind.JOINING);
+    return status.peers().entrySet().stream()
+        .filter(it -> status.members().members().containsKey(it.getKey()))
+        .filter(it -> it.getValue().isRefused() && !joining.contains(it.getKey()));
   }
 
   String preview(Consumer<MembershipEdit> edit) {

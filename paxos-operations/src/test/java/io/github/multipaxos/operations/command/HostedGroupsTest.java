@@ -38,7 +38,7 @@ class HostedGroupsTest {
       PaxosConfig.builder().operationTimeout(MAX_WAIT).closeTimeout(Duration.ZERO).build();
 
   private final Terminal terminal = new Terminal();
-  private final Members members = Loopback.members(2);
+  private final Members members = Loopback.members(3);
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   @TempDir Path data;
 
@@ -102,6 +102,36 @@ class HostedGroupsTest {
     metrics.close();
     assertThat(health.health().isLive()).isFalse();
     assertThat(registry.getMeters()).isEmpty();
+  }
+
+  @Test
+  void warnsWhenTheAddedHostIsAMemberThatHasLostItsData() throws IOException {
+    String founder = "1=" + address(1);
+    PaxosHost host = keep(builder(1).self(1).members(founder).start());
+    OperationsServer page =
+        keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
+    keep(Coordination.start(host.main()));
+    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+    keep(Coordination.start(keep(builder(2).joinsAs(2, address(2)).start()).main()));
+    try (PaxosHost third = builder(3).joinsAs(3, address(3)).start()) {
+      keep(Coordination.start(third.main()));
+      assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2), "add", 3, address(3)))
+          .as(terminal.err())
+          .isZero();
+      assertThat(terminal.out()).doesNotContain("warning");
+    }
+
+    PaxosHost emptied = keep(builder(3).data(data.resolve("empty")).joinsAs(3, address(3)).start());
+    keep(Coordination.start(emptied.main()));
+    await()
+        .atMost(MAX_WAIT)
+        .until(() -> terminal.ask(page, "members") == 0 && terminal.out().contains("refused"));
+
+    assertThat(terminal.ask(page, "members", "--all", "add", 3, address(3)))
+        .as(terminal.err())
+        .isZero();
+    assertThat(terminal.out())
+        .contains("3 (voter)\nwarning: ", address(3), "replace the member by one with a new id");
   }
 
   private PaxosHost.Builder builder(int id) {
