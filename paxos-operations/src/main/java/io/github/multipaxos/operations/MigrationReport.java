@@ -50,6 +50,9 @@ final class MigrationReport {
   private static final List<String> COLUMNS =
       List.of("MIGRATION OF", "VERSION", "STATE", "ROWS DONE", "ROWS LEFT", "NOTE");
 
+  private static final String WHEN =
+      ": by default 5 min after all members are upgraded, or with 'paxos members --all upgrade'";
+
   private final NodeDetails details;
   private final List<Line> lines = new ArrayList<>();
 
@@ -71,9 +74,9 @@ final class MigrationReport {
     State state = State.WAITING;
     String note;
     if (its.version() > used.commands()) {
-      note = "begins when the cluster uses command version " + its.version();
+      note = "begins when the cluster uses command version " + its.version() + WHEN;
     } else if (!used.hasReleaseChecks()) {
-      note = "begins when the cluster uses level 12";
+      note = "begins when the cluster uses level 12" + WHEN;
     } else if (earlier != null) {
       note = "begins after that of " + earlier.table() + " to version " + earlier.version();
     } else if (details.warnings().stream()

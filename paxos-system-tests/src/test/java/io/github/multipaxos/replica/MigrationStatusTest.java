@@ -108,7 +108,8 @@ class MigrationStatusTest {
   void followsAMigrationFromItsWaitToItsEnd() throws IOException {
     start(Notes::new);
     assertThat(get("/status.txt"))
-        .contains("\nnotes 2 waiting 0 3 begins when the cluster uses command version 2\n");
+        .contains(
+            "\nnotes 2 waiting 0 3 begins when the cluster uses command version 2: by default 5 min after all members are upgraded, or with 'paxos members --all upgrade'\n");
 
     upgrade();
     step(NOTES, 1);
