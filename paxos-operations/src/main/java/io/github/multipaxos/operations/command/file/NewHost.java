@@ -157,9 +157,10 @@ record NewHost(CommandSpec spec, int host, String cluster, Path target, boolean 
                 + " these settings at every start:%n%3$s"
                 + "then: start each further host on an empty directory, with a higher id,"
                 + " cluster=%2$s, and join-as=HOST:PORT in place of members and existing. Add it"
-                + " with 'paxos members --all add ID HOST:PORT'%n%4$s%n"
-                + "note: %5$s, only give host %1$s this directory, the others empty volumes,"
-                + " and all the cluster name %2$s%n"
+                + " with 'paxos members --all add ID HOST:PORT'%n"
+                + "or: %5$s, leave out those settings and that command. Give host %1$s this"
+                + " directory, each other host a directory with only the empty file .volume, and all"
+                + " hosts cluster=%2$s%n%4$s%n"
                 + "note: a group that was not written begins empty only with"
                 + " groups.NAME.new-in=%2$s",
             host,
