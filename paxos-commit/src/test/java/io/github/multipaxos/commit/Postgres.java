@@ -80,7 +80,9 @@ final class Postgres implements Database {
     Path data = directory.resolve("data");
     Databases.delete(data);
     Files.move(directory.resolve("standby"), data);
-    Files.writeString(data.resolve("postgresql.auto.conf"), "restore_command = 'false'\n");
+    // A hot standby would accept read-only connections before its promotion, and so end start().
+    Files.writeString(
+        data.resolve("postgresql.auto.conf"), "restore_command = 'false'\nhot_standby = off\n");
     Files.createFile(data.resolve("recovery.signal"));
     start();
   }
