@@ -298,9 +298,8 @@ public final class HandshakeRules {
             + self.node()
             + ", but the connection was meant for node "
             + Integer.toUnsignedString(claims.to())
-            + (isForLaterReplica(claims)
-                ? "; a host that is being added takes that id by itself. If this goes on,"
-                : ";")
+            + ";"
+            + likelyCause(claims)
             + " check the ids and the addresses in the member list of node "
             + Integer.toUnsignedString(claims.from())
         : "the connection was meant for node "
@@ -309,6 +308,20 @@ public final class HandshakeRules {
             + Integer.toUnsignedString(claims.from())
             + " answered; check the ids and the addresses in the member list of node "
             + self.node();
+  }
+
+  /** Names the two wrong targets that occur although the member list of the caller is right. */
+  private String likelyCause(Claims claims) {
+    if (isForLaterReplica(claims)) {
+      return (" a host that is being added takes that id by itself. If host %s was a member, has"
+              + " lost its data, and is in no fleet, replace it by a host with a new id. Otherwise, if"
+              + " this goes on,")
+          .formatted(self.node());
+    }
+    return claims.to() > 0 && claims.to() % HOSTS < self.node().value()
+        ? " if this node replaces that one at its address, request the replacement on a member."
+            + " Otherwise,"
+        : "";
   }
 
   /**

@@ -245,6 +245,14 @@ class WireHandshakeTest {
   }
 
   @Test
+  void saysWhatToDoIfTheCallIsForALaterReplicaOfThisHost() throws Exception {
+    refuses(
+        new TestHello().nodes(2, 10_001).build(),
+        RefusalReason.WRONG_TARGET,
+        "If host 1 was a member, has lost its data, and is in no fleet, replace it");
+  }
+
+  @Test
   void refusesAnAnswerFromAnother() throws Exception {
     End dialling = new End(local, NodeId.of(3));
 
