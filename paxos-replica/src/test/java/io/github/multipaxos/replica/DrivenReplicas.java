@@ -29,6 +29,7 @@ final class DrivenReplicas implements AutoCloseable {
   private final Map<Integer, MemoryDisk> disks = new HashMap<>();
   private final Map<Integer, DrivenNode> processes = new HashMap<>();
   private final Map<Integer, Replica<?, ?, ?>> replicas = new TreeMap<>();
+  private final Map<Integer, ServedMachine<?, ?, ?>> machines = new HashMap<>();
   private final Map<Integer, String> failedStarts = new TreeMap<>();
 
   DrivenReplicas(int size, Supplier<RecordMachine<?, ?, ?>> release) {
@@ -64,7 +65,9 @@ final class DrivenReplicas implements AutoCloseable {
           place(id, node.settings(Settings.of(all)));
         };
     try {
-      replicas.put(id, served(machine).startInTest(SessionLimits.defaults(), place));
+      ServedMachine<?, ?, ?> served = served(machine);
+      replicas.put(id, served.startInTest(SessionLimits.defaults(), place));
+      machines.put(id, served);
     } catch (IOException e) {
       kill(id);
       failedStarts.put(id, e.getMessage());
@@ -111,6 +114,8 @@ final class DrivenReplicas implements AutoCloseable {
       process.kill();
       disk(id).kill();
     }
+    // The end of a real process would close the files of its tables on disk.
+    Optional.ofNullable(machines.remove(id)).ifPresent(ServedMachine::closeFiles);
     replicas.remove(id);
     failedStarts.remove(id);
   }
