@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +43,8 @@ class OperatorPagesIT {
   private static final String MONITORING = "docs/operate/operations.md";
   private static final String DATA = "docs/operate/data.md";
   private static final String ERASE = "docs/operate/erase.md";
+  private static final Pattern OWN_BLOCK =
+      Pattern.compile("run by: OperatorPagesIT -->\\s*```sh\\n(.*?)```", Pattern.DOTALL);
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /** Defines the command as its page says, with the classes of this build in place of the jar. */
@@ -180,10 +183,12 @@ class OperatorPagesIT {
     return QuickStart.block(page, "text").strip().lines().findFirst().orElseThrow();
   }
 
-  /** Runs a block of commands on the first machine, and returns the output. */
+  /** Runs one of the blocks of commands that name this test on the first machine. */
   private String run(String page, int block) throws Exception {
+    String text = Files.readString(QuickStart.root().resolve(page));
+    String commands = OWN_BLOCK.matcher(text).results().toList().get(block).group(1);
     return shell(
-        onMachine(QuickStart.blocks(page, "sh").get(block), directory.resolve("first-0"))
+        onMachine(commands, directory.resolve("first-0"))
             .replace("localhost:8081", statusPorts.get(0)));
   }
 
