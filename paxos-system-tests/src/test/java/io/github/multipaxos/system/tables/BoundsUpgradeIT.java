@@ -4,6 +4,7 @@ import static io.github.multipaxos.system.tables.Depot.outcome;
 import static io.github.multipaxos.system.tables.DepotCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.tables.Depot.Op;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class BoundsUpgradeIT {
       assertThat(exercise(cluster)).isGreaterThanOrEqualTo(1000);
 
       canary.post("/all/members", "upgrade");
-      awaitLevel(cluster, 11);
+      awaitLevel(cluster, Versions.NEWEST_LEVEL);
       assertThat(exercise(cluster)).isBetween(1L, 999L);
       long rows = 601 + cluster.fill(100);
       runEarlierClient(cluster, "STATE_FULL");
