@@ -11,7 +11,6 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -83,18 +82,19 @@ class LockServiceIT {
     return "127.0.0.1:" + ports.get(id - 1);
   }
 
-  /** Returns the status of a server; nothing while it starts, and does not listen yet. */
   private String status(int id) throws IOException, InterruptedException {
     URI page = URI.create("http://127.0.0.1:" + pages.get(id - 1) + "/status");
-    try {
-      return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString()).body();
-    } catch (ConnectException e) {
-      return "";
-    }
+    return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString()).body();
   }
 
+  /**
+   * A server that starts refuses connections at first. It also resets them once, when its final
+   * status server takes the port from the one that has shown the start.
+   */
   private void awaitReady(int id) {
-    eventually().until(() -> status(id).contains("\"ready\":true"));
+    eventually()
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> status(id).contains("\"ready\":true"));
   }
 
   private int leader() {
