@@ -20,9 +20,17 @@ import java.util.function.Predicate;
 final class ErasureAnswer {
 
   private final long slot;
+  private final long requestedTick;
+  private final long patienceTicks;
 
   /** The members that have finished. Their next report may be on a later erasure. */
   private final Map<NodeId, ErasureNote> finished = new TreeMap<>();
+
+  /**
+   * When each member was last seen at work. One that ends an earlier erasure reports that first,
+   * and needs the time for another report before it shows that it has begun this one.
+   */
+  private final Map<NodeId, Long> workedTicks = new TreeMap<>();
 
   /**
    * What this node knows of the members apart from their reports.
@@ -30,13 +38,18 @@ final class ErasureAnswer {
    * @param down the members that it has no connection to
    * @param isOlder tells whether a member is known to run a release that cannot erase
    * @param hasHeardAll whether a member that is up has had the time to connect
-   * @param hasWaitedForAll whether a member that keeps up has had the time to report
    */
-  record Peers(
-      Set<NodeId> down, Predicate<NodeId> isOlder, boolean hasHeardAll, boolean hasWaitedForAll) {}
+  record Peers(Set<NodeId> down, Predicate<NodeId> isOlder, boolean hasHeardAll) {}
 
-  ErasureAnswer(long slot) {
+  /**
+   * Begins to collect the reports on the erasure that was requested in a slot.
+   *
+   * @param patienceTicks the time in which a member that keeps up reports that it has begun
+   */
+  ErasureAnswer(long slot, long tick, long patienceTicks) {
     this.slot = slot;
+    this.requestedTick = tick;
+    this.patienceTicks = patienceTicks;
   }
 
   long slot() {
@@ -45,7 +58,7 @@ final class ErasureAnswer {
 
   /** Returns the answer, unless a member is still worth waiting for and there is time left. */
   Optional<Erasure> find(
-      Erasures known, ClusterConfiguration members, Peers peers, boolean isOverdue) {
+      Erasures known, ClusterConfiguration members, Peers peers, long tick, boolean isOverdue) {
     List<Remainder> remainders = new ArrayList<>();
     boolean isAwaited = false;
     for (NodeId member : members.members().keySet()) {
@@ -66,12 +79,13 @@ final class ErasureAnswer {
       } else if (report.kind().isObstacle() && report.slot() >= slot) {
         remainders.add(blocked(member, report.kind()));
       } else if (report.kind() == Kind.WORKING) {
+        workedTicks.put(member, tick);
         remainders.add(unfinished(member, "is still at work, and goes on"));
         // A witness begins only when another member has finished.
         isAwaited |= !entry.getValue().isWitness() || !finished.isEmpty();
       } else {
         remainders.add(unfinished(member, "has not begun; it may lag, or be paused"));
-        isAwaited |= !peers.hasWaitedForAll;
+        isAwaited |= tick - workedTicks.getOrDefault(member, requestedTick) < patienceTicks;
       }
     }
     return isAwaited && !isOverdue

@@ -85,7 +85,7 @@ public final class ErasureRequests {
         requestedTick = tick;
       }
       if (answer == null && requestSlotIn(now) > 0) {
-        answer = new ErasureAnswer(requestSlotIn(now));
+        answer = new ErasureAnswer(requestSlotIn(now), tick, TIMEOUTS_TO_REPORT * electionTicks);
         requestedTick = tick;
       }
       long waited = tick - requestedTick;
@@ -98,11 +98,10 @@ public final class ErasureRequests {
           new ErasureAnswer.Peers(
               members.absent.get(),
               members::isOlder,
-              waited >= TIMEOUTS_TO_CONNECT * electionTicks,
-              waited >= TIMEOUTS_TO_REPORT * electionTicks);
+              waited >= TIMEOUTS_TO_CONNECT * electionTicks);
       boolean isOverdue = tick - beganTick >= ticks.of(options.timeout());
       return answer
-          .find(now, members.configuration.get(), peers, isOverdue)
+          .find(now, members.configuration.get(), peers, tick, isOverdue)
           .map(it -> () -> result.complete(it));
     }
   }

@@ -121,6 +121,24 @@ class ErasureTest {
   }
 
   @Test
+  void waitsForAMemberThatIsLongAtWorkOnAnEarlierErasure() {
+    var cluster = new NotesCluster(3, 1).found().writeAndForget();
+    cluster.driver.elect(1);
+    CompletableFuture<Erasure> earlier = cluster.node(1).erase();
+    cluster.driver.await("a new snapshot", () -> cluster.snapshotsOf(3).size() == 3);
+    cluster.nodes.process(3).holdStateMachine(true);
+
+    CompletableFuture<Erasure> later = cluster.node(1).erase();
+    cluster.pass(30);
+    assertThat(later).isNotDone();
+    cluster.nodes.process(3).holdStateMachine(false);
+
+    assertThat(earlier.join().remainders()).isEmpty();
+    assertThat(later.join().remainders()).isEmpty();
+    assertThat(later.join().slot()).isGreaterThan(earlier.join().slot());
+  }
+
+  @Test
   void answersAtTheTimeoutAndGoesOn() {
     var cluster = new NotesCluster(3, 1).found().writeAndForget();
 
