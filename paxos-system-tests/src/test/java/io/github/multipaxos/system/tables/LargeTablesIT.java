@@ -55,6 +55,8 @@ class LargeTablesIT {
         cluster,
         () -> {
           for (var member : cluster.members) {
+            // Otherwise each member would also replay what was written while the others caught up.
+            member.post("/snapshot", "");
             member.program = release;
             member.restart();
           }
