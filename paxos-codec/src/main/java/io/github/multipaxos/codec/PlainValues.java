@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads stored values into the forms that {@link CborView} describes. Immutable. */
@@ -26,29 +27,78 @@ final class PlainValues {
   /** The largest integer that no reader of JSON rounds (RFC 7493). */
   private static final long MAX_EXACT = (1L << 53) - 1;
 
+  /** What a meter gets for each value beside its text, so that empty ones count too. */
+  private static final int VALUE_SIZE = 8;
+
+  private static final List<String> SCALAR_MARKS =
+      List.of("$integer", "$decimal", "$float", "$bytes");
+
   private final TypeGraph types;
 
   private final boolean hasPresentNames;
 
+  private final @Nullable LongConsumer meter;
+
   PlainValues(TypeGraph types) {
-    this(types, /* hasPresentNames= */ false);
+    this.types = types;
+    this.hasPresentNames = false;
+    this.meter = null;
   }
 
-  /** Creates a reader that may show the names in Java in place of the stored ones. */
-  PlainValues(TypeGraph types, boolean hasPresentNames) {
+  /**
+   * Creates the reader of a running member. It shows the names in Java in place of the stored ones,
+   * and tells the meter the size of each part that it has read.
+   */
+  PlainValues(TypeGraph types, LongConsumer meter) {
     this.types = types;
-    this.hasPresentNames = hasPresentNames;
+    this.hasPresentNames = true;
+    this.meter = meter;
   }
 
   private String shown(@Nullable Composite type, String stored) {
     return hasPresentNames && type != null ? type.presentName(stored) : stored;
   }
 
+  /** Tells the meter about a name or a value, but not about the values within it. */
+  private void measure(@Nullable Object part) {
+    if (meter != null) {
+      meter.accept(VALUE_SIZE + textSize(part));
+    }
+  }
+
+  private static long textSize(@Nullable Object part) {
+    if (part instanceof String text) {
+      long size = 0;
+      for (int i = 0; i < text.length(); i++) {
+        size += sizeInJson(text.charAt(i));
+      }
+      return size;
+    } else if (part instanceof Map<?, ?> marked && marked.size() == 1) {
+      for (String mark : SCALAR_MARKS) {
+        if (marked.get(mark) instanceof String text) {
+          return mark.length() + text.length();
+        }
+      }
+    }
+    return part instanceof Number ? part.toString().length() : 0;
+  }
+
+  /** A letter has at most three bytes of UTF-8. Another character may need an escape of six. */
+  private static int sizeInJson(char character) {
+    if (character >= ' ' && character <= '~') {
+      return character == '"' || character == '\\' ? 2 : 1;
+    }
+    return Character.isLetter(character) ? 3 : 6;
+  }
+
   /** Reads a value of the type with this label. Without a known type, it reads the bare CBOR. */
   @Nullable Object read(String label, CborReader in) {
-    if (in.skipNull()) {
-      return null;
-    }
+    Object value = in.skipNull() ? null : readPresent(label, in);
+    measure(value);
+    return value;
+  }
+
+  private Object readPresent(String label, CborReader in) {
     Composite type = types.type(label);
     if (type == null) {
       ScalarType<?> scalar = ScalarTypes.labelled(label);
@@ -82,6 +132,7 @@ final class PlainValues {
     Composite content = types.type(part(type, name));
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put(TYPE, shown(type, name));
+    measure(shown(type, name));
     if (content == null ? in.nextMajorType() == MajorType.MAP : content.kind.equals("record")) {
       fields.putAll(components(content, in));
     } else {
@@ -111,6 +162,7 @@ final class PlainValues {
                 }
               });
     }
+    fields.keySet().forEach(this::measure);
     return fields;
   }
 

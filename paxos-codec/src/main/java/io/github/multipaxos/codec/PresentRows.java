@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,6 @@ final class PresentRows implements PlainFormat {
   private final String keyLabel;
   private final String valueLabel;
   private final TypeGraph types;
-  private final PlainValues values;
 
   PresentRows(StoredType key, StoredType value) {
     TypeNames names = new TypeNames(TypeNames.Subject.TABLES);
@@ -26,20 +26,20 @@ final class PresentRows implements PlainFormat {
     this.keyLabel = key.describe(names);
     this.valueLabel = value.describe(names);
     this.types = names.graph();
-    this.values = new PlainValues(types, /* hasPresentNames= */ true);
   }
 
   @Override
-  public @Nullable Object key(byte[] encoded) {
-    return read(key, keyLabel, encoded);
+  public @Nullable Object key(byte[] encoded, LongConsumer meter) {
+    return read(key, keyLabel, encoded, meter);
   }
 
   @Override
-  public @Nullable Object value(byte[] encoded) {
-    return read(value, valueLabel, encoded);
+  public @Nullable Object value(byte[] encoded, LongConsumer meter) {
+    return read(value, valueLabel, encoded, meter);
   }
 
-  private @Nullable Object read(StoredType type, String label, byte[] encoded) {
+  private @Nullable Object read(StoredType type, String label, byte[] encoded, LongConsumer meter) {
+    PlainValues values = new PlainValues(types, meter);
     ValuePath path = new ValuePath("read a stored", Object.class).forState();
     Object plain = values.read(label, new CborReader(ByteBuffer.wrap(encoded), path));
     if (!(plain instanceof Map<?, ?> stored) || componentsOf(type).isEmpty()) {

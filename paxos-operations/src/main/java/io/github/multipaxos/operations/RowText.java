@@ -11,11 +11,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lays out tables and their rows for a terminal. */
 final class RowText {
   private static final int MAX_CELL = 48;
+
+  /** The variants of a sealed type can have so many columns that a table is mostly padding. */
+  private static final int MAX_CELLS = 20_000;
+
+  /** The most spaces that align the further lines of one text. */
+  private static final int MAX_INDENTATION = 256 << 10;
+
+  private static final String GAP = "  ";
+  private static final Pattern LINE_END = Pattern.compile("\r?\n|\\z");
 
   /** Two spaces cannot begin the name of a component, so no column can take this one's place. */
   private static final String KEY = "  ";
@@ -51,22 +62,43 @@ final class RowText {
 
   /** Returns a line for each component of the first row, with its whole value. */
   static String row(Page page) {
-    List<List<String>> lines = new ArrayList<>();
-    for (var cell : cellsOf(page.rows().get(0), page).entrySet()) {
-      String name = cell.getKey().strip();
-      for (String line : cell.getValue().replace("\t", "    ").split("\r?\n", -1)) {
-        lines.add(List.of(name, line));
-        name = "";
-      }
+    Map<String, String> cells = cellsOf(page.rows().get(0), page.hasDeadlines(), page.hasColumns());
+    int width = cells.keySet().stream().mapToInt(it -> nameOf(it).length()).max().orElseThrow();
+    StringBuilder text = new StringBuilder();
+    cells.forEach((column, value) -> appendLines(nameOf(column), width, value, text));
+    return text.toString();
+  }
+
+  private static String nameOf(String column) {
+    return TerminalText.line(column.strip());
+  }
+
+  /** Appends one line at a time, because an object for each line could exhaust the heap. */
+  private static void appendLines(String name, int width, String value, StringBuilder text) {
+    long furtherLines = value.chars().filter(it -> it == '\n').count();
+    String indent = furtherLines * width > MAX_INDENTATION ? GAP : " ".repeat(width) + GAP;
+    String head = name + " ".repeat(width - name.length()) + GAP;
+    Matcher end = LINE_END.matcher(value);
+    for (int start = 0; end.find(); start = end.end()) {
+      String line = TerminalText.line(value.substring(start, end.start()).replace("\t", "    "));
+      text.append((head + line).stripTrailing()).append('\n');
+      head = indent;
     }
-    return TerminalText.table(lines.get(0), lines.subList(1, lines.size()));
   }
 
   /** Returns a line for each row, in which long values are cut. */
   static String rows(Page page) {
-    List<Map<String, String>> rows = page.rows().stream().map(it -> cellsOf(it, page)).toList();
+    return rows(page, page.hasColumns());
+  }
+
+  private static String rows(Page page, boolean hasColumns) {
+    List<Map<String, String>> rows =
+        page.rows().stream().map(it -> cellsOf(it, page.hasDeadlines(), hasColumns)).toList();
     Set<String> columns = new LinkedHashSet<>();
     rows.forEach(it -> columns.addAll(it.keySet()));
+    if (hasColumns && (long) columns.size() * rows.size() > MAX_CELLS) {
+      return rows(page, /* hasColumns= */ false);
+    }
     return rows.isEmpty()
         ? ""
         : TerminalText.table(
@@ -83,15 +115,16 @@ final class RowText {
         : text.substring(0, text.offsetByCodePoints(0, MAX_CELL - 3)) + "...";
   }
 
-  private static Map<String, String> cellsOf(Map<String, @Nullable Object> row, Page page) {
+  private static Map<String, String> cellsOf(
+      Map<String, @Nullable Object> row, boolean hasDeadlines, boolean hasColumns) {
     Map<String, String> cells = new LinkedHashMap<>();
     if (row.containsKey("key")) {
       cells.put(KEY + "key", textOf(row.get("key")));
     }
     Object value = row.get("value");
-    if (page.hasDeadlines()) {
+    if (hasDeadlines) {
       cells.put("deadline", deadlineOf(value));
-    } else if (page.hasColumns() && value instanceof Map<?, ?> parts && !parts.isEmpty()) {
+    } else if (hasColumns && value instanceof Map<?, ?> parts && !parts.isEmpty()) {
       parts.forEach((name, part) -> cells.put(name.toString(), textOf(part)));
     } else {
       cells.put("value", textOf(value));

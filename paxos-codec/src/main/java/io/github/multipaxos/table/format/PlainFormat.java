@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.format;
 
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,9 +9,16 @@ import org.jspecify.annotations.Nullable;
  */
 public interface PlainFormat {
 
-  @Nullable Object key(byte[] encoded);
+  /**
+   * Shows a key.
+   *
+   * @param meter gets the size of each part as it is read, and may throw to end the read. The sum
+   *     is about the length of the JSON, or more, and the heap of the result is proportional to it.
+   */
+  @Nullable Object key(byte[] encoded, LongConsumer meter);
 
-  @Nullable Object value(byte[] encoded);
+  /** Shows a value likewise. */
+  @Nullable Object value(byte[] encoded, LongConsumer meter);
 
   /** Returns whether each value is a record. */
   boolean hasRecords();

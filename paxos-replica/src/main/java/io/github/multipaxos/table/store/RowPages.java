@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one page from a version of a table, of some deadlines or of a cell (rule SV13). */
@@ -25,8 +26,17 @@ final class RowPages {
   /** Time ends no page before this, or a busy member would answer a small request row by row. */
   private static final int MIN_TIMED_ROWS = 100;
 
-  /** A page ends with the row that reaches this size. */
+  /** A page ends with the row that reaches this size, as it is stored or as it is shown. */
   private static final int MAX_BYTES = 256 << 10;
+
+  /** A larger row is refused, because showing a row takes about ten times its size in the heap. */
+  private static final long MAX_ROW_MEBIBYTES =
+      Math.max(1, Math.min(64, (Runtime.getRuntime().maxMemory() >> 20) / 64));
+
+  /** The length of a line of JSON without the name of its table, its key and its value. */
+  private static final int LINE_BYTES = 29;
+
+  private static final int MAX_QUOTED_KEY = 200;
 
   private final String name;
   private final Rows rows;
@@ -121,6 +131,7 @@ final class RowPages {
    * Reads the page.
    *
    * @param isTimeUp ends a page that has some rows
+   * @throws IllegalStateException if the first row is too large; a later one ends the page
    */
   Page read(long slot, BooleanSupplier isTimeUp) {
     KeyRange range = range();
@@ -140,16 +151,25 @@ final class RowPages {
     int limit = Math.min(request.limit(), MAX_ROWS);
     long count = 0;
     long bytes = 0;
+    Object last = null;
     while (row.advance()) {
-      count++;
       if (!isCount) {
         byte[] key = rows.format().encodeKey(index == null ? row.key() : primaryKey(row));
-        found.add(shown(key, row.value()));
-        bytes += key.length + row.value().length;
+        Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+        try {
+          bytes += show(key, row.value(), shown);
+        } catch (TooLarge e) {
+          if (last == null) {
+            throw new IllegalStateException(refusalOf(shown.get("key")), e);
+          }
+          return page(found, count, sortBytesOf(last), slot);
+        }
+        found.add(shown);
       }
+      count++;
+      last = row.key();
       if ((count >= MIN_TIMED_ROWS && isTimeUp.getAsBoolean())
           || (!isCount && (count >= limit || bytes >= MAX_BYTES))) {
-        Object last = row.key();
         return page(found, count, row.advance() ? sortBytesOf(last) : null, slot);
       }
     }
@@ -171,14 +191,47 @@ final class RowPages {
     return bytes.toByteArray();
   }
 
-  private Map<String, @Nullable Object> shown(byte[] key, byte[] value) {
-    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+  /** Fills a row and returns its size. If that throws, the row may have its key. */
+  private long show(byte[] key, byte[] value, Map<String, @Nullable Object> row) {
+    RowSize stored = new RowSize();
+    RowSize shown = new RowSize();
     row.put("table", name);
+    shown.accept(LINE_BYTES + name.length());
     if (hasKeys()) {
-      row.put("key", Objects.requireNonNull(plain.key(key)));
+      stored.accept(key.length);
+      row.put("key", Objects.requireNonNull(plain.key(key, shown)));
     }
-    row.put("value", plain.value(value));
-    return row;
+    stored.accept(value.length);
+    row.put("value", plain.value(value, shown));
+    return Math.max(stored.bytes, shown.bytes);
+  }
+
+  private String refusalOf(@Nullable Object key) {
+    String text = String.valueOf(key);
+    boolean isQuoted = key != null && text.length() <= MAX_QUOTED_KEY;
+    return (isQuoted ? "the row " + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") : "a row")
+        + " of "
+        + name
+        + " is too large to show: this member allows "
+        + MAX_ROW_MEBIBYTES
+        + " MiB for a row. Use 'paxos export', or leave the row out with --from and --to";
+  }
+
+  /** Adds up the parts of one row, and ends its reading when they are too large. */
+  private static final class RowSize implements LongConsumer {
+    private long bytes;
+
+    @Override
+    public void accept(long more) {
+      bytes += more;
+      if (bytes > MAX_ROW_MEBIBYTES << 20) {
+        throw new TooLarge();
+      }
+    }
+  }
+
+  private static final class TooLarge extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 
   private Page page(
