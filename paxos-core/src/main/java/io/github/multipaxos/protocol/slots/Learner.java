@@ -51,7 +51,7 @@ public final class Learner {
     this.persistedThrough = settledThrough;
     this.ahead = recovered.ahead();
     this.gaps = recovered.gaps();
-    this.storedThrough = recovered.storedThrough();
+    this.storedThrough = recovered.settledThrough();
     this.chosenBallots = recovered.chosenBallots();
     this.stopSigns = recovered.stopSigns();
     if (recovered.isSnapshotAhead()) { // rule L7: the snapshot may be lost later

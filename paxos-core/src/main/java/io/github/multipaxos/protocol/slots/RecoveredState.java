@@ -259,14 +259,6 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the last committed slot that can be applied from the local log once its {@link #gaps}
-   * have been fetched; 0 if the log was compacted beyond the snapshot's slot (rule L11).
-   */
-  long storedThrough() {
-    return firstRetained > snapshotSlot + 1 ? 0 : settledThrough;
-  }
-
-  /**
    * Returns the last slot up to {@link #settledThrough} whose decree the log lacks, because a
    * snapshot replaced the decree or its record was damaged; 0 if there is no such slot.
    */
@@ -294,14 +286,20 @@ public final class RecoveredState {
         settledThrough, slot -> slot >= first && !gaps.contains(slot));
   }
 
-  /** Returns the configuration changes (stop signs) in the log up to {@link #storedThrough}. */
+  /** Returns the configuration changes (stop signs) in the log up to {@link #settledThrough}. */
   StopSigns stopSigns() {
-    return stopSigns.copyThrough(storedThrough());
+    return stopSigns.copyThrough(settledThrough);
   }
 
-  /** Returns the slots whose decrees the log lacks. */
+  /**
+   * Returns the slots whose decrees the log lacks. They include the compacted slots above the
+   * snapshot, which exist if a later snapshot was lost. All other slots between the snapshot and
+   * {@link #settledThrough} can be applied from the log (rule L11).
+   */
   RangeSet gaps() {
-    return gaps.copy();
+    RangeSet lacking = gaps.copy();
+    lacking.add(snapshotSlot + 1, firstRetained - 1);
+    return lacking;
   }
 
   /**

@@ -338,6 +338,34 @@ class LearnerTest {
     assertThat(restarted.stopSigns().takeEnd()).isEqualTo(new StopSigns.EpochEnd(50, sign));
   }
 
+  /**
+   * Rules L7 and L11. The node has lost all its snapshots. Its log is compacted through slot 2, and
+   * one of the snapshots had replaced slot 5.
+   */
+  @Test
+  void resumesAfterTheCompactedSlotsOfALostSnapshotUpToTheNextGap() {
+    StopSign sign =
+        new StopSign(ClusterConfiguration.first(Set.of(NODE_1)).completed(node -> 1), NODE_1);
+    RecoveredState recovered = new RecoveredState();
+    recovered.add(new LogRecord.Learnt(3, decree("d3")));
+    recovered.add(new LogRecord.Learnt(4, sign));
+    recovered.add(new LogRecord.Compacted(2));
+    recovered.add(new LogRecord.ChosenThrough(4));
+    recovered.add(new LogRecord.Installed(5));
+    Learner restarted = new Learner(config(1, 3), outbox, recovered);
+    assertThat(restarted.gapThrough(5)).isEqualTo(2);
+
+    restarted.learnFromPeer(1, decree("d1"));
+    assertThat(restarted.chosenThrough()).isOne();
+    restarted.learnFromPeer(2, decree("d2"));
+
+    assertThat(restarted.takeChosen())
+        .extracting(Effects.ChosenDecree::slot)
+        .containsExactly(1L, 2L);
+    assertThat(outbox.drain().storageTasks()).containsExactly(new StorageTask.Resume(3, 4));
+    assertThat(restarted.stopSigns().takeEnd()).isEqualTo(new StopSigns.EpochEnd(4, sign));
+  }
+
   /** Counts the votes in every requested range. */
   private static final class RangeCountingMap extends TreeMap<Long, Vote> {
     private static final long serialVersionUID = 1;

@@ -103,7 +103,6 @@ class RecoveredDamageTest {
 
     assertThat(recovered.chosenThrough()).isEqualTo(1);
     assertThat(recovered.settledThrough()).isEqualTo(4);
-    assertThat(recovered.storedThrough()).isEqualTo(4);
     assertThat(recovered.gaps().throughOf(2)).isEqualTo(3);
     assertThat(recovered.gaps().firstAbove(3)).isEqualTo(Long.MAX_VALUE);
     assertThat(recovered.faultyThrough()).isZero();
@@ -194,7 +193,7 @@ class RecoveredDamageTest {
     assertThat(recovered.chosenThrough()).isEqualTo(3);
     assertThat(recovered.firstRetained()).isEqualTo(4);
     assertThat(withoutSnapshot.chosenThrough()).isZero();
-    assertThat(withoutSnapshot.storedThrough()).isZero();
+    assertThat(withoutSnapshot.gaps().firstAbove(0)).isOne();
   }
 
   @Test
