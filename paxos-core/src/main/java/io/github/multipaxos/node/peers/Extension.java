@@ -25,7 +25,7 @@ import java.util.Optional;
 public record Extension(NodeId from, long bootId, int kind, Bytes body) {
 
   /** The kind of an {@link Echo}. */
-  static final int ECHO = 1;
+  public static final int ECHO = 1;
 
   /** The boot count in the id of the envelope's command, whose sequence number is the kind. */
   private static final long MARK = 2;

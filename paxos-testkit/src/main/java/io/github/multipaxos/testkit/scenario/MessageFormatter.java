@@ -20,10 +20,12 @@ import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.Refused;
+import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.node.peers.Extension;
 import io.github.multipaxos.testkit.network.Packet;
 import java.util.stream.Collectors;
 
@@ -40,7 +42,20 @@ final class MessageFormatter {
   String line(Packet packet) {
     Message message = packet.message();
     String link = packet.from() + "->" + packet.to();
+    if (message instanceof Relayed envelope && envelope.from().equals(envelope.to())) {
+      return lineOfEnvelope(link, envelope);
+    }
     return String.format("%-5s %-8s %s", link, ValueFormatter.kind(message), of(message));
+  }
+
+  /**
+   * Names what an envelope carries. An {@link Extension}, or an echo below level 11, only has the
+   * form of a {@link Forward} that is relayed to its own sender. It is for the peer on the link.
+   */
+  private static String lineOfEnvelope(String link, Relayed envelope) {
+    int kind = Extension.in(envelope).map(Extension::kind).orElse(Extension.ECHO);
+    return String.format(
+        "%-5s %s", link, kind == Extension.ECHO ? "Echo" : "Extension kind=" + kind);
   }
 
   String of(Message message) {
