@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Records what a node has written to its log, and what the log has reported as durable. The node
@@ -282,6 +283,19 @@ final class DurableMemory {
   /** Returns the highest position that a copy of the disk made now can have. */
   LogPosition written() {
     return new LogPosition(written.promised(), written.votedThrough());
+  }
+
+  /** Returns the last slot for which the log relies on a snapshot (rules L7 and L8), or 0. */
+  long replacedThrough() {
+    long through = 0;
+    for (LogRecord record : Stream.concat(durable.stream(), waiting.stream()).toList()) {
+      if (record instanceof Compacted compacted) {
+        through = Math.max(through, compacted.throughSlot());
+      } else if (record instanceof LogRecord.Installed installed) {
+        through = Math.max(through, installed.slot());
+      }
+    }
+    return through;
   }
 
   /** Returns how many records the log has reported as durable. */

@@ -249,6 +249,10 @@ final class LivenessPhase<C, R> {
     while (core.size() < size || !membership.canServe(ids(core))) {
       core.add(left.remove(random.below(left.size())));
     }
+    while (!left.isEmpty() && hasLostSlots()) {
+      world.coverage().mark("core enlarged for a lost snapshot");
+      core.add(left.remove(random.below(left.size())));
+    }
     others.addAll(left);
     learners.forEach(learner -> (random.chance(0.5) ? core : others).add(learner));
     List<SimulatedNode<C, R>> healthy = new ArrayList<>(core);
@@ -259,6 +263,31 @@ final class LivenessPhase<C, R> {
     }
     others.forEach(this::breakNode);
     healthy.forEach(SimulatedNode::disableFaults);
+  }
+
+  /**
+   * Returns whether corrupted snapshots had the only copy of some slots in the core. No node may
+   * lead until one that has these slots returns (rule A8). Slots that are still in a log are not
+   * lost.
+   */
+  private boolean hasLostSlots() {
+    long slot =
+        core.stream()
+            .filter(node -> world.faults().has(Fault.SNAPSHOT_ROT) && node.mayRot())
+            .mapToLong(node -> node.memory().replacedThrough())
+            .max()
+            .orElse(0);
+    if (slot == 0 || reaches(slot)) {
+      return false;
+    }
+    core.forEach(SimulatedNode::disableFaults); // A node finds the damage when it starts.
+    return !reaches(slot);
+  }
+
+  private boolean reaches(long slot) {
+    return core.stream()
+        .flatMap(node -> node.process().stream())
+        .anyMatch(process -> process.node().status().chosenSlot() >= slot);
   }
 
   private static Set<NodeId> ids(List<? extends SimulatedNode<?, ?>> nodes) {
