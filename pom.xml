@@ -74,16 +74,16 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <slf4j.version>2.0.20</slf4j.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- Frameworks choose the version of Netty. The transport is also tested with this one. -->
     <netty.oldest>4.1.112.Final</netty.oldest>
     <!-- The transport is generated for and compiled against the oldest protobuf-java that it
          supports. It is also tested with the newest, which all other modules use. -->
     <protobuf.oldest>3.25.5</protobuf.oldest>
     <protobuf.version>4.36.2</protobuf.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The starter is compiled against Spring Boot 3, and also tested with 4. -->
     <spring-boot.oldest>3.5.16</spring-boot.oldest>
