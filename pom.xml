@@ -748,10 +748,29 @@
               </transformer>
               <transformer
                   implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
+              <!-- The licences: see docs/contribute/dependencies.md. -->
               <transformer
-                  implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer" />
+                  implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/LICENSE</resource>
+                <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+              </transformer>
               <transformer
-                  implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer" />
+                  implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/THIRD-PARTY.txt</resource>
+                <file>${maven.multiModuleProjectDirectory}/licenses/THIRD-PARTY.txt</file>
+              </transformer>
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.txt</resource>
+              </transformer>
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.txt</resource>
+              </transformer>
             </transformers>
             <filters>
               <filter>
@@ -767,6 +786,8 @@
                   <exclude>META-INF/*.SF</exclude>
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
+                  <!-- Most libraries have the Apache License here, which the jar gets once. -->
+                  <exclude>META-INF/LICENSE</exclude>
                 </excludes>
               </filter>
             </filters>

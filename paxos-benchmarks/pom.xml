@@ -117,8 +117,34 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The jar's licences get the same check as those of the other programs. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../paxos-system-tests/src/test/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/github/multipaxos/benchmarks/**/*.java</include>
+                <include>**/BundledLicenses.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
+          <transformers combine.children="append">
+            <transformer
+                implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/THIRD-PARTY-BENCHMARKS.txt</resource>
+              <file>${maven.multiModuleProjectDirectory}/licenses/THIRD-PARTY-BENCHMARKS.txt</file>
+            </transformer>
+          </transformers>
           <filters combine.children="append">
             <filter>
               <artifact>org.rocksdb:rocksdbjni</artifact>
@@ -330,13 +356,12 @@
                 </goals>
                 <configuration>
                   <outputFile>${project.build.directory}/jmh.jar</outputFile>
-                  <transformers>
+                  <!-- Of two transformers of the manifest, the later one counts. -->
+                  <transformers combine.children="append">
                     <transformer
                         implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                       <mainClass>org.openjdk.jmh.Main</mainClass>
                     </transformer>
-                    <transformer
-                        implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
                   </transformers>
                 </configuration>
               </execution>

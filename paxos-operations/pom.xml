@@ -211,7 +211,8 @@
                   <include>org.slf4j:slf4j-api</include>
                 </includes>
               </artifactSet>
-              <transformers combine.self="override">
+              <!-- Of two transformers of the manifest, the later one counts. -->
+              <transformers combine.children="append">
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.operations.command.PaxosCommand</mainClass>
@@ -222,27 +223,6 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
-              <filters combine.children="append">
-                <!-- Each of our jars has the licence; that of paxos-operations stays. -->
-                <filter>
-                  <artifact>io.github.multipaxos:paxos-c*</artifact>
-                  <excludes>
-                    <exclude>META-INF/LICENSE</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>io.github.multipaxos:paxos-log</artifact>
-                  <excludes>
-                    <exclude>META-INF/LICENSE</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>io.github.multipaxos:paxos-transport-netty</artifact>
-                  <excludes>
-                    <exclude>META-INF/LICENSE</exclude>
-                  </excludes>
-                </filter>
-              </filters>
             </configuration>
           </execution>
         </executions>

@@ -91,7 +91,8 @@
                   <include>info.picocli:picocli</include>
                 </includes>
               </artifactSet>
-              <transformers combine.self="override">
+              <!-- Of two transformers of the manifest, the later one counts. -->
+              <transformers combine.children="append">
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.testkit.check.cli.LinearizabilityCommand</mainClass>
@@ -99,8 +100,6 @@
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>
-                <transformer
-                    implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer" />
               </transformers>
               <filters combine.children="append">
                 <filter>
@@ -113,15 +112,7 @@
                   <artifact>io.github.multipaxos:paxos-testkit</artifact>
                   <includes>
                     <include>io/github/multipaxos/testkit/check/**</include>
-                    <include>META-INF/LICENSE</include>
                   </includes>
-                </filter>
-                <filter>
-                  <!-- The same text as our own, which stays. -->
-                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
-                  <excludes>
-                    <exclude>META-INF/LICENSE</exclude>
-                  </excludes>
                 </filter>
               </filters>
             </configuration>

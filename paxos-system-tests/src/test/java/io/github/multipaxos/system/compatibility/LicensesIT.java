@@ -1,0 +1,44 @@
+package io.github.multipaxos.system.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+
+/** The runnable jars carry the licences of what they bundle. The benchmarks test their own jar. */
+class LicensesIT {
+  private static final List<String> JARS =
+      List.of(
+          "paxos-operations/target/paxos.jar",
+          "paxos-testkit/target/linearizability.jar",
+          "paxos-server/target/coordination-server.jar",
+          "paxos-examples/target/kv-server.jar");
+
+  @Test
+  void eachJarHasTheTextsOfItsLibraries() throws IOException {
+    for (String jar : JARS) {
+      BundledLicenses.check(Jars.built(jar));
+    }
+  }
+
+  @Test
+  void eachSectionNamesFilesThatSomeJarBundles() throws IOException {
+    String text = Files.readString(Path.of("../licenses/THIRD-PARTY.txt"));
+    List<String> unused = new ArrayList<>(BundledLicenses.prefixesOf(text));
+    assertThat(unused).isNotEmpty();
+
+    for (String path : JARS) {
+      try (ZipFile jar = new ZipFile(Jars.built(path).toFile())) {
+        List<String> code = BundledLicenses.codeOf(jar);
+        unused.removeIf(prefix -> code.stream().anyMatch(it -> it.startsWith(prefix)));
+      }
+    }
+
+    assertThat(unused).as("files that licenses/THIRD-PARTY.txt names in vain").isEmpty();
+  }
+}
