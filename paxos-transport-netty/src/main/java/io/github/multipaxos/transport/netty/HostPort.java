@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Owns what the transports of a host share, and knows the {@link Seat} of each running group. */
 final class HostPort implements SharedPort {
 
+  private static final long CLOSE_SOCKET_MILLIS = 1000;
   private static final int MAX_LOOPS = 8;
   private static final int BACKLOG = 1024;
   private static final String MAIN = ""; // its key, which is no group's name
@@ -316,7 +317,9 @@ final class HostPort implements SharedPort {
     }
     awaited.forEach(HostPort::abandon);
     if (server != null) {
-      var unused = server.close(); // done when its loop has ended
+      // Netty warns of each connection that a loop accepts while it shuts down, so the socket
+      // closes first. If the loop is busy for longer, the socket closes when the loop ends.
+      server.close().awaitUninterruptibly(CLOSE_SOCKET_MILLIS);
     }
     seats().forEach(Seat::closeTransport);
     var unusedClosing = sockets.close();
