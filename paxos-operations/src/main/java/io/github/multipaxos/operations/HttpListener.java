@@ -40,6 +40,7 @@ final class HttpListener implements AutoCloseable {
   private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
   private final Channel socket;
   private volatile Consumer<Exchange> handler = Exchange::abort;
+  private volatile Optional<Supplier<SSLContext>> tls;
 
   /**
    * Binds the address.
@@ -54,9 +55,10 @@ final class HttpListener implements AutoCloseable {
       Duration limit,
       Executor threads)
       throws IOException {
-    ImplicitServer.vacate(address);
+    this.tls = tls;
     // A connection without TLS is used again, and should outlast the pause between two scrapes.
-    WaitingClients idle = new WaitingClients(MAX_IDLE, limit.multipliedBy(tls.isEmpty() ? 3 : 1));
+    WaitingClients idlePlain = new WaitingClients(MAX_IDLE, limit.multipliedBy(3));
+    WaitingClients idleEncrypted = new WaitingClients(MAX_IDLE, limit);
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -70,7 +72,9 @@ final class HttpListener implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel channel) {
                     channels.add(channel);
-                    tls.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
+                    Optional<Supplier<SSLContext>> context = HttpListener.this.tls;
+                    context.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
+                    WaitingClients idle = context.isEmpty() ? idlePlain : idleEncrypted;
                     new HttpConnection(channel, idle, slow, threads, handler).install();
                   }
                 })
@@ -93,6 +97,11 @@ final class HttpListener implements AutoCloseable {
 
   InetSocketAddress address() {
     return (InetSocketAddress) socket.localAddress();
+  }
+
+  /** Replaces the {@code tls} of the constructor, for the connections that are accepted later. */
+  void encryptWith(Optional<Supplier<SSLContext>> tls) {
+    this.tls = tls;
   }
 
   /** Begins to accept connections. The handler ends each exchange, at once or later. */

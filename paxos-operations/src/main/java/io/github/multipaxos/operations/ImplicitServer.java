@@ -3,11 +3,12 @@ package io.github.multipaxos.operations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A server that only settings have asked for. An application may read the same settings and start a
- * server of its own, with its tables and metrics, and then gets the address.
+ * server of its own, with its tables and metrics, and then gets the open port.
  */
 final class ImplicitServer {
 
@@ -41,17 +42,9 @@ final class ImplicitServer {
     return started;
   }
 
-  static boolean showsRowsAt(InetSocketAddress address) {
-    ImplicitServer open = OPEN.get(address);
-    return open != null && open.server.showsRows();
-  }
-
-  /** Closes the server on an address, if there is one. */
-  static void vacate(InetSocketAddress address) {
-    ImplicitServer open = OPEN.get(address);
-    if (open != null) {
-      open.close();
-    }
+  /** Returns the server on an address, if there is one. The caller then owns its port. */
+  static Optional<OperationsServer> takeOver(InetSocketAddress address) {
+    return Optional.ofNullable(OPEN.remove(address)).map(it -> it.server);
   }
 
   void close() {

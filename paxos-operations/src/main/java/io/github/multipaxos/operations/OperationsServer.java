@@ -6,7 +6,7 @@ import io.github.multipaxos.node.host.BuilderAccess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,33 +47,22 @@ public final class OperationsServer implements AutoCloseable {
   /** The header of {@code /groups.txt} that marks the answer of a host: how many groups it has. */
   public static final String GROUPS_HEADER = "Paxos-Groups";
 
-  private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
-
-  private final HttpListener server;
+  private final SwitchablePort port;
   private final String scheme;
-  private final RequestThreads threads;
   private final MetricsText metrics;
-  private final BackupTransfers backups;
   private final StatusTables tables;
-  private final Routes routes;
   private final RowRoutes rows;
 
   private OperationsServer(
-      HttpListener server,
+      SwitchablePort port,
       String scheme,
-      RequestThreads threads,
       MetricsText metrics,
-      BackupTransfers backups,
       StatusTables tables,
-      Routes routes,
       RowRoutes rows) {
     this.rows = rows;
-    this.routes = routes;
     this.tables = tables;
-    this.backups = backups;
-    this.server = server;
+    this.port = port;
     this.scheme = scheme;
-    this.threads = threads;
     this.metrics = metrics;
   }
 
@@ -95,11 +84,13 @@ public final class OperationsServer implements AutoCloseable {
    * Serves the probes and the progress of a node's start, which takes long if it restores a large
    * snapshot. Call it before {@link PaxosNode.Builder#start}. The node is shown as not ready, and
    * as live unless its start hangs. A server that you then {@linkplain #start start} on the same
-   * address takes the place of this one.
+   * address takes the place of this one. The port and its connections stay open. Only if just one
+   * of the two servers has TLS, an open connection is closed at its next request.
    *
    * <p>If the address is in use, this logs a warning and leaves the error to that later call.
    *
-   * @return stops the server unless it has been replaced. Run it also if the start throws
+   * @return stops the server unless it has been replaced. Run it after the start of that server,
+   *     and also if the node's start throws
    * @since 0.1.0
    */
   public static Runnable whileStarting(PaxosNode.Builder<?, ?> node, OperationsOptions options) {
@@ -134,46 +125,40 @@ public final class OperationsServer implements AutoCloseable {
       Function<StatusTables, Routes> routesOf,
       Function<Consumer<Runnable>, PrometheusMetrics> own)
       throws IOException {
+    Optional<OperationsServer> earlier = ImplicitServer.takeOver(options.listen());
     RowRoutes rows = new RowRoutes();
-    if (ImplicitServer.showsRowsAt(options.listen())) { // This server takes that one's place.
+    if (earlier.isPresent() && earlier.get().rows.isOn()) {
       rows.switchOn();
     }
-    RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
-    HttpListener server = listen(options, threads);
-    StatusTables tables = new StatusTables();
-    Routes routes = routesOf.apply(tables);
-    MetricsText metrics = MetricsText.of(options, () -> own.apply(threads::eachSecond));
-    threads.eachSecond(routes::sample);
-    BackupTransfers backups = new BackupTransfers();
-    threads.eachSecond(backups::abortStalled);
-    OperatorRequests requests = new OperatorRequests(options, backups);
-    server.start(new RequestHandler(routes, metrics, options, requests, rows)::handle);
-    String scheme = options.tls().isPresent() ? "https" : "http";
-    return new OperationsServer(server, scheme, threads, metrics, backups, tables, routes, rows);
-  }
-
-  private static HttpListener listen(OperationsOptions options, RequestThreads threads)
-      throws IOException {
-    InetSocketAddress address = options.listen();
+    SwitchablePort port = earlier.isPresent() ? earlier.get().port : new SwitchablePort(options);
     try {
-      return new HttpListener(address, options.tls(), REQUEST_LIMIT, threads);
-    } catch (IOException e) {
-      threads.close();
-      throw new IOException(
-          "cannot listen on "
-              + address.getHostString()
-              + ":"
-              + address.getPort()
-              + " for the status page: "
-              + e.getMessage()
-              + "; choose another port, or stop the process that uses it",
-          e);
+      List<Runnable> timers = new ArrayList<>();
+      Consumer<Runnable> eachSecond = task -> timers.add(port.eachSecond(task));
+      StatusTables tables = new StatusTables();
+      Routes routes = routesOf.apply(tables);
+      MetricsText metrics = MetricsText.of(options, () -> own.apply(eachSecond));
+      eachSecond.accept(routes::sample);
+      OperatorRequests requests = new OperatorRequests(options, port.backups());
+      port.serve(
+          options,
+          new RequestHandler(routes, metrics, options, requests, rows)::handle,
+          () -> {
+            timers.forEach(Runnable::run);
+            tables.close();
+            routes.close();
+            metrics.close();
+          });
+      String scheme = options.tls().isPresent() ? "https" : "http";
+      return new OperationsServer(port, scheme, metrics, tables, rows);
+    } catch (RuntimeException | Error e) {
+      port.close();
+      throw e;
     }
   }
 
   /** Returns the address of the status page. */
   public URI page() {
-    InetSocketAddress address = server.address();
+    InetSocketAddress address = port.address();
     String host = address.getAddress().getHostAddress();
     return URI.create(
         scheme
@@ -216,10 +201,6 @@ public final class OperationsServer implements AutoCloseable {
     rows.switchOn();
   }
 
-  boolean showsRows() {
-    return rows.isOn();
-  }
-
   StatusTables tables() {
     return tables;
   }
@@ -231,11 +212,6 @@ public final class OperationsServer implements AutoCloseable {
   /** Stops listening and closes all connections. Does not close the node. */
   @Override
   public void close() {
-    server.close();
-    backups.close();
-    tables.close();
-    routes.close();
-    threads.close();
-    metrics.close();
+    port.close();
   }
 }

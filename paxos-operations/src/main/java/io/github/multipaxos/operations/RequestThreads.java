@@ -63,9 +63,10 @@ final class RequestThreads implements Executor, AutoCloseable {
     makeRoom();
   }
 
-  /** Runs a short task once per second. */
-  void eachSecond(Runnable task) {
-    timer.scheduleWithFixedDelay(task, 1, 1, TimeUnit.SECONDS); // one run after a pause
+  /** Runs a short task once per second, and returns what ends that. */
+  Runnable eachSecond(Runnable task) {
+    var runs = timer.scheduleWithFixedDelay(task, 1, 1, TimeUnit.SECONDS); // one run after a pause
+    return () -> runs.cancel(false);
   }
 
   /**

@@ -156,8 +156,8 @@ public final class ServerProcess {
                 node -> closeEarlyStatus = OperationsServer.whileStarting(node, it)));
     try (RunningServer started = starter.start()) {
       running = started;
-      closeEarlyStatus.run();
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
+      closeEarlyStatus.run(); // With port 0, the final server has not taken its place.
       // Scripts wait for the line below, which therefore keeps its word.
       AsyncLogger.of(ServerProcess.class)
           .info(

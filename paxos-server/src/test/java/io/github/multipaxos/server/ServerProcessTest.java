@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Command;
@@ -41,23 +43,69 @@ class ServerProcessTest {
     }
   }
 
+  /** Looks at the status port where a server would take it over, and then stops. */
+  @Command(name = "server")
+  final class Started implements Callable<Integer>, RunningServer {
+    final ServerProcess process =
+        new ServerProcess(this, List.of(Flag.cluster("test")), "TEST", PaxosConfig.defaults());
+
+    @Override
+    public Integer call() throws IOException {
+      return process.serve(
+          options ->
+              () -> {
+                options.place().options().accept(PaxosNode.witness());
+                return this;
+              });
+    }
+
+    @Override
+    public URI serveStatus(OperationsOptions options) throws IOException {
+      seen = get("/live");
+      return URI.create("http://127.0.0.1:" + port);
+    }
+
+    @Override
+    public int port() {
+      return 0;
+    }
+
+    @Override
+    public CompletableFuture<String> failure() {
+      return CompletableFuture.completedFuture("the test is over");
+    }
+
+    @Override
+    public void close() {}
+  }
+
   private String get(String path) throws IOException {
     try (InputStream in = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
       return new String(in.readAllBytes(), UTF_8);
     }
   }
 
+  private int run(ServerProcess process, Path data) {
+    return process
+        .commandLine()
+        .execute(
+            "--id=1",
+            "--members=" + Loopback.members(1),
+            "--data=" + data,
+            "--set=status.listen=127.0.0.1:" + port);
+  }
+
+  @Test
+  void theStatusPortStaysOpenUntilTheServerTakesItOver(@TempDir Path data) {
+    int code = run(new Started().process, data);
+
+    assertThat(seen).startsWith("live");
+    assertThat(code).isEqualTo(3);
+  }
+
   @Test
   void theStatusPortOpensBeforeTheNodeAndClosesIfItsStartFails(@TempDir Path data) {
-    int code =
-        new Server()
-            .process
-            .commandLine()
-            .execute(
-                "--id=1",
-                "--members=" + Loopback.members(1),
-                "--data=" + data,
-                "--set=status.listen=127.0.0.1:" + port);
+    int code = run(new Server().process, data);
 
     assertThat(code).isOne();
     assertThat(seen).startsWith("live").contains("is starting");

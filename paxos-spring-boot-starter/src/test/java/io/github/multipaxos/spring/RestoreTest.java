@@ -15,6 +15,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +69,20 @@ class RestoreTest {
     }
   }
 
+  /** Has no group, so that its member is a node without a host. */
+  @Configuration(proxyBeanMethods = false)
+  static class Alone {
+    @Bean
+    Codec<String> commands() {
+      return Codec.strings();
+    }
+
+    @Bean
+    StateMachine<String, Long> only(OnRestore onRestore, BeanFactory beans) {
+      return new First().first(onRestore, beans);
+    }
+  }
+
   @Configuration(proxyBeanMethods = false)
   static class Others {
     @Bean
@@ -82,12 +98,17 @@ class RestoreTest {
     }
   }
 
-  /** Runs the application once, so that the next start has a snapshot. */
   private ApplicationContextRunner stored(boolean hasOthers, OnRestore onRestore) {
+    return stored(First.class, hasOthers, onRestore);
+  }
+
+  /** Runs the application once, so that the next start has a snapshot. */
+  private ApplicationContextRunner stored(
+      Class<?> application, boolean hasOthers, OnRestore onRestore) {
     var runner =
         new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(PaxosAutoConfiguration.class))
-            .withUserConfiguration(First.class)
+            .withUserConfiguration(application)
             .withBean(OnRestore.class, () -> onRestore)
             .withPropertyValues(
                 "paxos.id=1", members, "paxos.data=" + data, "paxos.segment-bytes=1m")
@@ -142,6 +163,28 @@ class RestoreTest {
 
     assertThat(answers.get(0)).startsWith("200");
     assertThat(answers.get(1)).startsWith("503").contains("restores its snapshot");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Alone.class, First.class})
+  void aConnectionToTheStatusPortOutlastsTheStart(Class<?> application) throws IOException {
+    URI page = URI.create("http://" + status);
+    try (Socket socket = new Socket()) {
+      OnRestore connect =
+          beans -> socket.connect(new InetSocketAddress(page.getHost(), page.getPort()));
+
+      stored(application, false, connect)
+          .run(
+              context -> {
+                socket
+                    .getOutputStream()
+                    .write("GET /status HTTP/1.1\r\nConnection: close\r\n\r\n".getBytes(UTF_8));
+
+                assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .startsWith("HTTP/1.1 200")
+                    .contains("\"slots\"");
+              });
+    }
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -113,7 +114,8 @@ class ReplicaPortsTest {
       assertThat(main.propose(1L).get() + other.propose(2L).get()).isEqualTo(3);
       await()
           .atMost(Duration.ofMinutes(1))
-          .ignoreExceptionsInstanceOf(IOException.class)
+          .ignoreExceptionsMatching( // The witness does not listen yet, or lacks the group.
+              it -> it instanceof ConnectException || it instanceof FileNotFoundException)
           .until(() -> get("/groups/other/status").contains("\"witness\":true"));
       assertThat(isOpen(clients)).isFalse();
     } finally {

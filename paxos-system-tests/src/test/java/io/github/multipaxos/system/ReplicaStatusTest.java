@@ -19,6 +19,7 @@ import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,13 +179,18 @@ class ReplicaStatusTest {
   @Test
   void leavesTheAddressToAServerOfTheApplication() throws IOException {
     Settings settings = settings();
+    URI page = URI.create("http://" + status);
 
     try (var replica = Replica.start(new Sum(), settings);
+        var open = new Socket(page.getHost(), page.getPort());
         var own =
             OperationsServer.start(
                 replica.node(), OperationsSettings.from(settings).orElseThrow())) {
       assertThat(own.page()).hasAuthority(status);
       assertThat(get("/status")).contains("\"slots\"").doesNotContain("\"groups\"");
+      String request = "GET /live HTTP/1.1\r\nConnection: close\r\n\r\n";
+      open.getOutputStream().write(request.getBytes(UTF_8));
+      assertThat(open.getInputStream()).asString(UTF_8).startsWith("HTTP/1.1 200");
     }
   }
 }

@@ -11,6 +11,7 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -87,13 +88,10 @@ class LockServiceIT {
     return http.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString()).body();
   }
 
-  /**
-   * A server that starts refuses connections at first. It also resets them once, when its final
-   * status server takes the port from the one that has shown the start.
-   */
+  /** A server refuses connections until it has opened its status port, and never resets one. */
   private void awaitReady(int id) {
     eventually()
-        .ignoreExceptionsInstanceOf(IOException.class)
+        .ignoreException(ConnectException.class)
         .until(() -> status(id).contains("\"ready\":true"));
   }
 

@@ -43,7 +43,12 @@ final class EarlyStatus implements ApplicationListener<ContextRefreshedEvent>, A
 
   /** Returns the server of the member, which the caller closes. */
   synchronized OperationsServer handOver(Connection connection) throws IOException {
-    closeOfNode.run();
+    OperationsServer server = serverOf(connection);
+    closeOfNode.run(); // With port 0, the member's server has not taken its place.
+    return server;
+  }
+
+  private OperationsServer serverOf(Connection connection) throws IOException {
     Optional<OperationsServer> open = Optional.ofNullable(ofHost);
     ofHost = null;
     if (open.isPresent()) {

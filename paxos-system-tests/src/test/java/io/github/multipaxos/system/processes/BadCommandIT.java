@@ -39,6 +39,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -319,13 +320,13 @@ class BadCommandIT {
     return children.get(number);
   }
 
-  private static boolean showsAStoredSkip(String page) {
+  private static boolean showsAStoredSkip(String page) throws IOException {
     try (InputStream in = URI.create("http://" + page + "/status").toURL().openStream()) {
       String status = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       return status.contains("\"skipped\"")
           && !status.contains(NodeWarning.SKIP_NOT_STORED)
           && status.matches("(?s).*\"ready\": ?true.*");
-    } catch (IOException e) { // it does not listen yet
+    } catch (ConnectException e) { // it does not listen yet
       return false;
     }
   }

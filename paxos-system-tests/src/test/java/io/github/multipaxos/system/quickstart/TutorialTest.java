@@ -14,6 +14,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -275,7 +276,7 @@ class TutorialTest {
         (HttpURLConnection) URI.create("http://" + status + "/ready").toURL().openConnection();
     try {
       return probe.getResponseCode() == 200;
-    } catch (IOException notListeningYet) {
+    } catch (ConnectException notListeningYet) {
       return false;
     } finally {
       probe.disconnect();
