@@ -757,7 +757,7 @@
               <transformer
                   implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                 <resource>META-INF/THIRD-PARTY.txt</resource>
-                <file>${maven.multiModuleProjectDirectory}/licenses/THIRD-PARTY.txt</file>
+                <file>${maven.multiModuleProjectDirectory}/.mvn/licenses/THIRD-PARTY.txt</file>
               </transformer>
               <transformer
                   implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">

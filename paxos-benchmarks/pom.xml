@@ -142,7 +142,7 @@
             <transformer
                 implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
               <resource>META-INF/THIRD-PARTY-BENCHMARKS.txt</resource>
-              <file>${maven.multiModuleProjectDirectory}/licenses/THIRD-PARTY-BENCHMARKS.txt</file>
+              <file>${maven.multiModuleProjectDirectory}/.mvn/licenses/THIRD-PARTY-BENCHMARKS.txt</file>
             </transformer>
           </transformers>
           <filters combine.children="append">

@@ -39,10 +39,10 @@ public final class BundledLicenses {
           .isEqualTo(Files.readString(Path.of("../LICENSE")));
       String all = String.join("\n", texts.values());
       assertThat(codeWithoutSection(jar, prefixesOf(all)))
-          .as("code in %s that needs a section in licenses/", path)
+          .as("code in %s that needs a section in .mvn/licenses", path)
           .isEmpty();
       assertThat(lostTexts(jar, flat(all)))
-          .as("texts that %s lacks; copy them into their sections in licenses/", path)
+          .as("texts that %s lacks; copy them into their sections in .mvn/licenses", path)
           .isEmpty();
     }
   }

@@ -28,7 +28,7 @@ class LicensesIT {
 
   @Test
   void eachSectionNamesFilesThatSomeJarBundles() throws IOException {
-    String text = Files.readString(Path.of("../licenses/THIRD-PARTY.txt"));
+    String text = Files.readString(Path.of("../.mvn/licenses/THIRD-PARTY.txt"));
     List<String> unused = new ArrayList<>(BundledLicenses.prefixesOf(text));
     assertThat(unused).isNotEmpty();
 
@@ -39,6 +39,6 @@ class LicensesIT {
       }
     }
 
-    assertThat(unused).as("files that licenses/THIRD-PARTY.txt names in vain").isEmpty();
+    assertThat(unused).as("files that THIRD-PARTY.txt names in vain").isEmpty();
   }
 }

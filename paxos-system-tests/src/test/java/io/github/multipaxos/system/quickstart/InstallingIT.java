@@ -84,7 +84,7 @@ class InstallingIT {
   void fetchesAndRunsThePaxosCommandFromBuiltPackages() throws Exception {
     try (TutorialProject bank = new TutorialProject(directory, PAGE)) {
       Path sources = directory.resolve("sources");
-      copySources(sources, "pom.xml", "LICENSE", "licenses", ".mvn");
+      copySources(sources, "pom.xml", "LICENSE", ".mvn");
       copySources(sources, "paxos-operations/pom.xml", "paxos-operations/src/main");
       bank.installLibrary();
       String packages = directory.resolve("packages").toString();
