@@ -6,8 +6,6 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %thread %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- lock-limits counts the sessions in jeopardy; a warning for each would bury its results. -->
-  <logger name="io.github.multipaxos.client" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -4,18 +4,13 @@ import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.commit.CommitCommand;
 import io.github.multipaxos.benchmarks.failover.FailoverCommand;
 import io.github.multipaxos.benchmarks.groups.GroupsCommand;
-import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
-import io.github.multipaxos.benchmarks.locks.LockLimitsCommand;
 import io.github.multipaxos.benchmarks.locks.LocksCommand;
-import io.github.multipaxos.benchmarks.open.OpenCommand;
-import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.overload.OverloadCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
 import io.github.multipaxos.benchmarks.service.ServiceCommand;
 import io.github.multipaxos.benchmarks.state.StateCommand;
 import io.github.multipaxos.benchmarks.tables.TablesCommand;
-import io.github.multipaxos.benchmarks.transfer.TransferCommand;
 import io.github.multipaxos.benchmarks.zones.ZonesCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,11 +24,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ReplicateCommand.class,
       ServiceCommand.class,
-      LagCommand.class,
-      OpenCommand.class,
-      TransferCommand.class,
       LocksCommand.class,
-      LockLimitsCommand.class,
       CommitCommand.class,
       GroupsCommand.class,
       OverloadCommand.class,
@@ -41,13 +32,11 @@ import picocli.CommandLine.Spec;
       StateCommand.class,
       TablesCommand.class,
       ZonesCommand.class,
-      ReplicaCommand.class,
-      ReopenCommand.class
+      ReplicaCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, a service beside"
-            + " PostgreSQL, the lag of followers, the"
-            + " time to open a log, catch-up over slow lines, the lock service, atomic commit,"
+            + " PostgreSQL, the lock service, atomic commit,"
             + " many groups in one process, overload, failover, the comparison of large"
             + " states, tables, and members that are far apart.")
 public final class Benchmarks implements Runnable {
@@ -73,7 +62,7 @@ public final class Benchmarks implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit, groups,"
+        "missing command; use replicate, locks, commit, groups,"
             + " overload, failover, state, tables, service, zones or --help");
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that {@code locks}, {@code lock-limits} and {@code commit} share. */
+/** The options that {@code locks} and {@code commit} share. */
 public final class ClusterOptions {
 
   @Option(

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,8 +64,7 @@ final class LockCluster implements AutoCloseable {
     }
   }
 
-  /** Starts a server, or starts it again with its files after {@link #kill}. */
-  void startServer(int id) throws IOException, InterruptedException, FailedRunException {
+  private void startServer(int id) throws IOException, InterruptedException, FailedRunException {
     ReplicaProcess server = startProcess("server-" + id);
     server.call(Line.of("serve").with("id", id).with("ports", joined(ports)), "serving");
     servers.put(id, server);
@@ -80,11 +78,6 @@ final class LockCluster implements AutoCloseable {
     processes.add(process);
     process.awaitReady();
     return process;
-  }
-
-  /** Kills a server with SIGKILL. */
-  void kill(int id) {
-    Objects.requireNonNull(servers.remove(id)).kill();
   }
 
   /** Waits for a leader and returns its id. */

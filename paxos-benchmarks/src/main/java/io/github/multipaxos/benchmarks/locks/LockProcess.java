@@ -52,9 +52,6 @@ final class LockProcess implements Answers {
                   request.text("variant"),
                   Duration.ofNanos(request.number("nanos")))
               .toLine();
-      case "hold" ->
-          KilledHolder.hold(
-              numbers(request.text("ports")), Duration.ofNanos(request.number("nanos")));
       default -> throw new IllegalArgumentException("unknown request '" + request + "'");
     };
   }

@@ -1,6 +1,6 @@
 /**
- * The commands {@code locks} and {@code lock-limits}. Both start a {@code LockCluster}, whose
- * servers and clients are processes of {@code LockProcess}.
+ * The command {@code locks}. It starts a {@code LockCluster}, whose servers and clients are
+ * processes of {@code LockProcess}.
  */
 @NullMarked
 package io.github.multipaxos.benchmarks.locks;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code locks} and {@code lock-limits} for a moment, with real processes. */
+/** Runs {@code locks} for a moment, with real processes. */
 class LocksCommandTest {
 
   private static final String JVM = "--jvm=-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
@@ -39,9 +39,7 @@ class LocksCommandTest {
   @CsvSource({
     "locks --seconds=NaN, --seconds must be",
     "locks --repeat=0, --repeat must be 1 to 100",
-    "locks --systems=chubby, unknown system 'chubby'; this build supports paxos",
-    "lock-limits --ttl=0.5, --ttl must be",
-    "lock-limits --sessions=-1, --sessions must be 0 to"
+    "locks --systems=chubby, unknown system 'chubby'; this build supports paxos"
   })
   void refusesABadOption(String words, String message) {
     assertThat(run(words)).isEqualTo(2);
@@ -73,21 +71,6 @@ class LocksCommandTest {
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString()).containsPattern("\\| " + peer + " +\\|(" + FIGURE + "){5}");
-    assertThat(directory).isEmptyDirectory();
-  }
-
-  @Tag("full")
-  @Test
-  void measuresTimersHoldersAndSessions() {
-    int code =
-        run(
-            "lock-limits --timers=1 --holders=1 --ttl=8 --sessions=6 --session-ttl=5 --warmup=0 --seconds=0.1");
-
-    assertThat(code).as(err.toString()).isZero();
-    assertThat(out.toString().lines())
-        .filteredOn(line -> line.matches(".*\\| median -?[0-9,.]+ ms, longest .* of 1 +\\|"))
-        .hasSize(3);
-    assertThat(out.toString()).containsPattern("[0-9.]+ cores").containsPattern("\\| [0-6] of 6; ");
     assertThat(directory).isEmptyDirectory();
   }
 }
