@@ -131,7 +131,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>8ac17231</api.baseline>
+    <api.baseline>a7acbd5f</api.baseline>
 
     <!-- When the linters run; only -Dlint runs them. -->
     <lint.phase>none</lint.phase>
@@ -845,8 +845,6 @@
               <!-- Only protoc implements these. Its message classes, which are compared, have their methods. -->
               <excludes>
                 <exclude>io.github.multipaxos.coordination.proto.*OrBuilder</exclude>
-                <!-- This element has a default, but japicmp takes it for a new abstract method. -->
-                <exclude>io.github.multipaxos.codec.RemovedComponents#discard()</exclude>
               </excludes>
               <includeExclusively>true</includeExclusively>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
