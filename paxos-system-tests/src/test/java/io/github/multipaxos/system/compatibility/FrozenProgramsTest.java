@@ -39,7 +39,10 @@ class FrozenProgramsTest {
     "414d053a, readme/QuickStart",
     "414d053a, names/OwnNames",
     "414d053a, tutorial/Tutorial",
-    "414d053a, holds/TimersAndOutbox"
+    "414d053a, holds/TimersAndOutbox",
+    "8ac17231, readme/QuickStart",
+    "8ac17231, tutorial/Tutorial",
+    "8ac17231, keys/KeysAndOutbox"
   })
   @Tag("full")
   void runsTheOlderOnes(String release, String program, @TempDir Path classes, @TempDir Path data)
@@ -51,9 +54,8 @@ class FrozenProgramsTest {
   @CsvSource({
     "3bd5dd14, CustomLog",
     "3bd5dd14, CustomTransport",
-    "8ac17231, readme/QuickStart",
-    "8ac17231, tutorial/Tutorial",
-    "8ac17231, keys/KeysAndOutbox"
+    "a7acbd5f, shop/NextRelease",
+    "a7acbd5f, shop/RowsAndTrace"
   })
   void runs(String release, String program, @TempDir Path classes, @TempDir Path data)
       throws Exception {
