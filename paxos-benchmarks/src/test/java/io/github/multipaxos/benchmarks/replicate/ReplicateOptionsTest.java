@@ -78,15 +78,7 @@ class ReplicateOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "--help",
-        "replicate --help",
-        "replica --help",
-        "lag --help",
-        "open --help",
-        "reopen --help"
-      })
+  @ValueSource(strings = {"--help", "replicate --help", "replica --help", "locks --help"})
   void printsHelpForEveryCommand(String arguments) {
     assertThat(execute(arguments.split(" "))).isZero();
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.benchmarks.memory;
+package io.github.multipaxos.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,10 +13,6 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.session.SessionCommand;
-import io.github.multipaxos.session.SessionLimits;
-import io.github.multipaxos.session.SessionMachine;
-import io.github.multipaxos.session.SessionReply;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
