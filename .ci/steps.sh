@@ -14,7 +14,6 @@ log=$scratch/build.log
 : >"$log"
 : >"$scratch/cpu"
 failures=()
-has_leftovers=false
 
 # What is marked with this in its environment was started by the build. Not PAXOS_…, which
 # the starter would take for a setting.
@@ -70,8 +69,6 @@ step() {
 expect_to_have_run() {
   local class
   for class in "$@"; do
-    # A resumed part of .ci/deep leaves out the classes and models that have passed.
-    [[ -n ${DEEP_RUN:-} ]] && grep -qF ".$class"$'\t' "$DEEP_RUN/kept" && continue
     awk -F '[:,] ' -v class="$class" '
       $0 ~ "Tests run: .* in .*[.]" class "$" && $2 + 0 > $8 + 0 { found = 1 }
       END { exit !found }
@@ -104,7 +101,6 @@ expect_nothing() {
   local what=$1 found=$2
   if [[ -n $found ]]; then
     failures+=("$what")
-    has_leftovers=true
     printf '%s:\n%s\n' "$what" "$found"
   fi
 }
@@ -134,6 +130,12 @@ print_cpu_by_module() {
   ' "$scratch/cpu"
 }
 
+print_slowest_classes() {
+  printf '\nthe slowest test classes, in seconds\n'
+  sed -nE 's/.*Time elapsed: ([0-9,]+)[.0-9]* s.* -- in .*[.]([^.]+)$/\1 \2/p' "$log" | tr -d , | sort -rn |
+    awk 'NR <= 5 { printf "%7d  %s\n", $1, $2 }'
+}
+
 # Prints the summary. Returns 0 only if every step passed and nothing was left behind.
 finish() {
   expect_nothing "processes left behind" "$(settled_processes)"
@@ -144,6 +146,7 @@ finish() {
 
   printf '\n==> summary\n'
   grep -E '^==> .* took |^\[[A-Z]+\] (Tests run:.*Skipped: [0-9]+$|BUILD )' "$log" || true
+  print_slowest_classes
   print_cpu_by_module
   printf 'all of it took %d s\n' "$SECONDS"
   if ((${#failures[@]} > 0)); then

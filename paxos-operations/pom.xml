@@ -240,6 +240,7 @@
         <seeds>2000</seeds>
         <seconds>60</seconds>
         <first>1</first>
+        <compileOthers>false</compileOthers>
       </properties>
       <dependencies>
         <dependency>
@@ -266,7 +267,7 @@
                   <classpathScope>test</classpathScope>
                   <inheritIo>true</inheritIo>
                   <commandlineArgs>-Dmutants=${mutants} -Dseeds=${seeds}
-                    -Dseconds=${seconds} -Dfirst=${first}
+                    -Dseconds=${seconds} -Dfirst=${first} -DcompileOthers=${compileOthers}
                     -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes${path.separator}${project.basedir}/../paxos-coordination/target/test-classes${path.separator}${project.basedir}/../paxos-host/target/test-classes"
                     io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>
                 </configuration>

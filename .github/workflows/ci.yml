@@ -25,7 +25,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # .ci/run builds an earlier commit, and upgrades a cluster from it
+          fetch-depth: 0 # .ci/run compares with an earlier commit
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -54,10 +54,14 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # some parts run only if the push or the pull request changes their subject
       - id: list
+        env:
+          BEFORE: ${{ github.event.pull_request.base.sha || github.event.before }}
         shell: bash # with pipefail
         run: |
-          names=$(.ci/deep --status | cut -d' ' -f1 | jq -cRn '[inputs]')
+          names=$(.ci/deep --list "$BEFORE" | jq -cRn '[inputs]')
           echo "names=$names" >> "$GITHUB_OUTPUT"
 
   deep:

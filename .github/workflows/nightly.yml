@@ -1,6 +1,6 @@
 name: nightly
 
-# Searches with new seeds or more time. The workflow ci runs all other checks on each push.
+# Searches with new seeds or more time. The workflow ci runs the other checks.
 on:
   schedule:
     - cron: '17 2 * * *'

@@ -2,7 +2,8 @@
 //
 //   node docs/site/browser/check.mjs [PATTERN]
 //
-// PATTERN is a regular expression that selects pages, such as ^use/. Without it, every page is opened.
+// PATTERN is a regular expression that selects pages, such as ^use/. Without it, every page of the
+// manual is opened, and ten pages of the Javadoc.
 // Exits with 1 if there is a fault. docs/contribute/site.md lists the checks.
 import { execSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
@@ -13,6 +14,8 @@ import { serve } from "./server.mjs";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const SITE = `${ROOT}target/site`;
+const JAVADOC = "api/";
+const JAVADOC_PAGES = 10;
 const PHONE = { width: 390, height: 750 };
 const DESKTOP = { width: 1366, height: 768 };
 
@@ -135,9 +138,13 @@ async function checkDarkDiagram(tab) {
 }
 
 const pattern = new RegExp(process.argv[2] ?? "");
-const pages = readdirSync(SITE, { recursive: true })
+const matching = readdirSync(SITE, { recursive: true })
   .filter((name) => name.endsWith(".html") && pattern.test(name))
   .sort();
+// One program writes all pages of the Javadoc, so a few that are spread evenly stand for the others.
+const javadoc = process.argv[2] ? [] : matching.filter((name) => name.startsWith(JAVADOC));
+const stride = Math.ceil(javadoc.length / JAVADOC_PAGES);
+const pages = matching.filter((name) => !javadoc.includes(name) || javadoc.indexOf(name) % stride === 0);
 if (pages.length === 0) throw new Error(`${SITE} has no page that matches ${pattern}`);
 
 const prefix = new URL(readFileSync(`${SITE}/index.html`, "utf8").match(/rel="canonical" href="(.*?)"/)[1]);

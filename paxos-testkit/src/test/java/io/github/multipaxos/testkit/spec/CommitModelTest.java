@@ -2,7 +2,6 @@ package io.github.multipaxos.testkit.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.testkit.deep.ModelChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of atomic commit keep their invariants, and each of them is needed for that. */
 @Tag("spec")
-@ModelChecks
+@Tag("model")
 class CommitModelTest {
 
   private static final Path SPEC = Path.of("..", "docs", "spec");

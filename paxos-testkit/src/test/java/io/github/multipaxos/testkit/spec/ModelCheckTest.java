@@ -2,7 +2,6 @@ package io.github.multipaxos.testkit.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.testkit.deep.ModelChecks;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * rule switched off it does not, so that each rule is shown to matter and each invariant to look.
  */
 @Tag("spec")
-@ModelChecks
+@Tag("model")
 @Execution(ExecutionMode.CONCURRENT) // Each check is a process with one worker.
 class ModelCheckTest {
 

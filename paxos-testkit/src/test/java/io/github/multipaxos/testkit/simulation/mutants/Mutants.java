@@ -2,7 +2,6 @@ package io.github.multipaxos.testkit.simulation.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.multipaxos.testkit.deep.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,8 +24,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
  * those to run, with commas between, or {@code required} for those that must be caught (all);
  * {@code seeds}, how many each may take (2000); {@code seconds}, how long (60), unless it must be
- * caught; {@code first}, the first seed (1). The class path needs the tests of paxos-coordination,
- * paxos-host and paxos-operations.
+ * caught; {@code first}, the first seed (1); {@code compileOthers}, whether the mutants that do not
+ * run must still compile (false). The class path needs the tests of paxos-coordination, paxos-host
+ * and paxos-operations.
  */
 final class Mutants {
 
@@ -69,21 +68,25 @@ final class Mutants {
     Path root = Path.of(System.getProperty("root", ".")).toAbsolutePath().normalize();
     Set<String> wanted = Set.of(System.getProperty("mutants", "").split(","));
     List<Mutant> mutants = new ArrayList<>();
+    List<Mutant> others = new ArrayList<>();
     for (Mutant mutant : Mutant.in(root.resolve("paxos-testkit/src/test/mutants"))) {
       String number = mutant.name().split("-")[0];
       boolean isRequired = wanted.contains("required") && mutant.mustBeCaught();
       if (wanted.equals(Set.of("")) || wanted.contains(number) || isRequired) {
         mutants.add(mutant);
+      } else if (Boolean.getBoolean("compileOthers")) {
+        others.add(mutant);
       }
     }
     if (mutants.isEmpty()) {
       System.err.println("no mutant is called any of " + wanted + "; see src/test/mutants");
       System.exit(64);
     }
-    System.exit(new Mutants(root).run(mutants) ? 0 : 1);
+    System.exit(new Mutants(root).run(mutants, others) ? 0 : 1);
   }
 
-  private boolean run(List<Mutant> mutants) throws InterruptedException, ExecutionException {
+  private boolean run(List<Mutant> mutants, List<Mutant> onlyCompiled)
+      throws InterruptedException, ExecutionException {
     System.out.printf(ROW, "mutant", "", "seeds", "seconds", "by", "as", "what was found");
     ExecutorService hunters =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -93,10 +96,13 @@ final class Mutants {
       mutants.forEach(it -> kinds.putIfAbsent(it.kindOfRun(), it));
       for (Mutant example : kinds.values()) {
         String name = "none, " + example.kindOfRun();
-        hunts.add(hunters.submit(noted(name, () -> showControl(name, example, mutants))));
+        hunts.add(hunters.submit(() -> showControl(name, example, mutants)));
       }
       for (Mutant mutant : mutants) {
-        hunts.add(hunters.submit(noted(mutant.name(), () -> show(mutant))));
+        hunts.add(hunters.submit(() -> show(mutant)));
+      }
+      for (Mutant mutant : onlyCompiled) {
+        hunts.add(hunters.submit(() -> compiles(mutant)));
       }
       boolean isGood = true;
       for (Future<Boolean> hunt : hunts) {
@@ -109,8 +115,14 @@ final class Mutants {
     }
   }
 
-  private static Callable<Boolean> noted(String name, Callable<Boolean> hunt) {
-    return () -> Journal.check(Mutants.class, name, hunt);
+  private boolean compiles(Mutant mutant) throws InterruptedException {
+    try (MutantBuild build = new MutantBuild(root)) {
+      build.classesOf(mutant);
+      row(mutant.name(), "compiles", Catch.NOTHING, "");
+      return true;
+    } catch (IOException e) {
+      return showError(mutant.name(), e);
+    }
   }
 
   /** In the product as it is, the runs that look for this mutant find nothing. */
