@@ -45,8 +45,7 @@
     <url>https://github.com/multipaxos/multipaxos/issues</url>
   </issueManagement>
 
-  <!-- The library. The profile "programs" adds the server, the benchmarks, the examples and the
-       system tests. -->
+  <!-- The library. The profile "programs" adds the server, the examples and the system tests. -->
   <modules>
     <!-- engine -->
     <module>paxos-core</module>
@@ -149,9 +148,9 @@
     <!-- So many classes of unit tests run at once, in one JVM, which loads and compiles the code
          once. Three keep two cores busy, because some tests wait for a socket or a disk. -->
     <tests.threads>3</tests.threads>
-    <!-- Tests of processes run in JVMs side by side, each with ports of its own. Two modules are
-         built at once (.mvn/maven.config), so the ranges of ports allow four at most. -->
-    <integrationTests.forks>3</integrationTests.forks>
+    <!-- One cluster of processes runs at a time. ".ci/deep stress" runs three, in JVMs with ports
+         of their own. The ranges of ports allow four at most. -->
+    <integrationTests.forks>1</integrationTests.forks>
     <tests.forkSeconds>5400</tests.forkSeconds>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
@@ -411,7 +410,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- .ci/deep adds a listener to the tests of every module. -->
+      <!-- Some tests run other tests, such as those of the mutants and of the conformance suites. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
@@ -626,7 +625,7 @@
               <tests.oneIn>${tests.oneIn}</tests.oneIn>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${tests.forkSeconds}</forkedProcessTimeoutInSeconds>
             <forkedProcessExitTimeoutInSeconds>60</forkedProcessExitTimeoutInSeconds>
             <statelessTestsetReporter
                 implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
@@ -904,7 +903,7 @@
         <executions>
           <execution>
             <!-- Sets what the module exports, as exported.packages and exported.sources. For -Dlint
-                 also the option "linter" and the regular expression unchecked.sources. With
+                 also the options linter.main and linter.test, and what they leave out. With
                  -Dtests.in=DIRECTORY,… it turns off the tests and checks of all other modules. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
@@ -946,10 +945,29 @@
                   return;
                 }
 
+                // The file lint.only lists the paths to check. Without it, all sources are checked.
+                String only = session.getUserProperties().getProperty("lint.only");
+                List chosen = new ArrayList();
+                for (String line : only == null ? new String[0] : read(new File(only)).split("\\R")) {
+                  if (line.startsWith(directory + "/src/") && line.endsWith(".java")) {
+                    chosen.add(line.substring(directory.length() + 1));
+                  }
+                }
+                String chosenPaths = String.join(",", chosen);
+                if (only != null) {
+                  properties.setProperty("spotlessFiles", ".*/" + directory + "/(" + String.join("|", chosen) + ")");
+                  if (!chosenPaths.contains("src/main/")) {
+                    properties.setProperty("checkstyle.skip", "true");
+                  }
+                }
+
                 // Error Prone uses the compiler's internals, and its last line for Java 17 ends at
                 // JDK 25. The compiler ignores an unknown option that starts with -XD.
                 int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
-                properties.setProperty("linter", jdk > 25 ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
+                for (String kind : "main test".split(" ")) {
+                  boolean isIdle = only != null && !chosenPaths.contains("src/" + kind + "/java/");
+                  properties.setProperty("linter." + kind, jdk > 25 || isIdle ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
+                }
                 if (jdk > 24) { // no google-java-format runs on both 17 and 25
                   properties.setProperty("spotless.check.skip", "true");
                 }
@@ -967,8 +985,9 @@
                     unchecked.add(line);
                   }
                 }
+                String others = only == null ? "" : "|(?!.*/(" + String.join("|", chosen) + ")$).*";
                 properties.setProperty("unchecked.sources",
-                    ".*/(" + String.join("|", unchecked) + ")");
+                    ".*/(" + String.join("|", unchecked) + ")" + others);
               ]]></source>
             </configuration>
           </execution>
@@ -1000,7 +1019,6 @@
       </activation>
       <modules>
         <module>paxos-server</module>
-        <module>paxos-benchmarks</module>
         <module>paxos-examples</module>
         <module>paxos-system-tests</module>
         <module>paxos-examples/playground</module>
@@ -1069,7 +1087,8 @@
     </profile>
 
     <profile>
-      <!-- mvn -Dlint -DskipTests: compile everything anew, with the linters. -->
+      <!-- mvn -Dlint -DskipTests: compile everything anew, with the linters. With -Dlint.only=FILE,
+           they check only the paths that the file lists. -->
       <id>lint</id>
       <activation>
         <property>
@@ -1087,11 +1106,12 @@
         <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
-        <lint.phase>package</lint.phase>
+        <lint.phase>process-test-classes</lint.phase>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <lint.exclusion>-XepExcludedPaths:${unchecked.sources}</lint.exclusion>
+        <lint.main>${linter.main} ${lint.exclusion} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
         <!-- NullAway checks main code only. -->
-        <lint.tests>${linter} -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
-        <lint.main>${lint.tests} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
+        <lint.tests>${linter.test} ${lint.exclusion} -Xep:NullAway:OFF</lint.tests>
       </properties>
       <build>
         <plugins>
@@ -1200,7 +1220,7 @@
             <executions>
               <execution>
                 <id>format</id>
-                <phase>package</phase>
+                <phase>${lint.phase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -1258,7 +1278,7 @@
         <playground.phase>process-classes</playground.phase>
         <repeats.phase>test</repeats.phase>
         <tests.oneIn>1</tests.oneIn>
-        <!-- Several clusters of processes share the cores. -->
+        <!-- The sweeps run every case. -->
         <tests.timeout>5 m</tests.timeout>
         <tests.compiler>${tests.full.compiler}</tests.compiler>
       </properties>

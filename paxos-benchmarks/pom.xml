@@ -18,9 +18,8 @@
     <!-- A tool for contributors; not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The tests put clusters under load, beside those of the examples. -->
+    <!-- The tests put clusters under load. -->
     <tests.threads>2</tests.threads>
-    <integrationTests.forks>2</integrationTests.forks>
     <program.main>io.github.multipaxos.benchmarks.Benchmarks</program.main>
     <!-- RocksDB has 240 MB of native libraries. Only the profile peers packs them all. -->
     <rocksdb.omitted>%regex[librocksdbjni-(?!linux64[.]so).*]</rocksdb.omitted>
