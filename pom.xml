@@ -540,6 +540,9 @@
               <configurationParameters>
                 <!-- A hang is a failure with a name, not a build that never ends. -->
                 junit.jupiter.execution.timeout.default = ${tests.timeout}
+                <!-- KeepLogsOfFailures copies the logs of the processes of a failed test there. -->
+                junit.jupiter.extensions.autodetection.enabled = true
+                multipaxos.reports = ${build.directory.name}/surefire-reports
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.execution.parallel.config.strategy = fixed
@@ -634,6 +637,9 @@
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = ${integrationTests.timeout}
+                <!-- KeepLogsOfFailures copies the logs of the processes of a failed test there. -->
+                junit.jupiter.extensions.autodetection.enabled = true
+                multipaxos.reports = ${build.directory.name}/failsafe-reports
               </configurationParameters>
             </properties>
           </configuration>

@@ -6,15 +6,25 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A process, and the files that it prints to. Thread-safe. */
+/**
+ * A process, and the files that it prints to. {@link Wait} looks for progress in those files, and
+ * {@link KeepLogsOfFailures} keeps them. Thread-safe.
+ */
 public final class Child implements AutoCloseable {
 
-  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
+  private static final Set<Child> STARTED = ConcurrentHashMap.newKeySet();
 
   private final Process process;
   private final @Nullable File output;
@@ -28,7 +38,23 @@ public final class Child implements AutoCloseable {
 
   /** Starts a process. Only the streams that the builder sends to files can be read here. */
   public static Child start(ProcessBuilder builder) throws IOException {
-    return new Child(builder);
+    Child child = new Child(builder);
+    child.logs().forEach(KeptLogs::add);
+    STARTED.removeIf(it -> !it.isAlive());
+    STARTED.add(child);
+    return child;
+  }
+
+  static List<Path> logsOfRunning() {
+    return STARTED.stream().filter(Child::isAlive).flatMap(Child::logs).toList();
+  }
+
+  private Stream<Path> logs() {
+    return Stream.of(output, errors)
+        .filter(Objects::nonNull)
+        .filter(File::isFile)
+        .map(File::toPath)
+        .distinct();
   }
 
   public Process process() {
@@ -66,18 +92,52 @@ public final class Child implements AutoCloseable {
     }
   }
 
+  /** Waits until the output has this text. Fails if the process ends without it. */
+  public Child awaitOutput(String text) {
+    awaitMatch(Pattern.compile(text, Pattern.LITERAL));
+    return this;
+  }
+
+  /**
+   * Waits until the output has a match, and returns the first. Fails if the process ends without.
+   */
+  public MatchResult awaitMatch(Pattern pattern) {
+    Wait.await("'" + pattern + "' from " + this)
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> !isAlive() || pattern.matcher(output()).find());
+    return pattern
+        .matcher(output())
+        .results()
+        .findFirst()
+        .orElseThrow(
+            () -> new AssertionError(this + " has ended without '" + pattern + "':\n" + printed()));
+  }
+
   /** Waits for the end, and returns the exit code. Kills the process and fails if it hangs. */
   public int awaitExit() {
     try {
-      if (process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-        return process.exitValue();
+      if (isAlive()) {
+        Wait.await("the end of " + this)
+            .pollInterval(Duration.ZERO)
+            .until(() -> process.waitFor(1, TimeUnit.SECONDS));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return process.exitValue();
+    } finally {
+      close();
     }
-    close();
-    throw new IllegalStateException(
-        "process " + process.pid() + " has not ended:\n" + String.join("\n", lastErrors(40)));
+  }
+
+  /** Waits for the end, and returns the output. Fails unless the exit code is 0. */
+  public String awaitSuccess() {
+    int code = awaitExit();
+    if (code != 0) {
+      throw new AssertionError(this + " has ended with the code " + code + ":\n" + printed());
+    }
+    return output();
+  }
+
+  private String printed() {
+    return errors == null || errors.equals(output) ? output() : output() + errors();
   }
 
   /** Sends SIGTERM, and returns the exit code. */
@@ -101,6 +161,11 @@ public final class Child implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public String toString() {
+    return "process " + process.pid() + " " + logs().map(Path::getFileName).toList();
   }
 
   /** Kills the process, and those that it has started. */

@@ -44,6 +44,31 @@ public final class PostgresProcess implements AutoCloseable {
     this.settings = List.of(settings);
   }
 
+  /**
+   * Starts a server that ends with the site, and trusts the user {@code test}. It never syncs,
+   * because in a test only processes die.
+   *
+   * @param more further options of postgres
+   */
+  public static PostgresProcess startForTest(Site site, Path programs, String... more)
+      throws IOException, InterruptedException {
+    // Under root the server runs as another user, who cannot reach a private directory.
+    Path directory = site.newDirectory(isRoot() ? Path.of("/tmp") : site.directory());
+    String[] settings =
+        Stream.concat(Stream.of("--shared_buffers=16MB", "--fsync=off"), Stream.of(more))
+            .toArray(String[]::new);
+    PostgresProcess server =
+        site.own(() -> new PostgresProcess(programs, directory, settings), PostgresProcess::close);
+    server.initialize("test", "unused", "trust");
+    server.start();
+    return server;
+  }
+
+  /** Returns the directory in which the server has its subdirectory {@code data}. */
+  public Path directory() {
+    return directory;
+  }
+
   /** Returns the directory of the server's programs, from the PATH or from Debian's package. */
   public static Optional<Path> programs() {
     List<Path> candidates = new ArrayList<>();

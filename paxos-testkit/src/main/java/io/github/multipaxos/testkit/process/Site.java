@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -27,6 +28,7 @@ public final class Site implements AutoCloseable {
   private final List<String> jvmOptions;
   private final Deque<AutoCloseable> cleaners = new ArrayDeque<>();
   private final Thread hook = new Thread(this::clean, "site-cleaning");
+  private final AtomicInteger launches = new AtomicInteger();
   private final Path directory;
   private boolean isClosed;
 
@@ -85,6 +87,18 @@ public final class Site implements AutoCloseable {
     }
     blockIfExiting(); // without the lock, which the hook needs
     throw new IOException("stopped");
+  }
+
+  /** Starts any program, with both of its output streams in a new file that bears the name. */
+  public Child launch(String name, ProcessBuilder builder) throws IOException {
+    Path log = directory.resolve(name + "-" + launches.incrementAndGet() + ".log");
+    builder.redirectErrorStream(true).redirectOutput(log.toFile());
+    return own(() -> Child.start(builder), Child::close);
+  }
+
+  /** Starts a JVM in the same way. */
+  public Child launch(String name, Jvm jvm) throws IOException {
+    return launch(name, jvm.builder());
   }
 
   /** Starts a program that uses {@link Answers#serve}. Does not wait until it is ready. */
