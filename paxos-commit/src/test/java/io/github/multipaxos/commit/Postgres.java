@@ -1,7 +1,7 @@
 package io.github.multipaxos.commit;
 
-import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,28 +10,21 @@ import java.nio.file.Path;
 /** A PostgreSQL server of its own, on a loopback port. It never syncs, as only processes die. */
 final class Postgres implements Database {
 
-  private final Path directory = newDirectory();
+  private final Site site = newSite();
   private final PostgresProcess server;
-  private final Thread atExit = new Thread(this::remove);
 
   Postgres(Path programs) {
-    server = new PostgresProcess(programs, directory, "--shared_buffers=16MB", "--fsync=off");
-    Runtime.getRuntime().addShutdownHook(atExit);
     try {
-      server.initialize("test", "unused", "trust");
-      start();
-    } catch (IOException | RuntimeException e) {
-      close();
+      server = PostgresProcess.startForTest(site, programs);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      site.close();
       throw new IllegalStateException("could not start PostgreSQL from " + programs, e);
     }
   }
 
-  /** The server's user must be able to reach it, which a private java.io.tmpdir prevents. */
-  private static Path newDirectory() {
+  private static Site newSite() {
     try {
-      return PostgresProcess.isRoot()
-          ? Files.createTempDirectory(Path.of("/tmp"), "database")
-          : Databases.newDirectory();
+      return Site.in(Path.of(System.getProperty("java.io.tmpdir")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -67,19 +60,16 @@ final class Postgres implements Database {
 
   /** Copies the files of the idle server, as the state that a standby has reached. */
   void replicate() throws IOException {
-    if (Child.start(new ProcessBuilder("cp", "-a", "data", "standby").directory(directory.toFile()))
-            .awaitExit()
-        != 0) {
-      throw new IOException("could not copy " + directory);
-    }
+    ProcessBuilder copy = new ProcessBuilder("cp", "-a", "data", "standby");
+    site.launch("cp", copy.directory(server.directory().toFile())).awaitSuccess();
   }
 
   /** Replaces the server by that standby, which begins a new timeline. */
   void failOver() throws IOException {
     crash();
-    Path data = directory.resolve("data");
+    Path data = server.directory().resolve("data");
     Databases.delete(data);
-    Files.move(directory.resolve("standby"), data);
+    Files.move(server.directory().resolve("standby"), data);
     // A hot standby would accept read-only connections before its promotion, and so end start().
     Files.writeString(
         data.resolve("postgresql.auto.conf"), "restore_command = 'false'\nhot_standby = off\n");
@@ -87,17 +77,8 @@ final class Postgres implements Database {
     start();
   }
 
-  private void remove() {
-    try {
-      crash();
-    } finally {
-      Databases.delete(directory);
-    }
-  }
-
   @Override
   public void close() {
-    Runtime.getRuntime().removeShutdownHook(atExit);
-    remove();
+    site.close();
   }
 }

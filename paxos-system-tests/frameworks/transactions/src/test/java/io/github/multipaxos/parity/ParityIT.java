@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.parity.Cases.Case;
 import io.github.multipaxos.testkit.process.PostgresProcess;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -139,22 +139,11 @@ class ParityIT {
   }
 
   private static void startPostgres(Path programs) throws Exception {
-    // The server's user must be able to reach it, which a private java.io.tmpdir prevents.
-    Path files =
-        Files.createTempDirectory(
-            PostgresProcess.isRoot() ? Path.of("/tmp") : directory, "database");
-    STARTED.add(() -> TemporaryDirectory.remove(files));
+    Site site = Site.in(directory);
+    STARTED.add(site);
     postgres =
-        new PostgresProcess(
-            programs,
-            files,
-            "--shared_buffers=16MB",
-            "--fsync=off",
-            "--deadlock_timeout=20ms",
-            "--lock_timeout=30s");
-    STARTED.add(postgres);
-    postgres.initialize("test", "unused", "trust");
-    postgres.start();
+        PostgresProcess.startForTest(
+            site, programs, "--deadlock_timeout=20ms", "--lock_timeout=30s");
     direct("postgres").execute("CREATE ROLE migrator LOGIN SUPERUSER");
   }
 
