@@ -51,6 +51,12 @@
       <version>2.0.20</version>
     </dependency>
     <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-testkit</artifactId>
+      <version>0.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <version>3.27.7</version>
@@ -106,6 +112,8 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <framework.netty>${framework.netty}</framework.netty>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <multipaxos.reports>${project.build.directory}/failsafe-reports</multipaxos.reports>
           </systemPropertyVariables>
         </configuration>
         <executions>

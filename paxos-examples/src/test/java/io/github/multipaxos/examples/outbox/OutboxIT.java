@@ -1,9 +1,9 @@
 package io.github.multipaxos.examples.outbox;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
@@ -16,10 +16,9 @@ import io.github.multipaxos.examples.outbox.Jobs.Job;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.PostgresProcess;
-import io.github.multipaxos.testkit.process.TemporaryDirectory;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -64,6 +63,7 @@ class OutboxIT {
   private final List<Job> acknowledged = new CopyOnWriteArrayList<>();
   private final FutureTask<Boolean> load = new FutureTask<>(this::load);
   private volatile boolean isEnding;
+  private Site site;
   private String url;
 
   @TempDir private Path directory;
@@ -75,16 +75,9 @@ class OutboxIT {
   @Test
   @Timeout(600)
   void eachFinishedJobIsStoredOnceDespiteBadInputAndFailingLeaders() throws Exception {
-    // Under root the server runs as another user, who cannot reach a private directory.
-    try (var files = TemporaryDirectory.in(PostgresProcess.isRoot() ? Path.of("/tmp") : directory);
-        var postgres =
-            new PostgresProcess(
-                PostgresProcess.programs().orElseThrow(),
-                files.path(),
-                "--shared_buffers=16MB",
-                "--fsync=off")) {
-      postgres.initialize("test", "unused", "trust");
-      postgres.start();
+    try (Site own = Site.in(directory)) {
+      site = own;
+      var postgres = PostgresProcess.startForTest(site, PostgresProcess.programs().orElseThrow());
       url = postgres.url() + "?user=test&sslmode=disable";
       try {
         for (int id = 1; id <= 3; id++) {
@@ -108,7 +101,6 @@ class OutboxIT {
       } finally {
         isEnding = true;
         load.cancel(true);
-        running.values().forEach(Child::close);
       }
     }
   }
@@ -200,7 +192,6 @@ class OutboxIT {
 
   private void until(Callable<Boolean> condition) {
     await()
-        .atMost(PATIENCE)
         .until(
             () -> {
               for (Child member : running.values()) {
@@ -241,17 +232,11 @@ class OutboxIT {
   }
 
   private String run(String... words) throws IOException {
-    try (Child child = launch(words)) {
-      assertThat(child.awaitExit()).as(child::output).isZero();
-      return child.output();
-    }
+    return launch(words).awaitSuccess();
   }
 
   private Child launch(String... words) throws IOException {
-    return Jvm.small(128)
-        .main(OutboxExample.class)
-        .addAll(List.of(words))
-        .start(Files.createTempFile(directory, words[0], ".log"));
+    return site.launch(words[0], Jvm.small(128).main(OutboxExample.class).addAll(List.of(words)));
   }
 
   private List<Job> stored() throws SQLException {

@@ -1,13 +1,14 @@
 package io.github.multipaxos.server.coordination;
 
-import static io.github.multipaxos.server.coordination.Programs.awaitOutput;
-import static io.github.multipaxos.server.coordination.Programs.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Site;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +46,11 @@ class LockServiceIT {
   private final List<Integer> pages = IDS.stream().map(id -> Loopback.freePort()).toList();
   private final Map<Integer, Child> servers = new HashMap<>();
   private final HttpClient http = HttpClient.newHttpClient();
-  private Programs programs;
+  private Site site;
 
   @BeforeEach
   void startServers() throws IOException {
-    programs = new Programs(directory);
+    site = Site.in(directory);
     for (int id : IDS) {
       start(id);
     }
@@ -57,26 +59,30 @@ class LockServiceIT {
 
   @AfterEach
   void stop() {
-    programs.close();
+    site.close();
+  }
+
+  private static Wait eventually() {
+    return Wait.await().pollInterval(Duration.ofMillis(20));
   }
 
   private void start(int id) throws IOException {
     String advertised = IDS.stream().map(it -> it + "=" + address(it)).collect(joining(","));
     servers.put(
         id,
-        programs.java(
-            Map.of(),
-            List.of(
-                "-jar",
-                Programs.SERVER,
-                "--id=" + id,
-                "--members=" + members,
-                "--data=" + directory.resolve("data-" + id),
-                "--port=" + ports.get(id - 1),
-                "--advertise=" + advertised,
-                "--segment-size=1MiB",
-                "--set=max-reconnect=100ms",
-                "--status-port=" + pages.get(id - 1))));
+        site.launch(
+            "server-" + id,
+            Jvm.small(192)
+                .jar(Programs.SERVER)
+                .add(
+                    "--id=" + id,
+                    "--members=" + members,
+                    "--data=" + directory.resolve("data-" + id),
+                    "--port=" + ports.get(id - 1),
+                    "--advertise=" + advertised,
+                    "--segment-size=1MiB",
+                    "--set=max-reconnect=100ms",
+                    "--status-port=" + pages.get(id - 1))));
   }
 
   private String address(int id) {
@@ -117,9 +123,10 @@ class LockServiceIT {
           Programs.SERVER + File.pathSeparator + Programs.SERVER.resolveSibling("test-classes");
       for (int id : IDS) { // each knows one server, and learns the others from it
         Child adder =
-            programs.java(
-                Map.of(),
-                List.of("-cp", classes, Adder.class.getName(), address(id), counter.port()));
+            site.launch(
+                "adder",
+                Jvm.small(192)
+                    .add("-cp", classes, Adder.class.getName(), address(id), counter.port()));
         adders.put(adder.process().pid(), adder);
       }
       awaitProgress(counter);
@@ -157,7 +164,9 @@ class LockServiceIT {
 
   private static void awaitProgress(FencedCounter counter) {
     long before = counter.totals().writes();
-    eventually().until(() -> counter.totals().writes() > before + 20);
+    eventually()
+        .watching(() -> counter.totals().writes())
+        .until(() -> counter.totals().writes() > before + 20);
   }
 
   /** Freezes a holder between its read and its write. */
@@ -186,20 +195,19 @@ class LockServiceIT {
   @Test
   void theCommandRunsOnlyWhileItHoldsTheLock() throws Exception {
     String script = "trap 'exit 7' TERM; " + CHILD;
-    Child terminated = awaitOutput(lock("10s", script), "child=");
-    Child killed =
-        awaitOutput(lock("8s", script), "is held by " + terminated.process().pid() + "@");
+    Child terminated = lock("10s", script).awaitOutput("child=");
+    Child killed = lock("8s", script).awaitOutput("is held by " + terminated.process().pid() + "@");
 
     terminated.signal("TERM");
     assertThat(terminated.awaitExit()).isEqualTo(7);
     assertThat(childRuns(terminated)).isFalse();
 
-    awaitOutput(killed, "child=");
-    Child cutOff = awaitOutput(lock("8s", "trap '' TERM; " + CHILD), "waiting");
+    killed.awaitOutput("child=");
+    Child cutOff = lock("8s", "trap '' TERM; " + CHILD).awaitOutput("waiting");
     killed.kill();
     eventually().until(() -> !childRuns(killed));
 
-    awaitOutput(cutOff, "child=");
+    cutOff.awaitOutput("child=");
     servers.get(1).signal("STOP");
     servers.get(2).signal("STOP");
     assertThat(cutOff.awaitExit()).isEqualTo(74);
@@ -220,19 +228,13 @@ class LockServiceIT {
   }
 
   private Child lock(String ttl, String script) throws IOException {
-    return programs.java(
-        Map.of("PAXOS_SERVERS", IDS.stream().map(this::address).collect(joining(","))),
-        List.of(
-            "-jar",
-            Programs.PAXOS,
-            "lock",
-            "billing",
-            "--ttl=" + ttl,
-            "--timeout=1m",
-            "--",
-            "sh",
-            "-c",
-            script));
+    return site.launch(
+        "lock",
+        Jvm.small(192)
+            .environment(
+                Map.of("PAXOS_SERVERS", IDS.stream().map(this::address).collect(joining(","))))
+            .jar(Programs.PAXOS)
+            .add("lock", "billing", "--ttl=" + ttl, "--timeout=1m", "--", "sh", "-c", script));
   }
 
   /** Asks ps, because a process that nobody reaps is alive to the JDK. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.groups.HostProcess.Reply;
 import io.github.multipaxos.testkit.process.ProcessSuspension;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.testkit.proxy.TcpProxy;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
@@ -20,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -125,10 +126,7 @@ class GroupsIT {
     do { // a group that changes its leader may leave the outcome unknown
       CompletableFuture<Reply> repeated = replaceThree(twoAgain);
       awaitChanged(GROUPS, twoAgain, repeated);
-      reply =
-          Awaitility.await()
-              .atMost(ListWorkload.PATIENCE)
-              .until(() -> repeated.getNow(null), Objects::nonNull);
+      reply = Wait.await().until(() -> repeated.getNow(null), Objects::nonNull);
     } while (!reply.isOk() && ++attempts < 10);
     assertThat(reply).matches(Reply::isOk);
 
@@ -162,22 +160,23 @@ class GroupsIT {
     workload.awaitProgress("healing the network", alone, one, other);
   }
 
-  /** The limit is for each group, because the time for all depends on the machine. */
   private static void awaitChanged(int groups, HostProcess host, CompletableFuture<Reply> change) {
-    for (int next = 1; next <= groups && !change.isDone(); next++) {
-      int least = next;
-      Awaitility.await("the change of " + least + " groups")
-          .atMost(ListWorkload.PATIENCE)
-          .pollDelay(Duration.ZERO)
-          .until(() -> count(host, "knows 4") >= least || change.isDone());
-    }
+    AtomicInteger changed = new AtomicInteger();
+    Wait.await("the change of " + groups + " groups")
+        .watching(changed::get)
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> {
+              if (!change.isDone()) {
+                changed.set(count(host, "knows 4"));
+              }
+              return changed.get() >= groups || change.isDone();
+            });
   }
 
   /** A fault should hit leaders as well as followers. */
   private static void awaitLeading(HostProcess host) {
-    Awaitility.await("leaders on host " + host.id())
-        .atMost(ListWorkload.PATIENCE)
-        .until(() -> count(host, "leads") >= GROUPS / 10);
+    Wait.await("leaders on host " + host.id()).until(() -> count(host, "leads") >= GROUPS / 10);
   }
 
   private static int count(HostProcess host, String request) throws Exception {

@@ -6,6 +6,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.groups.HostProcess.Reply;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
@@ -20,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.jar.JarFile;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,8 +163,7 @@ class HostUpgradeIT {
   /** Repeats a request, as an operator would after a rejection or an unknown outcome. */
   private void ask(int id, String request, Predicate<Reply> isEnough) {
     HostProcess host = hosts.get(id);
-    Awaitility.await(request)
-        .atMost(ListWorkload.PATIENCE)
+    Wait.await(request)
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () -> {

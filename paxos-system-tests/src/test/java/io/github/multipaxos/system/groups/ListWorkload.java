@@ -8,7 +8,7 @@ import io.github.multipaxos.testkit.check.history.Answer;
 import io.github.multipaxos.testkit.check.history.Call;
 import io.github.multipaxos.testkit.check.history.ListAppend;
 import io.github.multipaxos.testkit.check.history.RecordedHistory;
-import java.time.Duration;
+import io.github.multipaxos.testkit.process.Wait;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -21,15 +21,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /**
  * A client for each group on each host, which appends a value and reads the list, again and again.
  * No value is used twice, so one that reaches a wrong group shows as well.
  */
 final class ListWorkload implements AutoCloseable {
-
-  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /**
    * The clients of a host take turns, so that the load falls with the speed of the machine. A turn
@@ -110,8 +107,13 @@ final class ListWorkload implements AutoCloseable {
   /** Waits until each of the hosts has acknowledged a new append and a read in every group. */
   void awaitProgress(String after, HostProcess... hosts) {
     long mark = mark();
-    Awaitility.await("progress after " + after)
-        .atMost(PATIENCE)
+    Wait.await("progress after " + after)
+        .watching(
+            () ->
+                Stream.of(hosts)
+                    .flatMap(this::clientsOf)
+                    .filter(it -> it.lastServed > mark)
+                    .count())
         .failFast(
             () -> {
               assertThat(errors).isEmpty();
@@ -143,7 +145,7 @@ final class ListWorkload implements AutoCloseable {
   /** Stops the clients, and requires that the history of every group is linearizable. */
   void verify() {
     close(); // a read could otherwise show an append that began after the history was copied
-    Awaitility.await().atMost(PATIENCE).until(timer::isTerminated);
+    Wait.await().until(timer::isTerminated);
     assertThat(errors).isEmpty();
     assertThat(ListAppend.violationIn(new RecordedHistory(history.operations(), List.of())))
         .isEmpty();

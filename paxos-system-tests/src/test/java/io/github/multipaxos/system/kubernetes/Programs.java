@@ -6,7 +6,6 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,9 +65,7 @@ final class Programs {
     String home = site.directory().toString();
     isolate(builder, Map.of("HOME", home, "TMPDIR", home, "KUBECONFIG", home + "/kubeconfig"));
     try {
-      builder.redirectErrorStream(true);
-      builder.redirectOutput(Files.createTempFile(site.directory(), name, ".log").toFile());
-      return site.own(() -> Child.start(builder), Child::close);
+      return site.launch(name, builder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,12 +2,11 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,14 +41,14 @@ class BackupIT {
 
     int awaitMore(int count) {
       int wanted = written.get() + count;
-      Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> written.get() >= wanted);
+      Wait.await().watching(written::get).until(() -> written.get() >= wanted);
       return written.get();
     }
 
     @Override
     public void close() {
       isOver.set(true);
-      Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !thread.isAlive());
+      Wait.await().until(() -> !thread.isAlive());
     }
   }
 

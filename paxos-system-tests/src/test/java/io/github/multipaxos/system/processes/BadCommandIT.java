@@ -1,7 +1,7 @@
 package io.github.multipaxos.system.processes;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Coded;
@@ -192,7 +192,7 @@ class BadCommandIT {
           Stream.generate(() -> keepWriting(client, acknowledged, isOver)).limit(8).toList();
       for (int round = 1; round <= 2; round++) {
         long written = acknowledged.get();
-        await().atMost(PATIENCE).until(() -> acknowledged.get() > written + 200);
+        await().watching(acknowledged::get).until(() -> acknowledged.get() > written + 200);
 
         CompletableFuture<Long> bad = client.exec(0L);
         first.forEach(Child::awaitExit);
@@ -206,9 +206,9 @@ class BadCommandIT {
                 Coded.class, it -> assertThat(it.code()).isEqualTo(ErrorCodes.COMMAND_SKIPPED))
             .isInstanceOf(RejectedException.class);
         long before = acknowledged.get();
-        await().atMost(PATIENCE).until(() -> acknowledged.get() > before + 200);
+        await().watching(acknowledged::get).until(() -> acknowledged.get() > before + 200);
         for (String page : pages) {
-          await().atMost(PATIENCE).until(() -> showsAStoredSkip(page));
+          await().until(() -> showsAStoredSkip(page));
         }
         assertThat(PaxosTool.ask(pages.get(0), directory, "status"))
             .anyMatch(Pattern.compile(inRunbook("shows `(\\w+:)`") + " slot .*, 0").asPredicate());
@@ -271,10 +271,8 @@ class BadCommandIT {
         start(Jvm.small(128).main(server).addAll(flags).add(inRunbook("`(--\\S+) VALUE`"), value));
 
     assertThat(stopped.errors()).contains("could not decode").doesNotContain("hunter2");
-    await().atMost(PATIENCE).until(() -> showsAStoredSkip(page));
-    await()
-        .atMost(PATIENCE)
-        .until(() -> (revived.output() + revived.errors()).contains("skips a command"));
+    await().until(() -> showsAStoredSkip(page));
+    await().until(() -> (revived.output() + revived.errors()).contains("skips a command"));
   }
 
   /** Puts a text into the server's wrapper, so that only the application cannot read it. */

@@ -2,16 +2,15 @@ package io.github.multipaxos.system.processes;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Site;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,16 +28,16 @@ final class BankMachines implements AutoCloseable {
   private static final List<String> NAMES =
       List.of("a", "b", "c", "d", "e", "f", "teller", "operator", "ca");
   private static final List<String> PORTS = List.of("7001", "7101", "8081");
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Pattern READY = Pattern.compile("this node \\(\\d+\\) is ready");
   private static final Pattern ADDRESS =
       Pattern.compile("\\b([a-f]|0\\.0\\.0\\.0|127\\.0\\.0\\.1):(7001|7101|8081)");
 
   private final Map<String, Machine> machines = new LinkedHashMap<>();
-  private final List<Child> processes = new ArrayList<>();
+  private final Site site;
   private final Path hostsFile;
 
   BankMachines(Path directory) throws IOException {
+    site = Site.in(directory);
     hostsFile =
         Files.writeString(
             directory.resolve("hosts"), "127.0.0.1 localhost " + String.join(" ", NAMES) + "\n");
@@ -57,7 +56,7 @@ final class BankMachines implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(Child::close);
+    site.close();
   }
 
   /** A machine, whose settings and commands are written as in the manual. */
@@ -124,7 +123,7 @@ final class BankMachines implements AutoCloseable {
       shell.command("sh", "-ec", "paxos() { " + paxos + " \"$@\"; }\n" + local(exports + commands));
       shell.environment().put("PAXOS_ENDPOINT", local("127.0.0.1:8081"));
       exports += commands.replaceAll("(?m)^(?!export ).*\n?", "");
-      return outputOf(launch(shell));
+      return launch("shell", shell).awaitSuccess();
     }
 
     /** Starts a program with this machine's settings file as its first argument. */
@@ -134,13 +133,13 @@ final class BankMachines implements AutoCloseable {
       // That jar has the whole library, and an archive of its classes shortens each start.
       Jvm jvm = jvm().addAll(ClassArchive.optionsFor(KvProcess.JAR));
       jvm.add("-cp", KvProcess.JAR + File.pathSeparator + release, program, file);
-      programs.add(launch(jvm.addAll(List.of(arguments)).builder()));
+      programs.add(launch(program, jvm.addAll(List.of(arguments)).builder()));
       return program();
     }
 
     /** Runs a program to its end, and returns what it has printed. */
     String call(Path release, String program, String... arguments) throws IOException {
-      return outputOf(start(release, program, arguments));
+      return start(release, program, arguments).awaitSuccess();
     }
 
     /** Returns the program that was started last. */
@@ -150,29 +149,13 @@ final class BankMachines implements AutoCloseable {
 
     /** Reads the log, because probes would cost the server a TLS handshake each. */
     void awaitReady() {
-      await()
-          .atMost(PATIENCE)
-          .until(() -> !program().isAlive() || READY.matcher(program().output()).find());
+      program().awaitMatch(READY);
       assertThat(program().isAlive()).as(program().output()).isTrue();
     }
 
-    private Child launch(ProcessBuilder builder) throws IOException {
-      File output = directory.resolve("output-" + processes.size() + ".txt").toFile();
-      Child child =
-          Child.start(
-              builder
-                  .directory(directory.toFile())
-                  .redirectErrorStream(true)
-                  .redirectOutput(output));
-      processes.add(child);
-      return child;
-    }
-
-    private String outputOf(Child child) {
-      await().atMost(PATIENCE).until(() -> !child.isAlive());
-      int code = child.awaitExit();
-      assertThat(code).as(child.output()).isZero();
-      return child.output();
+    private Child launch(String name, ProcessBuilder builder) throws IOException {
+      return site.launch(
+          directory.getFileName() + "-" + name, builder.directory(directory.toFile()));
     }
 
     /** Replaces the addresses and directories of the manual by those of the test. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +59,8 @@ class BoundedDiskIT {
       CompletableFuture<Void> all =
           CompletableFuture.allOf(clients.toArray(CompletableFuture[]::new));
       AtomicLong printedPercent = new AtomicLong();
-      Awaitility.await("all writes to complete")
-          .atMost(Duration.ofHours(6))
+      Wait.await("all writes to complete")
+          .watching(written::get)
           .pollInterval(Duration.ofMillis(200))
           .until(
               () -> {

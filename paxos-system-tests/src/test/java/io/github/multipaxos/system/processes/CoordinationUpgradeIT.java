@@ -12,9 +12,9 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
 import io.github.multipaxos.system.compatibility.FrozenPrograms;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,13 +78,6 @@ class CoordinationUpgradeIT {
         widenAfterTheUpgrade(cluster, clients, earlierVersions().hasWideSessions());
         call(oldClient, "handOver");
         call(newClient, "handOver");
-      } catch (InvocationTargetException e) {
-        // The logs are deleted with the directory.
-        throw new AssertionError(
-            cluster.nodes().stream()
-                .map(it -> "\nthe log of node " + it.id() + ":\n" + it.lastErrors())
-                .collect(joining("", String.valueOf(e.getCause()), "")),
-            e.getCause());
       }
     }
   }
@@ -141,8 +133,7 @@ class CoordinationUpgradeIT {
       node.awaitReady();
     }
     KvProcess second = cluster.node(2);
-    Awaitility.await("a wide command in the log")
-        .atMost(LONG.multipliedBy(3))
+    Wait.await("a wide command in the log")
         .until(
             () -> {
               burst(cluster.node(1));
@@ -191,8 +182,7 @@ class CoordinationUpgradeIT {
     ClientOptions options = ClientOptions.defaults().withTimeout(LONG);
     try (Coordination client =
         Coordination.connect(it -> it.seeds(address(node)).options(options))) {
-      Awaitility.await("a new snapshot of node " + node.id())
-          .atMost(LONG)
+      Wait.await("a new snapshot of node " + node.id())
           .until(
               () -> {
                 client.config(Codec.bytes()).put("filler", new byte[128 << 10]).join();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.testkit.check.KeyValue;
 import io.github.multipaxos.testkit.check.Linearizability;
 import io.github.multipaxos.testkit.check.Verdict;
+import io.github.multipaxos.testkit.process.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -120,8 +121,8 @@ class CrashIT {
   /** Waits until the clients have received {@code more} further acknowledgements. */
   static void awaitProgress(KvWorkload workload, long more) {
     long enough = workload.acknowledged() + more;
-    Awaitility.await("progress of the workload: " + workload)
-        .atMost(Duration.ofSeconds(90))
+    Wait.await("progress of the workload: " + workload)
+        .watching(workload::acknowledged)
         .pollInterval(Duration.ofMillis(50))
         .until(() -> workload.acknowledged() >= enough);
   }

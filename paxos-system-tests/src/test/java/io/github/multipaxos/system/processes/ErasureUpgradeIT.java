@@ -4,16 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.compatibility.EarlierRelease;
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -38,8 +37,7 @@ class ErasureUpgradeIT {
   }
 
   private static void request(KvProcess at, String... edits) {
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
+    Wait.await()
         .ignoreExceptionsInstanceOf(JedisException.class)
         .until(() -> KvCluster.request(at, List.of(edits)));
   }
@@ -77,9 +75,7 @@ class ErasureUpgradeIT {
       }
       upgrade(cluster.node(1));
       upgrade(cluster.node(2));
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> "leader".equals(KvCluster.info(earlier).get("role")));
+      Wait.await().until(() -> "leader".equals(KvCluster.info(earlier).get("role")));
 
       String answer = erase(cluster.node(1));
 

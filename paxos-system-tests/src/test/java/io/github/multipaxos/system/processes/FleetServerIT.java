@@ -1,23 +1,22 @@
 package io.github.multipaxos.system.processes;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,7 @@ import redis.clients.jedis.Jedis;
 class FleetServerIT {
 
   private final String template = Loopback.fleetAddress(3);
-  private final List<Child> started = new ArrayList<>();
+  private Site site;
   @TempDir private Path directory;
 
   private record Server(Child process, int port, int statusPort) {
@@ -38,8 +37,8 @@ class FleetServerIT {
     }
 
     void awaitReady() {
-      eventually().until(() -> process.output().contains("ready id="));
-      eventually()
+      process.awaitOutput("ready id=");
+      await()
           .until(
               () -> {
                 URI ready = URI.create("http://127.0.0.1:" + statusPort + "/ready");
@@ -49,13 +48,14 @@ class FleetServerIT {
     }
   }
 
-  @AfterEach
-  void stop() {
-    started.forEach(Child::close);
+  @BeforeEach
+  void createSite() throws IOException {
+    site = Site.in(directory);
   }
 
-  private static ConditionFactory eventually() {
-    return await().atMost(Duration.ofMinutes(3));
+  @AfterEach
+  void stop() {
+    site.close();
   }
 
   private Server start(int ordinal, String volume) throws IOException {
@@ -82,11 +82,7 @@ class FleetServerIT {
             "PAXOS_STATUS_LISTEN",
             "127.0.0.1:" + statusPort);
     Child process =
-        Jvm.small(192)
-            .jar(KvProcess.JAR)
-            .environment(variables)
-            .start(directory.resolve("output-" + started.size()));
-    started.add(process);
+        site.launch("kv-" + ordinal, Jvm.small(192).jar(KvProcess.JAR).environment(variables));
     return new Server(process, port, statusPort);
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,8 +51,7 @@ class InspectionIT {
         KvCluster.start(1, directory, "--segment-size", "1MiB", "--snapshot-every", "256KiB")) {
       KvProcess node = cluster.awaitLeader();
       try (Jedis jedis = JedisConnections.open(node)) {
-        Awaitility.await("two snapshots and a segment in reserve")
-            .atMost(Duration.ofSeconds(60))
+        Wait.await("two snapshots and a segment in reserve")
             .pollInterval(Duration.ofMillis(1))
             .until(
                 () -> {

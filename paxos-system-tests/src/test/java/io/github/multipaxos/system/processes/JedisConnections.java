@@ -1,10 +1,10 @@
 package io.github.multipaxos.system.processes;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -24,8 +24,7 @@ final class JedisConnections {
    */
   static <T> T retrying(KvProcess node, Function<Jedis, T> commands) {
     AtomicReference<T> result = new AtomicReference<>();
-    Awaitility.await("an answer of node " + node.id())
-        .atMost(Duration.ofSeconds(120))
+    Wait.await("an answer of node " + node.id())
         .pollDelay(Duration.ZERO)
         .ignoreExceptionsMatching(JedisConnections::isTransient)
         .until(

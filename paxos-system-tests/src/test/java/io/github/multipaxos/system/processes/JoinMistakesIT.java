@@ -1,12 +1,11 @@
 package io.github.multipaxos.system.processes;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -21,8 +20,6 @@ import redis.clients.jedis.params.SetParams;
 /** Starts new members in the wrong way, and checks that the cluster is unharmed. */
 @Tag("full")
 class JoinMistakesIT {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
   private final List<KvProcess> started = new ArrayList<>();
@@ -59,7 +56,7 @@ class JoinMistakesIT {
 
       for (int id = 2; id <= 3; id++) {
         KvProcess node = start(id, ports.get(id), list, directory.resolve("data-" + id));
-        await().atMost(TIMEOUT).until(() -> node.logged("joinsAs() or --join-as") > 0);
+        await().until(() -> node.logged("joinsAs() or --join-as") > 0);
       }
 
       assertValue(first, "first");
@@ -75,7 +72,7 @@ class JoinMistakesIT {
       assertValue(wrong.node(1), "wrong");
       assertValue(right.node(1), "right");
       KvProcess joiner = wrong.join(4).get(0);
-      await().atMost(TIMEOUT).until(() -> !KvCluster.info(joiner).get("applied_slot").equals("0"));
+      await().until(() -> !KvCluster.info(joiner).get("applied_slot").equals("0"));
       joiner.kill();
       String list = "1=" + right.node(1).peerAddress() + ",4=" + joiner.peerAddress();
       start(4, joiner.port(), list, joiner.data(), "--join");
@@ -83,7 +80,7 @@ class JoinMistakesIT {
       KvCluster.request(right.node(1), List.of("LEARNER", "4", joiner.peerAddress()));
 
       for (KvProcess voter : right.nodes()) {
-        await().atMost(TIMEOUT).until(() -> voter.logged("belong to different clusters") > 0);
+        await().until(() -> voter.logged("belong to different clusters") > 0);
         assertValue(voter, "right");
       }
     }
@@ -119,9 +116,7 @@ class JoinMistakesIT {
 
       KvCluster.request(right.node(1), List.of("LEARNER", "5", five.peerAddress()));
 
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> right.nodes().stream().anyMatch(it -> it.logged(complaint) > 0));
+      await().until(() -> right.nodes().stream().anyMatch(it -> it.logged(complaint) > 0));
       right.nodes().forEach(voter -> assertValue(voter, "right"));
       assertValue(five, "wrong");
     }

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -98,8 +98,7 @@ final class KvCluster implements AutoCloseable {
    * @param members the members after the change
    */
   void change(KvProcess at, List<String> edits, List<KvProcess> members) {
-    Awaitility.await("the change " + edits)
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("the change " + edits)
         .pollInterval(Duration.ofMillis(200))
         .ignoreExceptionsMatching( // a member that restarts does not listen yet
             it -> it instanceof JedisConnectionException || JedisConnections.isTransient(it))
@@ -183,8 +182,7 @@ final class KvCluster implements AutoCloseable {
   private KvCluster create() {
     try {
       startAll();
-      Awaitility.await("every node to vote")
-          .atMost(Duration.ofSeconds(60))
+      Wait.await("every node to vote")
           .until(
               () ->
                   nodes.size() == 1
@@ -243,8 +241,7 @@ final class KvCluster implements AutoCloseable {
   }
 
   KvProcess awaitLeader() {
-    return Awaitility.await("a leader")
-        .atMost(Duration.ofSeconds(60))
+    return Wait.await("a leader")
         .pollInterval(Duration.ofMillis(100))
         .until(this::leader, Optional::isPresent)
         .orElseThrow();
@@ -253,8 +250,8 @@ final class KvCluster implements AutoCloseable {
   /** Waits until all nodes have applied the same slot, then checks that their digests are equal. */
   void assertReplicasAreEqual() {
     List<Map<String, String>> infos = new ArrayList<>();
-    Awaitility.await("all replicas at one slot")
-        .atMost(Duration.ofSeconds(90))
+    Wait.await("all replicas at one slot")
+        .watching(this::lowestAppliedSlot)
         .pollInterval(Duration.ofMillis(200))
         .until(
             () -> {
@@ -266,6 +263,13 @@ final class KvCluster implements AutoCloseable {
     assertThat(infos.stream().map(info -> info.get("state_digest")).distinct())
         .as("state digests at slot %s", infos.get(0).get("applied_slot"))
         .hasSize(1);
+  }
+
+  private long lowestAppliedSlot() {
+    return nodes.stream()
+        .mapToLong(it -> Long.parseLong(info(it).get("applied_slot")))
+        .min()
+        .orElse(0);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** Runs one node of a cluster in its own JVM from {@code kv-server.jar}. Can be restarted. */
 final class KvProcess {
@@ -149,8 +149,7 @@ final class KvProcess {
   }
 
   void awaitReady() {
-    Awaitility.await("node " + id + " to be ready; its log:\n" + lastErrors())
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("node " + id + " to be ready")
         .pollInterval(Duration.ofMillis(50))
         .until(
             () -> {

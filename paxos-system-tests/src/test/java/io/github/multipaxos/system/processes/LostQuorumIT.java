@@ -2,10 +2,9 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,8 +63,7 @@ class LostQuorumIT {
     lost.start();
     lost.awaitReady();
 
-    Awaitility.await("the refusal of the old member")
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("the refusal of the old member")
         .until(() -> lost.logged("leave the old members stopped") > 0);
     MinorityNode.assertRejectsOperations(lost);
   }

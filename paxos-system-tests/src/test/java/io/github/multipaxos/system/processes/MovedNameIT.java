@@ -1,7 +1,6 @@
 package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
@@ -13,7 +12,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -40,9 +38,7 @@ class MovedNameIT {
             .add("--id=1", "--members=1=127.0.0.1:" + Loopback.freePort() + ",2=two:" + port)
             .add("--data=" + directory.resolve("data"), "--port=" + Loopback.freePort())
             .start(directory.resolve("output"))) {
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(server.output()).contains("unknown host two"));
+      server.awaitOutput("unknown host two");
 
       expectHelloAt((byte) 3, port);
       expectHelloAt((byte) 4, port);

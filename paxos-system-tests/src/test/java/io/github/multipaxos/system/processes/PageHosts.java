@@ -2,12 +2,12 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.util.SafeEncoder;
@@ -143,8 +142,7 @@ final class PageHosts implements AutoCloseable {
       Object reply = jedis.sendCommand(command, edits);
       assertThat(SafeEncoder.encode((byte[]) reply)).matches("OK|WAITING.*");
       ProtocolCommand members = () -> "MEMBERS".getBytes(StandardCharsets.US_ASCII);
-      Awaitility.await("the change " + words)
-          .atMost(Duration.ofSeconds(60))
+      Wait.await("the change " + words)
           .until(
               () ->
                   !SafeEncoder.encode((byte[]) jedis.sendCommand(members))
@@ -185,8 +183,7 @@ final class PageHosts implements AutoCloseable {
     running.forEach(this::write);
     for (KvProcess server : running) {
       assertThat(KvCluster.info(server)).containsEntry("membership", "voter");
-      Awaitility.await("every write on node " + server.id())
-          .atMost(Duration.ofSeconds(60))
+      Wait.await("every write on node " + server.id())
           .untilAsserted(() -> assertThat(keysOn(server)).isEqualTo((long) writes));
     }
   }

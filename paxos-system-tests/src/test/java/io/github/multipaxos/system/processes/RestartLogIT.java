@@ -2,10 +2,9 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +48,7 @@ class RestartLogIT {
 
   private static void awaitConnected(KvCluster cluster) {
     cluster.awaitLeader();
-    Awaitility.await("every node to be connected to the others")
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("every node to be connected to the others")
         .until(
             () ->
                 cluster.nodes().stream()

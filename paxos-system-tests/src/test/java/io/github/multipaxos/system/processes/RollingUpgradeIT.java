@@ -10,17 +10,15 @@ import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.system.compatibility.EarlierRelease;
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,15 +55,13 @@ class RollingUpgradeIT {
     node.awaitReady();
     String snapshot = KvCluster.info(node).get("snapshot_slot");
     CrashIT.awaitProgress(workload, 200);
-    Awaitility.await("a new snapshot of node " + node.id())
-        .atMost(Duration.ofSeconds(90))
+    Wait.await("a new snapshot of node " + node.id())
         .until(() -> !KvCluster.info(node).get("snapshot_slot").equals(snapshot));
     System.out.println("node " + node.id() + " runs " + jar + ": " + workload);
   }
 
   private static void request(KvProcess at, List<String> edits) {
-    Awaitility.await("the change " + edits)
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("the change " + edits)
         .ignoreExceptionsInstanceOf(JedisException.class)
         .until(() -> KvCluster.request(at, edits));
   }
@@ -74,8 +70,7 @@ class RollingUpgradeIT {
   private void lead(KvProcess leader, KvProcess askedAt, KvWorkload workload) {
     priority++;
     request(askedAt, List.of("PRIORITY", "" + leader.id(), "" + priority));
-    Awaitility.await("node " + leader.id() + " to lead")
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("node " + leader.id() + " to lead")
         .until(() -> "leader".equals(KvCluster.info(leader).get("role")));
     CrashIT.awaitProgress(workload, 200);
   }
@@ -89,8 +84,7 @@ class RollingUpgradeIT {
   }
 
   private static void awaitLevel(KvCluster cluster, int level) {
-    Awaitility.await("level " + level)
-        .atMost(Duration.ofSeconds(60))
+    Wait.await("level " + level)
         .untilAsserted(
             () ->
                 assertThat(cluster.nodes())
@@ -124,8 +118,7 @@ class RollingUpgradeIT {
     short newest =
         new Versions(level, 1).hasFlatBatches() ? RecordCodec.VERSION : RecordCodec.OLDEST_VERSION;
     for (KvProcess node : cluster.nodes()) {
-      Awaitility.await("record format " + newest + " on node " + node.id())
-          .atMost(Duration.ofSeconds(60))
+      Wait.await("record format " + newest + " on node " + node.id())
           .untilAsserted(() -> assertThat(recordFormats(node)).last().isEqualTo(newest));
     }
   }
@@ -157,17 +150,7 @@ class RollingUpgradeIT {
     Path earlier = EarlierRelease.jar("kv-server");
     try (KvCluster cluster = KvCluster.startRelease(3, directory, earlier);
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
-      try {
-        upgradeTwice(cluster, workload, earlier, KvProcess.JAR);
-      } catch (JedisException | ConditionTimeoutException e) {
-        // The cause is in the log of a node, which is deleted with the directory.
-        StringBuilder logs = new StringBuilder(String.valueOf(e.getMessage()));
-        for (KvProcess node : cluster.nodes()) {
-          logs.append("\nnode ").append(node.id()).append(node.isUp() ? " runs" : " has stopped");
-          logs.append("; its log:\n").append(node.lastErrors());
-        }
-        throw new AssertionError(logs.toString(), e);
-      }
+      upgradeTwice(cluster, workload, earlier, KvProcess.JAR);
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,9 +99,7 @@ class SnapshotIT {
       }
 
       cluster.startAll();
-      Awaitility.await("the lagging node to have a snapshot")
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> snapshotSlot(lagging) > 0);
+      Wait.await("the lagging node to have a snapshot").until(() -> snapshotSlot(lagging) > 0);
       fill(lagging, 1, 1); // It answers when it has caught up, so every transfer has ended.
       CrashIT.runFor(KEEPS_A_SENT_SNAPSHOT);
       fill(leader, 1500, 500); // The next snapshots remove what was kept for the transfer.

@@ -2,6 +2,7 @@ package io.github.multipaxos.system.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -9,7 +10,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +33,7 @@ class StatusPageIT {
 
   /** Waits until a node is ready or not, and checks that it is live all the time. */
   private void awaitReady(boolean isReady, KvProcess node) {
-    Awaitility.await("node " + node.id() + " is ready: " + isReady)
-        .atMost(Duration.ofSeconds(90))
+    Wait.await("node " + node.id() + " is ready: " + isReady)
         .pollInterval(Duration.ofMillis(100))
         .until(
             () -> {
@@ -54,8 +53,7 @@ class StatusPageIT {
       cluster.node(3).kill();
       awaitReady(false, survivor);
 
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
+      Wait.await()
           .untilAsserted(() -> assertThat(get(survivor, "ready").body()).matches(NO_QUORUM));
       assertThat(get(survivor, "metrics").body())
           .containsPattern("paxos_voters_spare\\{[^}]*} -1.0\n")
@@ -77,8 +75,7 @@ class StatusPageIT {
       try {
         String ready = "ready\nnode " + leader.id() + " is unreachable; the cluster stops if one";
         for (KvProcess other : others) {
-          Awaitility.await()
-              .atMost(Duration.ofSeconds(90))
+          Wait.await()
               .untilAsserted(() -> assertThat(get(other, "ready").body()).startsWith(ready));
         }
       } finally {

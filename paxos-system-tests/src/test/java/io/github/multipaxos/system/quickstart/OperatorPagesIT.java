@@ -12,6 +12,8 @@ import io.github.multipaxos.operations.command.PaxosCommand;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -193,27 +194,18 @@ class OperatorPagesIT {
   }
 
   private String shell(String commands) throws Exception {
-    Path output = directory.resolve("output.txt");
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-ec", PAXOS + commands)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
+        new ProcessBuilder("sh", "-ec", PAXOS + commands).directory(directory.toFile());
     Map<String, String> variables = builder.environment();
     variables.put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
     variables.put("CLASSPATH", System.getProperty("java.class.path"));
     variables.put("PAXOS_ENDPOINT", statusPorts.get(0));
     variables.put("no_proxy", "*");
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(commands).isTrue();
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+    try (Site site = Site.in(directory)) {
+      Child shell = site.launch("shell", builder);
+      assertThat(shell.awaitExit()).as("%s%s", commands, shell.output()).isZero();
+      return shell.output();
     }
-    String text = Files.readString(output);
-    assertThat(process.exitValue()).as("%s%s", commands, text).isZero();
-    return text;
   }
 
   private static String freeAddress() {

@@ -1,15 +1,17 @@
 package io.github.multipaxos.system.quickstart;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -21,10 +23,10 @@ import javax.tools.ToolProvider;
 final class QuickStart implements AutoCloseable {
 
   private static final String MEMBERS = "1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003";
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final Path directory;
-  private final List<Process> processes = new ArrayList<>();
+  private final Site site;
+  private final List<Child> processes = new ArrayList<>();
 
   /** Saves the class as {@code Bank.java} in the directory where the processes will run. */
   QuickStart(Path directory) throws IOException {
@@ -33,6 +35,7 @@ final class QuickStart implements AutoCloseable {
     assertThat(source).contains(MEMBERS);
     Files.writeString(
         directory.resolve("Bank.java"), source.replace(MEMBERS, Loopback.members(3).toString()));
+    site = Site.in(directory);
   }
 
   static Path root() {
@@ -95,52 +98,37 @@ final class QuickStart implements AutoCloseable {
   /** Starts the next node: runs {@code java} with these arguments and the node's id. */
   void start(String... arguments) throws IOException {
     int id = processes.size() + 1;
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.add("-Djava.io.tmpdir=" + directory);
-    command.addAll(List.of(arguments));
-    command.add(String.valueOf(id));
-    processes.add(
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve(id + ".txt").toFile())
-            .start());
-  }
-
-  String output(int id) throws IOException {
-    return new String(Files.readAllBytes(directory.resolve(id + ".txt")), StandardCharsets.UTF_8);
+    Jvm jvm =
+        Jvm.small(256).add("-Djava.io.tmpdir=" + directory).addAll(List.of(arguments)).add(id);
+    processes.add(site.launch("node", jvm.builder().directory(directory.toFile())));
   }
 
   boolean isRunning(int id) {
     return processes.get(id - 1).isAlive();
   }
 
-  void awaitOutput(int id, String text) throws IOException {
-    await().atMost(PATIENCE).until(() -> !isRunning(id) || output(id).contains(text));
-    assertThat(output(id)).contains(text);
+  void awaitOutput(int id, String text) {
+    processes.get(id - 1).awaitOutput(text);
   }
 
   /** Waits until each of the three nodes has added to the same total. */
   void awaitSums() throws IOException {
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 outputs().split("balances: ", -1).length > 3
-                    || !processes.stream().allMatch(Process::isAlive));
+                    || !processes.stream().allMatch(Child::isAlive));
     assertThat(outputs()).contains("deposited 5, now 5", "now 10");
     assertThat(outputs()).contains(block("text").lines().toList());
-    assertThat(processes).allMatch(Process::isAlive);
+    assertThat(processes).allMatch(Child::isAlive);
   }
 
-  private String outputs() throws IOException {
-    return output(1) + output(2) + output(3);
+  private String outputs() {
+    return String.join("", processes.stream().map(Child::output).toList());
   }
 
   @Override
   public void close() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    site.close();
   }
 }

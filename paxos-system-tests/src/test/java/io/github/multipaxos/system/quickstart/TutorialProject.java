@@ -1,14 +1,15 @@
 package io.github.multipaxos.system.quickstart;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Site;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class TutorialProject implements AutoCloseable {
   private final Path project;
   private final String page;
   private final String statusAddress = "127.0.0.1:" + Loopback.freePort();
-  private final List<Process> processes = new ArrayList<>();
+  private final Site site;
 
   /** Saves the tutorial's classes. The commands that are run must be those of {@code page}. */
   TutorialProject(Path home, String page) throws IOException {
@@ -40,6 +41,7 @@ final class TutorialProject implements AutoCloseable {
     save("src/test/java/BankTest.java", sources.get(1));
     save("src/main/java/Server.java", sources.get(2));
     save("src/main/java/Teller.java", sources.get(3));
+    site = Site.in(home);
   }
 
   Path file(String name) {
@@ -111,17 +113,23 @@ final class TutorialProject implements AutoCloseable {
 
   /** Runs a command, which must succeed, and returns its output. */
   String run(String command) throws Exception {
-    Path output = Files.createTempFile(home, "output", ".txt");
-    int code = start(command, output).waitFor();
-    assertThat(code).as("%s%n%s", command, Files.readString(output)).isZero();
-    return Files.readString(output);
+    Child child = finish(command);
+    assertThat(child.awaitExit()).as("%s%n%s", command, child.output()).isZero();
+    return child.output();
   }
 
   /** Runs a command, which must fail, and returns its output. */
   String runFailing(String command) throws Exception {
-    Path output = Files.createTempFile(home, "output", ".txt");
-    assertThat(start(command, output).waitFor()).as(command).isNotZero();
-    return Files.readString(output);
+    Child child = finish(command);
+    assertThat(child.awaitExit()).as(command).isNotZero();
+    return child.output();
+  }
+
+  /** Only the timeout of the test limits a build, which may download in silence. */
+  private Child finish(String command) throws IOException, InterruptedException {
+    Child child = start("command", command);
+    child.process().waitFor();
+    return child;
   }
 
   /** Runs one server on free ports, and calls it with the teller and the command paxos. */
@@ -142,12 +150,9 @@ final class TutorialProject implements AutoCloseable {
             + "client.ttl=5m\n");
     String command = "java -cp '" + classPath + "' Server server.properties";
     assertThat(page).contains(command);
-    Path log = home.resolve("server.txt");
-    Process server = start(command, log);
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .until(() -> !server.isAlive() || TutorialTest.isReady(statusAddress, List.of()));
-    assertThat(server.isAlive()).as(Files.readString(log)).isTrue();
+    Child server = start("server", command);
+    await().until(() -> !server.isAlive() || TutorialTest.isReady(statusAddress, List.of()));
+    assertThat(server.isAlive()).as(server::output).isTrue();
 
     assertThat(runFromPage("java -cp '" + classPath + "' Teller teller.properties"))
         .contains("bob has 30");
@@ -159,12 +164,9 @@ final class TutorialProject implements AutoCloseable {
     run("java -jar paxos.jar snapshot"); // This fails without the setting status.changes.
   }
 
-  private Process start(String command, Path output) throws IOException {
+  private Child start(String name, String command) throws IOException {
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", "exec " + command)
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
+        new ProcessBuilder("sh", "-c", "exec " + command).directory(project.toFile());
     String java = System.getProperty("java.home");
     String repository = "-Dmaven.repo.local=" + localRepository();
     Map<String, String> variables = shell.environment();
@@ -176,16 +178,11 @@ final class TutorialProject implements AutoCloseable {
     variables.put("GRADLE_USER_HOME", home.resolve("gradle").toString());
     variables.put("GRADLE_OPTS", repository + " -Dorg.gradle.daemon=false");
     variables.put("PAXOS_ENDPOINT", statusAddress);
-    Process process = shell.start();
-    processes.add(process);
-    return process;
+    return site.launch(name, shell);
   }
 
   @Override
   public void close() {
-    for (Process process : processes) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().onExit().join();
-    }
+    site.close();
   }
 }

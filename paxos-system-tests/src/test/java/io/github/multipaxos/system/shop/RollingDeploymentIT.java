@@ -1,7 +1,7 @@
 package io.github.multipaxos.system.shop;
 
+import static io.github.multipaxos.testkit.process.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
@@ -80,7 +80,6 @@ class RollingDeploymentIT {
 
   private void awaitWhileAllRun(Callable<Boolean> condition) {
     await()
-        .atMost(WAIT)
         .failFast(
             () -> running.values().forEach(it -> assertThat(it.isAlive()).as(it::output).isTrue()))
         .until(condition);

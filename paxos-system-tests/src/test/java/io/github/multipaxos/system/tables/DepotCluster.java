@@ -11,6 +11,7 @@ import io.github.multipaxos.system.tables.Depot.Request;
 import io.github.multipaxos.system.tables.Depot.Result;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.Wait;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
@@ -19,20 +20,22 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 
 /** Three processes that serve the requests of a {@link Depot}, and a client of them. */
 final class DepotCluster implements AutoCloseable {
 
   static final String EXIT_FLAG = "-XX:+ExitOnOutOfMemoryError";
+
+  /** The members that a test has launched and not killed. One cluster runs at a time. */
+  private static final Set<Member> LAUNCHED = ConcurrentHashMap.newKeySet();
 
   /** One member. Changes of its fields take effect at its next start. */
   final class Member {
@@ -44,8 +47,10 @@ final class DepotCluster implements AutoCloseable {
     Child process;
     final Path data;
     final String status = "127.0.0.1:" + Loopback.freePort();
+    private final int id;
 
     private Member(int id, String place) {
+      this.id = id;
       data = directory.resolve("data-" + id);
       settings.addAll(
           List.of(
@@ -71,6 +76,7 @@ final class DepotCluster implements AutoCloseable {
     }
 
     private void kill() {
+      LAUNCHED.remove(this);
       if (process != null) {
         process.close();
       }
@@ -79,7 +85,8 @@ final class DepotCluster implements AutoCloseable {
     /** Starts a new process in place of the present one, and does not wait for it. */
     void launch() throws IOException {
       kill();
-      process = run(jvm(isEarlier).addAll(options).main(program).addAll(settings));
+      process = run("member-" + id, jvm(isEarlier).addAll(options).main(program).addAll(settings));
+      LAUNCHED.add(this);
     }
 
     void restart() throws IOException {
@@ -90,13 +97,37 @@ final class DepotCluster implements AutoCloseable {
     /** Waits until the present process has printed a match, and returns the first. */
     String awaitOutput(String regex) {
       Pattern pattern = Pattern.compile(regex);
+      Wait.await("'" + regex + "' from member " + id)
+          .watching(this::progress)
+          .until(() -> !process.isAlive() || pattern.matcher(process.output()).find());
+      return process.awaitMatch(pattern).group();
+    }
+
+    /**
+     * Returns how far this member has come with a migration, or with catching up. The slots of a
+     * ready member do not count, because they grow under load whatever a test waits for.
+     */
+    private List<String> progress() {
       try {
-        await(() -> !process.isAlive() || pattern.matcher(process.output()).find());
-      } catch (ConditionTimeoutException e) {
-        throw new AssertionError("no " + regex + " in:\n" + process.output(), e);
+        HttpURLConnection request = open("/metrics");
+        request.setConnectTimeout(5000);
+        request.setReadTimeout(5000);
+        String metrics;
+        try (var body = request.getInputStream()) {
+          metrics = new String(body.readAllBytes(), UTF_8);
+        }
+        boolean isReady = metrics.lines().anyMatch(it -> it.matches("paxos_ready\\b.* 1(\\.0)?"));
+        return metrics
+            .lines()
+            .filter(
+                it ->
+                    it.startsWith("paxos_migration_rows_done")
+                        || (!isReady && it.startsWith("paxos_slots_applied")))
+            .map(it -> "member " + id + " has " + it)
+            .toList();
+      } catch (IOException e) {
+        return List.of("member " + id + " shows no metrics");
       }
-      assertThat(process.output()).containsPattern(pattern);
-      return pattern.matcher(process.output()).results().findFirst().orElseThrow().group();
     }
 
     /** Returns what {@code paxos status} prints, without the cost of its JVM. */
@@ -111,11 +142,10 @@ final class DepotCluster implements AutoCloseable {
 
     /** Asks all members in turn, because only the leader accepts a transfer. */
     void takeTheLead() {
-      String id = String.valueOf(members.indexOf(this) + 1);
       await(
           () -> {
             for (Member member : members) {
-              if (member.send("/transfer", id).getResponseCode() == 200) {
+              if (member.send("/transfer", String.valueOf(id)).getResponseCode() == 200) {
                 return true;
               }
             }
@@ -157,7 +187,9 @@ final class DepotCluster implements AutoCloseable {
   }
 
   static void await(Callable<Boolean> condition) {
-    Awaitility.await().atMost(Duration.ofMinutes(2)).until(condition);
+    Wait.await()
+        .watching(() -> LAUNCHED.stream().flatMap(it -> it.progress().stream()).toList())
+        .until(condition);
   }
 
   /**
@@ -175,16 +207,13 @@ final class DepotCluster implements AutoCloseable {
     return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
-  private Child run(Jvm jvm) throws IOException {
-    return jvm.start(Files.createTempFile(directory, "output", ".txt"));
+  private Child run(String name, Jvm jvm) throws IOException {
+    return jvm.start(Files.createTempFile(directory, name + "-", ".log"));
   }
 
   /** Runs a program that must succeed. */
   String outputOf(Jvm jvm) throws IOException {
-    try (Child child = run(jvm)) {
-      assertThat(child.awaitExit()).as(child::output).isZero();
-      return child.output();
-    }
+    return run("program", jvm).awaitSuccess();
   }
 
   /** Adds a voter with the program of the first, and waits until it is ready. */
@@ -196,9 +225,8 @@ final class DepotCluster implements AutoCloseable {
     joining.program = member(1).program;
     joining.store(store);
     joining.launch();
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(2))
-        .ignoreException(ConnectException.class)
+    Wait.await("the status of member " + id)
+        .ignoreExceptionsInstanceOf(ConnectException.class)
         .untilAsserted(joining::status);
     member(1).post("/members", "add " + id + " " + address);
     joining.awaitOutput("READY");

@@ -17,13 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three processes with about a million rows. They need the cores to themselves: beside other
- * clusters, a member takes minutes to catch up under load, and one garbage collection lasts longer
- * than the pause that the test allows.
- */
+/** Three processes with about a million rows. */
 @Tag("full")
-@Tag("alone")
 class LargeTablesIT {
 
   @TempDir private Path directory;
