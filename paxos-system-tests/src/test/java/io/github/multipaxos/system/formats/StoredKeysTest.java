@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class StoredKeysTest {
   }
 
   @Test
+  @Tag("full")
   void restoresTheBackupWithItsRowsAndTheFirstOutcomeOfEachKey() throws Exception {
     String backup = directory.resolve("bank.backup").toString();
     String to = "--to=" + directory.resolve("restored");

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class StoredMigrationsTest {
   }
 
   @Test
+  @Tag("full")
   void restoresTheBackupAndDeploysAReleaseWithoutTheMigrations() throws Exception {
     String to = "--to=" + directory.resolve("restored-1");
 
