@@ -97,7 +97,7 @@ class LockServiceIT {
   /** A server refuses connections until it has opened its status port, and never resets one. */
   private void awaitReady(int id) {
     eventually()
-        .ignoreException(ConnectException.class)
+        .ignoreExceptionsInstanceOf(ConnectException.class)
         .until(() -> status(id).contains("\"ready\":true"));
   }
 
