@@ -270,11 +270,14 @@ public final class NodeDetails {
    *
    * <ul>
    *   <li>It has started, and has yet to catch up or has done so within the last minute. That
-   *       applies to one start in an hour, and only if the writers keep a third of their rate.
-   *   <li>Without it, no majority of the voting replicas keeps up.
+   *       applies to one start in an hour.
+   *   <li>Without it, no majority of the voting replicas keeps up. The limit must then also be at
+   *       least a third of what the leader's state machine can apply.
    * </ul>
    *
-   * <p>A member that applies nothing, because it hangs or restores a snapshot, never paces.
+   * <p>A member never paces if the writers would keep less than a third of their earlier rate, or
+   * if it applies nothing, because it hangs or restores a snapshot. {@linkplain PaxosNode#urgent
+   * Urgent} commands, timers and the renewals of sessions do not wait for the limit.
    *
    * @since 0.1.0
    */

@@ -213,9 +213,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Returns a view of this node whose proposals and reads pass an overload: they overtake those
-   * that wait to be sent, and have a reserve above {@link PaxosConfig#maxPendingOperations}. Use it
-   * for the few cheap operations that keep a service alive, such as keep-alives and health checks.
-   * Many of them delay everything. All other methods, {@link #close} too, act on this node.
+   * that wait to be sent or for a {@linkplain NodeDetails#pacingMember pacing member}, and have a
+   * reserve above {@link PaxosConfig#maxPendingOperations}. Use it for the few cheap operations
+   * that keep a service alive, such as keep-alives and health checks. Many of them delay
+   * everything. All other methods, {@link #close} too, act on this node.
    *
    * @since 0.1.0
    */

@@ -11,7 +11,9 @@ import java.util.List;
  * C2).
  *
  * @param ballot the ballot of the intended leader
- * @param commands at least one command, in the order in which the sender's clients proposed them
+ * @param commands at least one command, in the order in which the sender's clients proposed them.
+ *     The ids of urgent ones then follow once more, with empty payloads. A transport must keep
+ *     these repetitions in their places
  */
 public record Forward(Ballot ballot, List<Command> commands) implements Message.Client {
   /** Copies the commands, unless they are a {@link CommandList}. */

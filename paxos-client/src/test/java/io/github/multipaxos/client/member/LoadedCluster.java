@@ -7,6 +7,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.message.Message;
@@ -52,6 +53,7 @@ final class LoadedCluster {
   /** How long a command occupies a link of the leader. No node can see this queue. */
   long wireNanos;
 
+  private final long[] extraNanos = new long[4];
   private final List<Endpoint<Long, Long, Long>> members = new ArrayList<>();
   private final List<DrivenNode> processes = new ArrayList<>();
   private long keys;
@@ -93,6 +95,25 @@ final class LoadedCluster {
     driver.advance(Duration.ofMillis(millis));
   }
 
+  /** Lets each command and query cost one member so much more than the others. */
+  void slowDown(int id, Duration extra) {
+    extraNanos[id] = extra.toNanos();
+  }
+
+  Endpoint<Long, Long, Long> member(int id) {
+    return members.get(id - 1);
+  }
+
+  /** Returns a new client of a member, which has opened its session. */
+  PaxosClient<Long, Long, Long> client(int id) {
+    var options = ClientOptions.defaults().withExecutor(Runnable::run);
+    var client =
+        LinkedClient.start(
+            new LocalLink<>(member(id)), options, new DrivenClock(driver), () -> ++keys);
+    driver.await(client.exec(0L));
+    return client;
+  }
+
   void kill(int id) {
     processes.get(id - 1).kill();
   }
@@ -119,10 +140,7 @@ final class LoadedCluster {
     } else if (way == Way.READ) {
       return timeout -> member.node().read(Consistency.LINEARIZABLE, at -> work(id), timeout);
     }
-    var options = ClientOptions.defaults().withExecutor(Runnable::run);
-    var client =
-        LinkedClient.start(new LocalLink<>(member), options, new DrivenClock(driver), () -> ++keys);
-    driver.await(client.exec(0L));
+    var client = client(id);
     return way == Way.EXEC
         ? timeout -> client.exec(0L, timeout)
         : timeout -> client.query(Consistency.LINEARIZABLE, 0L, timeout);
@@ -140,8 +158,8 @@ final class LoadedCluster {
   }
 
   private long work(int id) {
-    if (applyNanos > 0) {
-      processes.get(id - 1).spend(applyNanos);
+    if (applyNanos + extraNanos[id] > 0) {
+      processes.get(id - 1).spend(applyNanos + extraNanos[id]);
     }
     return 0;
   }

@@ -165,6 +165,9 @@ public final class ClientOperations<C, R> {
         new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
     int timeoutTicks = timeout.equals(config.operationTimeout()) ? defaultTicks : ticks.of(timeout);
     long deadlineTick = ticks.at(now) + timeoutTicks;
+    if (isUrgent) {
+      operation.setUrgent();
+    }
     if (isUrgent || admission.tryEnter(operation)) {
       queue.add(operation, payload, deadlineTick);
     } else {

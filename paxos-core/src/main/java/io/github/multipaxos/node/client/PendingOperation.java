@@ -21,6 +21,7 @@ public class PendingOperation<T> {
   private long number;
   private @Nullable Window window;
   private boolean isInternal;
+  private boolean isUrgent;
 
   /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
@@ -72,6 +73,15 @@ public class PendingOperation<T> {
 
   boolean isInternal() {
     return isInternal;
+  }
+
+  /** Marks a command that no pacing holds back. Called before it is sent. */
+  void setUrgent() {
+    isUrgent = true;
+  }
+
+  boolean isUrgent() {
+    return isUrgent;
   }
 
   /** Sets where the operation has a place. Called before it is sent. */

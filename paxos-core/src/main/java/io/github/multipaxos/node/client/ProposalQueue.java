@@ -45,19 +45,21 @@ final class ProposalQueue<R> {
   private final class OpenRun implements Supplier<Event> {
     private final long firstSequence;
     private final long deadlineTick;
+    private final boolean isUrgent;
     private final List<byte[]> payloads = new ArrayList<>();
     private long bytes;
 
-    private OpenRun(long firstSequence, long deadlineTick) {
+    private OpenRun(long firstSequence, long deadlineTick, boolean isUrgent) {
       this.firstSequence = firstSequence;
       this.deadlineTick = deadlineTick;
+      this.isUrgent = isUrgent;
     }
 
     @Override
     public Event get() {
       close(this);
       CommandId first = new CommandId(self.node(), self.boot(), firstSequence);
-      return new Event.Proposed(CommandList.numbered(first, payloads), deadlineTick);
+      return new Event.Proposed(CommandList.numbered(first, payloads), deadlineTick, isUrgent);
     }
   }
 
@@ -97,9 +99,10 @@ final class ProposalQueue<R> {
     boolean isNew = false;
     if (run == null
         || run.deadlineTick != deadlineTick
+        || run.isUrgent != operation.isUrgent()
         || run.bytes + bytes > batchBytes
         || run.firstSequence + run.payloads.size() != sequence) { // after an OutOfMemoryError
-      run = new OpenRun(sequence, deadlineTick);
+      run = new OpenRun(sequence, deadlineTick, operation.isUrgent());
       isNew = true;
     }
     run.payloads.add(payload);

@@ -26,7 +26,7 @@ final class Pacer {
   /** The leader proposes three commands for every four that the pacing member applies. */
   private static final double SHARE = 0.75;
 
-  /** A member that has started slows the writers to no less than this part of their rate. */
+  /** No member slows the writers to less than this part of their earlier rate. */
   private static final double FLOOR = 1.0 / 3;
 
   /**
@@ -36,7 +36,14 @@ final class Pacer {
   private static final double EASED_SHARE = 1.25;
 
   private static final int EASED_UNITS = 3;
-  private static final int WINDOW_UNITS = 2;
+  static final int WINDOW_UNITS = 2;
+
+  /**
+   * The earlier rate may fall only this long after a limit has last held the writers back. A rate
+   * from a stall, or from a short pause in the pacing, would lower the floor each time.
+   */
+  private static final int MEMORY_UNITS = 30;
+
   private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
   private final long unitNanos;
@@ -55,6 +62,7 @@ final class Pacer {
   private long heldNanos; // when the limit last held the writers back
   private double rate; // of the cluster
   private double earlierRate; // of the cluster, before the limit held the writers back
+  private double possibleRate; // of the cluster, if the writers want more than they did earlier
 
   /**
    * Creates an instance with no limit.
@@ -65,11 +73,16 @@ final class Pacer {
     this.unitNanos = unitNanos;
     this.marginNanos = marginNanos;
     this.turns = new CatchUpTurns(unitNanos);
-    this.heldNanos = now;
+    this.heldNanos = now - MEMORY_UNITS * unitNanos;
   }
 
-  /** Takes a new reading. */
-  void advance(long now, ClusterConfiguration configuration, DelayMeter.Reading reading) {
+  /**
+   * Takes a new reading.
+   *
+   * @param ownSpeed what {@link OwnSpeed} has measured
+   */
+  void advance(
+      long now, ClusterConfiguration configuration, DelayMeter.Reading reading, double ownSpeed) {
     Set<NodeId> replicas = new TreeSet<>(configuration.members().keySet());
     turns.retain(replicas);
     replicas.retainAll(reading.linked());
@@ -77,6 +90,7 @@ final class Pacer {
     measure(replicas, reading);
     Set<NodeId> keepingUp = keepingUp(replicas, reading, foremostBehindNanos(now));
     measureCluster(keepingUp, now);
+    possibleRate = Math.max(earlierRate, ownSpeed);
 
     List<NodeId> pacers = new ArrayList<>();
     for (Map.Entry<NodeId, ApplyRate> entry : rates.entrySet()) {
@@ -95,6 +109,7 @@ final class Pacer {
       pacers.addAll(neededForMajority(configuration.membership().leaders(), keepingUp));
     }
     setLimit(pacers.stream().min(Comparator.comparingDouble(this::speed)), keepingUp, now);
+    limit = Math.max(limit, FLOOR * earlierRate);
   }
 
   private void measure(Set<NodeId> replicas, DelayMeter.Reading reading) {
@@ -154,15 +169,20 @@ final class Pacer {
     if (rate >= limit / 2) {
       heldNanos = now;
     }
-    boolean isFree = now - heldNanos > WINDOW_UNITS * unitNanos;
+    boolean isFree = now - heldNanos > MEMORY_UNITS * unitNanos;
     earlierRate = isFree ? rate : Math.max(earlierRate, rate);
   }
 
-  /** Returns the quickest voters that are behind, as many as a majority of the replicas lacks. */
+  /**
+   * Returns the quickest voters that are behind, as many as a majority of the replicas lacks. Such
+   * pacing has no end, and hides whether the writers want more. So its floor is a part of what they
+   * could get, also if the load was light or had only just begun when the voter fell behind.
+   */
   private List<NodeId> neededForMajority(Set<NodeId> voters, Set<NodeId> keepingUp) {
     long lacking = voters.size() / 2 + 1 - voters.stream().filter(keepingUp::contains).count();
     return voters.stream()
         .filter(it -> !keepingUp.contains(it) && speed(it) > 0)
+        .filter(it -> SHARE * speed(it) >= FLOOR * possibleRate)
         .sorted(Comparator.comparingDouble(it -> -speed(it)))
         .limit(Math.max(0, lacking))
         .toList();
@@ -194,6 +214,11 @@ final class Pacer {
   /** Returns how many commands a leader may propose in a second; infinite if nobody paces. */
   double limit() {
     return limit;
+  }
+
+  /** Returns the part of the {@link #limit} that urgent commands cannot take from the others. */
+  double floor() {
+    return Math.min(limit, FLOOR * possibleRate);
   }
 
   /** Returns a rate that is positive if a member clearly applies more commands than are chosen. */

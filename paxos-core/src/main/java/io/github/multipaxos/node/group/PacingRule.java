@@ -42,6 +42,7 @@ final class PacingRule {
   private final Snapshots snapshots;
   private final Consumer<Event> protocol;
   private final Pacer pacer;
+  private final OwnSpeed ownSpeed;
   private final Map<NodeId, LagTrend> trends = new TreeMap<>();
 
   private DelayMeter.Reading seen;
@@ -71,6 +72,7 @@ final class PacingRule {
     long marginNanos =
         Math.max(meter.unitNanos() * 3 / 10, 3L * StatusView.PROGRESS_TICKS * tickNanos);
     this.pacer = new Pacer(meter.unitNanos(), marginNanos, ticks.nanos());
+    this.ownSpeed = new OwnSpeed(Pacer.WINDOW_UNITS * meter.unitNanos());
     this.seen = meter.reading();
     this.nextLineNanos = ticks.nanos();
   }
@@ -89,9 +91,13 @@ final class PacingRule {
     }
     seen = meter.reading();
     long now = ticks.nanos();
-    pacer.advance(now, core.configuration(), seen);
+    double speed = ownSpeed.measure(now, applier.workedCommands(), applier.workNanos());
+    pacer.advance(now, core.configuration(), seen, speed);
     pacing = pacer.pacing();
-    Event.Pace pace = new Event.Pace(pacer.limit() * tickNanos / 1e9);
+    Event.Pace pace =
+        pacing().isEmpty()
+            ? Event.Pace.UNLIMITED
+            : new Event.Pace(pacer.limit() * tickNanos / 1e9, pacer.floor() * tickNanos / 1e9);
     if (!pace.equals(told)) {
       told = pace;
       protocol.accept(pace);

@@ -38,13 +38,31 @@ final class Batcher {
 
   /** Returns the commands for this leader's next slot; empty if none are queued. */
   List<CommandRun> forSlot(Ballot ballot, long tick) {
-    return forSlot(ballot, tick, Integer.MAX_VALUE);
+    OpenBatch batch = new OpenBatch();
+    takeInOrder(batch, ballot, tick);
+    return batch.runs;
   }
 
-  /** Returns at most so many commands for this leader's next slot. */
-  List<CommandRun> forSlot(Ballot ballot, long tick, int maxCommands) {
+  /**
+   * Returns the commands for this leader's next slot while a member paces (rule C11): the urgent
+   * ones, and then as many others as the allowance has room for.
+   */
+  List<CommandRun> forPacedSlot(Ballot ballot, long tick, Allowance allowance) {
+    int available = allowance.available(tick);
     OpenBatch batch = new OpenBatch();
-    batch.places = maxCommands;
+    takeForwardedUrgent(batch);
+    takeOwnUrgent(batch, ballot, tick);
+    allowance.spendOnUrgent(Integer.MAX_VALUE - batch.places);
+    // A small command must not overtake an earlier urgent one for which this batch has no room.
+    if (available > 0 && proposals.peekUrgent() == null && forwardedCommands.peekUrgent() == null) {
+      batch.places = available;
+      takeInOrder(batch, ballot, tick);
+      allowance.spend(available - batch.places);
+    }
+    return batch.runs;
+  }
+
+  private void takeInOrder(OpenBatch batch, Ballot ballot, long tick) {
     isForwardedFirst = !isForwardedFirst;
     if (isForwardedFirst) {
       takeForwarded(batch);
@@ -53,19 +71,21 @@ final class Batcher {
       takeOwn(batch, ballot, tick);
       takeForwarded(batch);
     }
-    return batch.runs;
   }
 
   /**
    * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if no
    * commands are queued, or if the commands in flight have reached {@code windowBytes}. The bytes
    * in flight are limited because the transport drops messages when its send queue is full, and
-   * retransmitting a command takes far longer than holding it back here.
+   * retransmitting a command takes far longer than holding it back here. Urgent commands have room
+   * for a further batch, because those in flight may be waiting for a pacing member.
    */
   List<CommandRun> forLeader(Ballot ballot, long tick) {
     OpenBatch batch = new OpenBatch();
     if (proposals.inFlightBytes() < windowBytes) {
       takeOwn(batch, ballot, tick);
+    } else if (proposals.urgentInFlightBytes() < batchBytes) {
+      takeOwnUrgent(batch, ballot, tick);
     }
     return batch.runs;
   }
@@ -83,6 +103,22 @@ final class Batcher {
     while (count > 0) {
       add(batch, forwardedCommands.remove(count));
       count = fitting(batch, forwardedCommands.peek());
+    }
+  }
+
+  private void takeOwnUrgent(OpenBatch batch, Ballot ballot, long tick) {
+    int count = fitting(batch, proposals.peekUrgent());
+    while (count > 0) {
+      add(batch, proposals.submitUrgent(count, ballot, tick));
+      count = fitting(batch, proposals.peekUrgent());
+    }
+  }
+
+  private void takeForwardedUrgent(OpenBatch batch) {
+    int count = fitting(batch, forwardedCommands.peekUrgent());
+    while (count > 0) {
+      add(batch, forwardedCommands.removeUrgent(count));
+      count = fitting(batch, forwardedCommands.peekUrgent());
     }
   }
 

@@ -46,7 +46,7 @@ public final class ClientRequests {
   }
 
   public void onProposed(Event.Proposed proposed) {
-    proposals.onProposed(proposed.commands(), proposed.deadlineTick());
+    proposals.onProposed(proposed.commands(), proposed.deadlineTick(), proposed.isUrgent());
   }
 
   /**
@@ -136,28 +136,13 @@ public final class ClientRequests {
     while (leadership.hasRoom(chosenThrough)) {
       List<CommandRun> commands =
           allowance.isLimited()
-              ? pacedBatch(leadership.ballot(), tick)
+              ? batcher.forPacedSlot(leadership.ballot(), tick, allowance)
               : batcher.forSlot(leadership.ballot(), tick);
       if (commands.isEmpty()) {
         return;
       }
       leadership.propose(clocks.batch(join(commands)), chosenThrough, tick);
     }
-  }
-
-  /** Returns the next batch within the limit, which the library's own commands pass (rule C11). */
-  private List<CommandRun> pacedBatch(Ballot ballot, long tick) {
-    CommandRun ofLibrary = forwardedCommands.removeOfLibrary();
-    if (ofLibrary != null) {
-      return List.of(ofLibrary);
-    }
-    int available = allowance.available(tick);
-    if (available == 0) {
-      return List.of();
-    }
-    List<CommandRun> commands = batcher.forSlot(ballot, tick, available);
-    commands.forEach(run -> allowance.spend(run.size()));
-    return commands;
   }
 
   /**
@@ -167,12 +152,21 @@ public final class ClientRequests {
   public void forward(Ballot leader, long tick) {
     List<CommandRun> commands = batcher.forLeader(leader, tick);
     while (!commands.isEmpty()) {
-      outbox.send(leader.node(), new Forward(leader, join(commands)));
+      send(leader, commands);
       commands = batcher.forLeader(leader, tick);
     }
     proposals
         .overdue(leader, tick, config.limits().batchBytes())
-        .forEach(overdue -> outbox.send(leader.node(), new Forward(leader, join(overdue))));
+        .forEach(overdue -> send(leader, overdue));
+    List<CommandRun> urgent = proposals.overdueUrgent(leader, tick, config.limits().batchBytes());
+    if (!urgent.isEmpty()) {
+      send(leader, urgent);
+    }
+  }
+
+  private void send(Ballot leader, List<CommandRun> commands) {
+    List<CommandRun> marked = UrgentMarks.append(commands, proposals::isUrgent);
+    outbox.send(leader.node(), new Forward(leader, join(marked)));
   }
 
   /** The list stays flat only once no member can return to a release that cannot read it. */

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +34,22 @@ public final class ForwardedCommands {
    */
   private static final int REFUSALS_PER_MESSAGE = 4096;
 
+  /** A full backlog still takes urgent commands while they fill less than one such part of it. */
+  private static final int URGENT_SHARE = 8;
+
   private final Outbox outbox;
   private final long backlogBytes;
-  private final Deque<CommandRun> backlog = new ArrayDeque<>();
+  private final Deque<Waiting> ordinary = new ArrayDeque<>();
+  private final Deque<Waiting> urgent = new ArrayDeque<>(); // with the library's own commands
   private final TreeMap<Origin, RangeSet> seen = new TreeMap<>();
   private Ballot ballot = Ballot.NONE;
   private boolean isLeading;
   private long bytes;
-  private int commandsOfLibrary; // in the backlog
+  private long urgentBytes;
+  private long arrivals;
+
+  /** Commands of the backlog. The number of their arrival gives both of its queues one order. */
+  private record Waiting(CommandRun run, long arrival) {}
 
   /** Identifies the process that proposed a command: a node id and the node's boot count. */
   private record Origin(NodeId node, long boot) implements Comparable<Origin> {
@@ -67,45 +76,58 @@ public final class ForwardedCommands {
   public void end() {
     isLeading = false;
     SortedMap<NodeId, List<CommandId>> byOrigin = new TreeMap<>();
-    for (CommandRun run : backlog) {
+    for (CommandRun run = peek(); run != null; run = peek()) {
+      remove(run.size());
       addIds(run, byOrigin.computeIfAbsent(run.origin(), node -> new ArrayList<>()));
     }
     byOrigin.forEach((node, ids) -> refuse(node, ballot, ids, Refused.Cause.NOT_LEADING));
-    backlog.clear();
-    bytes = 0;
-    commandsOfLibrary = 0;
   }
 
   public void onForward(NodeId from, Forward forward) {
     if (!forward.ballot().equals(ballot)) {
-      List<CommandId> all = forward.commands().stream().map(Command::id).toList();
+      List<CommandId> all = forward.commands().stream().map(Command::id).distinct().toList();
       refuse(from, forward.ballot(), all, Refused.Cause.UNKNOWN_BALLOT);
       return;
     }
     List<CommandId> refused = new ArrayList<>();
+    Set<CommandId> marked = UrgentMarks.in(forward.commandList().runs());
     for (CommandRun run : forward.commandList().runs()) {
       RangeSet known =
           seen.computeIfAbsent(new Origin(run.origin(), run.boot()), key -> new RangeSet());
-      if (hasRoomFor(run) && known.addAbove(run.firstSequence(), run.lastSequence())) {
-        enqueue(run);
-      } else {
-        enqueueEach(run, known, refused);
+      int start = 0;
+      while (start < run.size()) {
+        boolean isMarked = !marked.isEmpty() && marked.contains(run.id(start));
+        int end = marked.isEmpty() ? run.size() : start + 1;
+        while (end < run.size() && marked.contains(run.id(end)) == isMarked) {
+          end++;
+        }
+        offer(run.slice(start, end), isMarked || isOfLibrary(run), known, refused);
+        start = end;
       }
     }
     refuse(from, ballot, refused, isLeading ? Refused.Cause.OVERLOADED : Refused.Cause.NOT_LEADING);
+  }
+
+  private void offer(CommandRun run, boolean isUrgent, RangeSet known, List<CommandId> refused) {
+    if (hasRoomFor(run, isUrgent) && known.addAbove(run.firstSequence(), run.lastSequence())) {
+      enqueue(run, isUrgent);
+    } else {
+      enqueueEach(run, isUrgent, known, refused);
+    }
   }
 
   /**
    * Handles a run that may contain duplicates, or does not fit. Only the first copy of a command is
    * queued or refused; retransmissions are ignored (rule C2).
    */
-  private void enqueueEach(CommandRun run, RangeSet known, List<CommandId> refused) {
+  private void enqueueEach(
+      CommandRun run, boolean isUrgent, RangeSet known, List<CommandId> refused) {
     for (int index = 0; index < run.size(); index++) {
       if (known.add(run.firstSequence() + index)) {
         CommandRun one = run.slice(index, index + 1);
-        if (hasRoomFor(one)) {
+        if (hasRoomFor(one, isUrgent)) {
           // A copy, because a view would keep more bytes in memory than the backlog counts.
-          enqueue(CommandList.join(List.of(one), false).runs().get(0));
+          enqueue(CommandList.join(List.of(one), false).runs().get(0), isUrgent);
         } else {
           refused.add(one.id(0));
         }
@@ -113,14 +135,16 @@ public final class ForwardedCommands {
     }
   }
 
-  private boolean hasRoomFor(CommandRun run) {
-    return isLeading && bytes + run.bytes() <= backlogBytes;
+  private boolean hasRoomFor(CommandRun run, boolean isUrgent) {
+    return isLeading
+        && (bytes + run.bytes() <= backlogBytes
+            || (isUrgent && urgentBytes < backlogBytes / URGENT_SHARE));
   }
 
-  private void enqueue(CommandRun run) {
-    backlog.add(run);
+  private void enqueue(CommandRun run, boolean isUrgent) {
+    (isUrgent ? urgent : ordinary).add(new Waiting(run, arrivals++));
     bytes += run.bytes();
-    commandsOfLibrary += isOfLibrary(run) ? run.size() : 0;
+    urgentBytes += isUrgent ? run.bytes() : 0;
   }
 
   /** The library's own commands, such as its notes, have a boot count that no process has. */
@@ -144,30 +168,39 @@ public final class ForwardedCommands {
 
   /** Returns the commands that have waited longest, or null. */
   @Nullable CommandRun peek() {
-    return backlog.peek();
+    Waiting first = (isUrgentFirst() ? urgent : ordinary).peek();
+    return first == null ? null : first.run;
   }
 
   /** Removes and returns the first {@code count} commands of {@link #peek}. */
   CommandRun remove(int count) {
-    CommandRun run = backlog.remove();
-    if (count < run.size()) {
-      backlog.addFirst(run.slice(count, run.size()));
-    }
-    CommandRun removed = run.slice(0, count);
-    bytes -= removed.bytes();
-    commandsOfLibrary -= isOfLibrary(removed) ? count : 0;
+    return isUrgentFirst() ? removeUrgent(count) : removeFrom(ordinary, count);
+  }
+
+  /** Returns the urgent commands that have waited longest, or null. The library's own are such. */
+  @Nullable CommandRun peekUrgent() {
+    return urgent.isEmpty() ? null : urgent.element().run;
+  }
+
+  /** Removes and returns the first {@code count} commands of {@link #peekUrgent}. */
+  CommandRun removeUrgent(int count) {
+    CommandRun removed = removeFrom(urgent, count);
+    urgentBytes -= removed.bytes();
     return removed;
   }
 
-  /** Removes and returns the oldest of the library's own commands, wherever it waits; or null. */
-  @Nullable CommandRun removeOfLibrary() {
-    if (commandsOfLibrary == 0) {
-      return null;
+  private boolean isUrgentFirst() {
+    return !urgent.isEmpty()
+        && (ordinary.isEmpty() || urgent.element().arrival < ordinary.element().arrival);
+  }
+
+  private CommandRun removeFrom(Deque<Waiting> queue, int count) {
+    Waiting first = queue.remove();
+    if (count < first.run.size()) {
+      queue.addFirst(new Waiting(first.run.slice(count, first.run.size()), first.arrival));
     }
-    CommandRun run =
-        backlog.stream().filter(ForwardedCommands::isOfLibrary).findFirst().orElseThrow();
-    backlog.remove(run);
-    backlog.addFirst(run);
-    return remove(1);
+    CommandRun removed = first.run.slice(0, count);
+    bytes -= removed.bytes();
+    return removed;
   }
 }

@@ -16,19 +16,23 @@ import org.jspecify.annotations.Nullable;
 final class PendingRuns {
   private final TreeMap<Long, Pending> byFirst = new TreeMap<>();
   private final TreeMap<Long, Pending> waiting = new TreeMap<>();
+  private final TreeMap<Long, Pending> waitingUrgent = new TreeMap<>(); // a part of waiting
   private long inFlightBytes;
+  private long urgentInFlightBytes;
 
   /** Commands that are all in the same state. */
   static final class Pending {
     private CommandRun run;
     private final long deadlineTick;
+    private final boolean isUrgent;
     private Ballot submittedIn = Ballot.NONE;
     long sentTick;
     boolean mayBeProposed;
 
-    private Pending(CommandRun run, long deadlineTick) {
+    private Pending(CommandRun run, long deadlineTick, boolean isUrgent) {
       this.run = run;
       this.deadlineTick = deadlineTick;
+      this.isUrgent = isUrgent;
     }
 
     CommandRun run() {
@@ -49,8 +53,8 @@ final class PendingRuns {
   }
 
   /** Adds commands that wait for a leader. Their sequence numbers must be new. */
-  void add(CommandRun run, long deadlineTick) {
-    put(new Pending(run, deadlineTick));
+  void add(CommandRun run, long deadlineTick, boolean isUrgent) {
+    put(new Pending(run, deadlineTick, isUrgent));
   }
 
   private void put(Pending pending) {
@@ -58,12 +62,26 @@ final class PendingRuns {
     byFirst.put(first, pending);
     if (pending.isWaiting()) {
       waiting.put(first, pending);
+      if (pending.isUrgent) {
+        waitingUrgent.put(first, pending);
+      }
     }
   }
 
   /** Returns the waiting commands with the lowest sequence numbers, or null. */
   @Nullable Pending firstWaiting() {
     return waiting.isEmpty() ? null : waiting.firstEntry().getValue();
+  }
+
+  /** Returns the waiting urgent commands with the lowest sequence numbers, or null. */
+  @Nullable Pending firstWaitingUrgent() {
+    return waitingUrgent.isEmpty() ? null : waitingUrgent.firstEntry().getValue();
+  }
+
+  /** Returns whether the run of an entry is urgent. */
+  boolean isUrgent(CommandRun run) {
+    Pending pending = byFirst.get(run.firstSequence());
+    return pending != null && pending.isUrgent;
   }
 
   /** Returns whether no entry is older than this one. */
@@ -99,7 +117,8 @@ final class PendingRuns {
   void keepFirst(Pending pending, int count) {
     CommandRun run = pending.run;
     if (count < run.size()) {
-      Pending rest = new Pending(run.slice(count, run.size()), pending.deadlineTick);
+      Pending rest =
+          new Pending(run.slice(count, run.size()), pending.deadlineTick, pending.isUrgent);
       rest.submittedIn = pending.submittedIn;
       rest.sentTick = pending.sentTick;
       rest.mayBeProposed = pending.mayBeProposed;
@@ -113,6 +132,10 @@ final class PendingRuns {
     waiting.remove(pending.run.firstSequence());
     pending.submittedIn = ballot;
     inFlightBytes += pending.run.bytes();
+    if (pending.isUrgent) {
+      waitingUrgent.remove(pending.run.firstSequence());
+      urgentInFlightBytes += pending.run.bytes();
+    }
   }
 
   /** Makes commands wait for a leader again. */
@@ -127,13 +150,20 @@ final class PendingRuns {
     byFirst.remove(first);
     if (pending.isWaiting()) {
       waiting.remove(first);
+      waitingUrgent.remove(first);
     } else {
       inFlightBytes -= pending.run.bytes();
+      urgentInFlightBytes -= pending.isUrgent ? pending.run.bytes() : 0;
     }
   }
 
   /** Returns the size of the commands that are not waiting, in bytes. */
   long inFlightBytes() {
     return inFlightBytes;
+  }
+
+  /** Returns the part of {@link #inFlightBytes} that urgent commands take. */
+  long urgentInFlightBytes() {
+    return urgentInFlightBytes;
   }
 }

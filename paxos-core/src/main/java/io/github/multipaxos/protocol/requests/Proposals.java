@@ -57,6 +57,9 @@ public final class Proposals {
   /** No probe is sent before this tick, so that large ones take a small share of a slow line. */
   private long nextProbeTick;
 
+  /** {@link #overdueUrgent} looks for no commands before this tick. */
+  private long nextUrgentTick;
+
   /** The tick of the latest call of {@link #expire}, which is called in every tick. */
   private long currentTick;
 
@@ -75,8 +78,12 @@ public final class Proposals {
   }
 
   public void onProposed(CommandList commands, long deadlineTick) {
+    onProposed(commands, deadlineTick, false);
+  }
+
+  void onProposed(CommandList commands, long deadlineTick, boolean isUrgent) {
     for (CommandRun run : commands.runs()) {
-      runs.add(run, deadlineTick);
+      runs.add(run, deadlineTick, isUrgent);
     }
     earliestDeadline = Math.min(earliestDeadline, deadlineTick);
   }
@@ -92,12 +99,36 @@ public final class Proposals {
    * {@code ballot}, and returns them.
    */
   public CommandRun submit(int count, Ballot ballot, long tick) {
-    Pending pending = Objects.requireNonNull(runs.firstWaiting());
+    return submit(Objects.requireNonNull(runs.firstWaiting()), count, ballot, tick);
+  }
+
+  private CommandRun submit(Pending pending, int count, Ballot ballot, long tick) {
     runs.keepFirst(pending, count);
     runs.submit(pending, ballot);
     pending.sentTick = tick;
     overdueTick = Math.min(overdueTick, tick + retransmitTicks);
     return pending.run();
+  }
+
+  /** Returns the next urgent commands to submit, wherever they wait; or null. */
+  @Nullable CommandRun peekUrgent() {
+    Pending next = runs.firstWaitingUrgent();
+    return next == null ? null : next.run();
+  }
+
+  /** Does for the commands of {@link #peekUrgent} what {@code submit} does for the next ones. */
+  CommandRun submitUrgent(int count, Ballot ballot, long tick) {
+    return submit(Objects.requireNonNull(runs.firstWaitingUrgent()), count, ballot, tick);
+  }
+
+  /** Returns whether a run that was just submitted, or found overdue, is urgent. */
+  boolean isUrgent(CommandRun run) {
+    return runs.isUrgent(run);
+  }
+
+  /** Returns the part of {@link #inFlightBytes} that urgent commands take. */
+  long urgentInFlightBytes() {
+    return runs.urgentInFlightBytes();
   }
 
   /**
@@ -246,11 +277,41 @@ public final class Proposals {
       probeTick = last.sentTick;
       overdueTick = tick + retransmitTicks; // the older ones wait for its answer
       long bytes = newest.stream().mapToLong(pending -> pending.run().bytes()).sum();
-      nextProbeTick =
-          tick + Math.min(timing.slowLineTicks(10 * bytes), 4L * timing.electionTicks());
+      nextProbeTick = tick + pauseTicks(bytes);
     }
     batches.forEach(batch -> batch.forEach(pending -> pending.sentTick = tick));
     return batches.stream().map(batch -> batch.stream().map(Pending::run).toList()).toList();
+  }
+
+  /**
+   * Returns the oldest batch of overdue urgent commands, to be forwarded again; or no commands.
+   * {@link #overdue} finds a loss only when other commands are chosen, which a pacing member
+   * delays.
+   */
+  List<CommandRun> overdueUrgent(Ballot ballot, long tick, long batchBytes) {
+    if (runs.urgentInFlightBytes() == 0 || tick < nextUrgentTick) {
+      return List.of();
+    }
+    List<CommandRun> batch = new ArrayList<>();
+    long bytes = 0;
+    for (Pending pending : runs.all()) {
+      if (pending.submittedIn().equals(ballot)
+          && tick - pending.sentTick >= retransmitTicks
+          && isUrgent(pending.run())) {
+        if (!batch.isEmpty() && bytes + pending.run().bytes() > batchBytes) {
+          break;
+        }
+        batch.add(pending.run());
+        bytes += pending.run().bytes();
+      }
+    }
+    nextUrgentTick = tick + Math.max(retransmitTicks, pauseTicks(bytes));
+    return batch;
+  }
+
+  /** Returns the time after which so many bytes have taken a small share of a slow line. */
+  private long pauseTicks(long bytes) {
+    return Math.min(timing.slowLineTicks(10 * bytes), 4L * timing.electionTicks());
   }
 
   /**

@@ -69,8 +69,14 @@ public sealed interface Event {
    * @param commands the commands; each id consists of this node's id, its boot count and an unused
    *     sequence number
    * @param deadlineTick the tick in which the operations time out
+   * @param isUrgent whether the commands pass those that wait for a {@link Pace}
    */
-  record Proposed(CommandList commands, long deadlineTick) implements Event {
+  record Proposed(CommandList commands, long deadlineTick, boolean isUrgent) implements Event {
+    /** Proposes commands that are not urgent. */
+    public Proposed(CommandList commands, long deadlineTick) {
+      this(commands, deadlineTick, false);
+    }
+
     /** Proposes a single command. */
     public Proposed(Command command, long deadlineTick) {
       this(CommandList.copyOf(List.of(command)), deadlineTick);
@@ -157,11 +163,17 @@ public sealed interface Event {
    * C11). It holds until the next report, also in a new epoch.
    *
    * @param commandsPerTick the limit, which may be a fraction
+   * @param floorPerTick the part of the limit that urgent commands cannot take from the others
    */
-  record Pace(double commandsPerTick) implements Event {
+  record Pace(double commandsPerTick, double floorPerTick) implements Event {
 
     /** The report that no member paces the writers. */
     public static final Pace UNLIMITED = new Pace(Double.POSITIVE_INFINITY);
+
+    /** Creates a limit of which urgent commands take nothing. */
+    public Pace(double commandsPerTick) {
+      this(commandsPerTick, commandsPerTick);
+    }
   }
 
   /** Reports that the links explain why no message of a peer has arrived (rule E12). */

@@ -109,19 +109,25 @@ class PacingTest {
     assertThat(members.details(1).spareVoters()).isOne();
   }
 
-  @Test
-  void anUrgentCommandWaitsLessThanTwoSeconds() {
-    saturate(2);
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void anUrgentCommandDoesNotWaitForThePace(int origin) {
+    OpenLoad load = saturate(origin);
     members.pass(10);
     members.restart(3, SPEED);
+    members.pass(5);
+    load.take();
     OpenLoad urgent =
         OpenLoad.start(
-            cluster.driver(), 2, ofSeconds(5), it -> cluster.node(2).urgent().propose(1L, it));
+            cluster.driver(), 2, ofSeconds(5), it -> cluster.node(origin).urgent().propose(1L, it));
 
-    members.pass(45);
+    members.pass(20);
 
     assertThat(pacing()).isEqualTo(3);
-    assertThat(urgent.take().percentile(100)).isLessThan(ofSeconds(2));
+    assertThat(load.take().percentile(50)).isGreaterThan(ofMillis(300));
+    Tally passed = urgent.take();
+    assertThat(passed.successes()).isGreaterThan(35);
+    assertThat(passed.percentile(100)).isLessThan(ofMillis(100));
   }
 
   @Test
@@ -141,7 +147,7 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"70, 70", "70, 40", "50, 50", "25, 25"})
+  @CsvSource({"70, 70", "70, 40", "50, 50"})
   void theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(int second, int third) {
     members.start(SPEED, second, third);
     OpenLoad load = members.write(1, SATURATING);
@@ -394,18 +400,79 @@ class PacingTest {
     assertThat(members.details(1).spareVoters()).isOne();
   }
 
-  @Test
-  void aWitnessDoesNotStandInForTheSecondReplica() {
-    members.start(SPEED, 50, SPEED);
+  /** Leaves the replicas 1 and 2, and the witness 4. */
+  private void startBesideAWitness(int second) {
+    members.start(SPEED, second, SPEED);
     cluster.start(4, PaxosNode.witness());
     cluster
         .driver()
         .await(cluster.node(1).changeMembers(it -> it.remove(3).addWitness(4, "memory:4")));
     cluster.kill(3);
+  }
+
+  @Test
+  void aWitnessDoesNotStandInForTheSecondReplica() {
+    startBesideAWitness(50);
     members.write(1, SATURATING);
     members.pass(10);
 
     assertThat(pacersDuring(20)).containsExactly(2);
     assertThat(members.isReady(2)).isTrue();
+  }
+
+  @Test
+  void aMuchSlowerMemberBesideAWitnessSlowsNobody() {
+    startBesideAWitness(SPEED);
+    OpenLoad load = members.write(1, SATURATING);
+    members.pass(5);
+
+    members.setSpeed(2, 3);
+    members.pass(5);
+
+    assertSlowsNobodyAndIsReported(load, 2, "The writers are not slowed for it");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5})
+  void aLoadThatFollowsALightOneIsNotHeldToAMuchSlowerMember(int earlierRate) {
+    startBesideAWitness(4);
+    if (earlierRate > 0) {
+      members.write(1, earlierRate);
+    }
+    members.pass(10);
+
+    OpenLoad load = members.write(1, SATURATING);
+    members.pass(2);
+
+    assertSlowsNobodyAndIsReported(load, 2, "The writers are not slowed for it");
+  }
+
+  @Test
+  void aMemberThatSlowsDownStepByStepNeverTakesTwoThirdsOfTheRate() {
+    startBesideAWitness(SPEED);
+    OpenLoad load = members.write(1, SATURATING);
+    members.pass(5);
+
+    for (int speed : List.of(70, 50, 35, 25, 15, 10)) {
+      members.setSpeed(2, speed);
+      load.take();
+      members.pass(6);
+      assertThat(load.take().successes()).as("at the speed %d", speed).isGreaterThan(2 * SPEED);
+    }
+  }
+
+  @Test
+  void aPauseOfTheWritersDoesNotLowerTheFloor() {
+    OpenLoad load = saturate(1);
+    members.pass(15);
+    members.restart(3, 50);
+    assertThat(pacersDuring(5)).containsExactly(3);
+
+    load.finish();
+    members.setSpeed(3, 20);
+    members.pass(6);
+    load = members.write(1, SATURATING);
+
+    assertSlowsNobodyAndIsReported(load, 3, "The writers are not slowed for it");
   }
 }
