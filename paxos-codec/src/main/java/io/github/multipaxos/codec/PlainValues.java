@@ -76,7 +76,7 @@ final class PlainValues {
     } else if (part instanceof Map<?, ?> marked && marked.size() == 1) {
       for (String mark : SCALAR_MARKS) {
         if (marked.get(mark) instanceof String text) {
-          return mark.length() + text.length();
+          return (long) mark.length() + text.length();
         }
       }
     }
