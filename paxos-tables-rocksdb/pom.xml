@@ -17,6 +17,8 @@
   <properties>
     <!-- Only -Pfull repeats the tests of whole replicas. -->
     <repeated.tests>none</repeated.tests>
+    <!-- Only -Pfull repeats these slow tests of a store. The first pattern is Surefire's default. -->
+    <surefire.excludes>**/*$*,**/ChangesInPlaceTest.java,**/IndexRowsTest.java,**/KeyRowsTest.java</surefire.excludes>
   </properties>
 
   <dependencies>
@@ -75,6 +77,7 @@
       <id>full</id>
       <properties>
         <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|Full|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
+        <surefire.excludes>**/*$*</surefire.excludes>
       </properties>
     </profile>
   </profiles>

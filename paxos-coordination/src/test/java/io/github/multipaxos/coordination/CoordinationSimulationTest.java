@@ -23,7 +23,9 @@ class CoordinationSimulationTest {
   private static final Coverage COVERAGE = new Coverage();
 
   static LongStream seeds() {
-    return LongStream.range(FIRST, FIRST + SEEDS).filter(seed -> (seed - FIRST) % ONE_IN == 0);
+    return LongStream.range(FIRST, FIRST + SEEDS)
+        .filter(seed -> (seed - FIRST) % ONE_IN == 0)
+        .limit(Math.max(1, SEEDS / ONE_IN));
   }
 
   @ParameterizedTest

@@ -23,7 +23,7 @@ class ReplicatedSessionsTest {
   private static final SessionLimits TIGHT = new SessionLimits(16_000, 2_000, 4, 1_500);
 
   static LongStream seeds() {
-    return LongStream.range(0, 20);
+    return LongStream.range(0, 20 / Integer.getInteger("tests.oneIn", 1));
   }
 
   /** Two replicas apply all commands, and a third one restores snapshots. */

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,7 @@ class LeaderSpreadTest {
 
   /** Rule E14 holds for the groups that are spread as it does for the main group. */
   @Test
+  @Tag("full")
   void givesNoGroupToAPreferredHostThatKeepsFailing(@TempDir Path root) throws IOException {
     try (VirtualHosts hosts = new VirtualHosts(root, 3)) {
       hosts.found("main a b", "spread-leaders=true");

@@ -115,6 +115,7 @@ class TwoHistoriesTest {
   }
 
   @Test
+  @Tag("full")
   void refusesOnBothSidesUntilTheEarlierClusterIsGone() throws IOException {
     foundAloneAndGrow("main");
     assertAllRefuse();

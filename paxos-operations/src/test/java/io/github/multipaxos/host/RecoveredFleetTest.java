@@ -51,6 +51,7 @@ class RecoveredFleetTest {
   }
 
   @Test
+  @Tag("full")
   void joiningHostsDivideNobody() throws IOException {
     assertJoinUndivided();
 

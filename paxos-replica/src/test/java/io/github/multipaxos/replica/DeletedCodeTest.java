@@ -89,7 +89,7 @@ class DeletedCodeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, false", "0, true", "1, false", "1, true"})
+  @CsvSource("1, true")
   void stopsAReleaseThatLacksAnUnfinishedMigration(int rows, boolean isInSnapshot) {
     try (var cluster = filled(3)) {
       deploy(cluster, Migrating::new, 1, 2, 3);
@@ -108,6 +108,13 @@ class DeletedCodeTest {
       deploy(cluster, Migrating::new, 3);
       assertServes(cluster, 3);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "1, false"})
+  @Tag("full")
+  void stopsAReleaseThatLacksAMigrationAtItsOtherStages(int rows, boolean isInSnapshot) {
+    stopsAReleaseThatLacksAnUnfinishedMigration(rows, isInSnapshot);
   }
 
   @Test

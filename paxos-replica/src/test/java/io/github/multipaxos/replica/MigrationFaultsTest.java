@@ -57,7 +57,8 @@ class MigrationFaultsTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, Boolean.getBoolean("tests.full") ? 100 : 4);
+    int sample = Math.max(1, 4 / Integer.getInteger("tests.oneIn", 1));
+    return LongStream.range(0, Boolean.getBoolean("tests.full") ? 100 : sample);
   }
 
   @ParameterizedTest

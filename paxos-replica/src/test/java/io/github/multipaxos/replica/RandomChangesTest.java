@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ public class RandomChangesTest {
   }
 
   @Test
+  @Tag("full")
   void aChangeIsRefusedOrKeepsEveryMeaningAndOrder(@TempDir Path directory) throws IOException {
     Map<String, String> sources = new HashMap<>();
     for (int seed = 0; seed < SEEDS; seed++) {

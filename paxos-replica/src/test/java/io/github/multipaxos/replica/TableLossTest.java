@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -331,7 +332,7 @@ class TableLossTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"raised", "emptied", "discarded"})
+  @ValueSource(strings = "emptied")
   void aHarmlessReleaseIsDeployedAndRolledBackUnderLoad(String change) {
     Supplier<RecordMachine<?, ?, ?>> next =
         switch (change) {
@@ -361,5 +362,12 @@ class TableLossTest {
       assertThat(users(cluster, 3)).hasSize(change.equals("emptied") ? 1 : 6);
       assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE)).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raised", "discarded"})
+  @Tag("full")
+  void otherHarmlessReleasesAreDeployedAndRolledBackUnderLoad(String change) {
+    aHarmlessReleaseIsDeployedAndRolledBackUnderLoad(change);
   }
 }

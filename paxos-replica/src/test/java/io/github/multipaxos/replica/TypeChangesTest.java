@@ -35,6 +35,11 @@ class TypeChangesTest {
     return TypeChange.ALL;
   }
 
+  static List<TypeChange> sampledChanges() {
+    int oneIn = Integer.getInteger("tests.oneIn", 1);
+    return TypeChange.ALL.stream().filter(it -> TypeChange.ALL.indexOf(it) % oneIn == 0).toList();
+  }
+
   /** The build refuses what a member refuses, and with the same words (rule RL7). */
   @ParameterizedTest
   @MethodSource("changes")
@@ -67,7 +72,7 @@ class TypeChangesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("changes")
+  @MethodSource("sampledChanges")
   void aSoleMemberWithASnapshot(TypeChange change) {
     deploy(change, 1, List.of(1), /* hasSnapshot= */ true);
   }

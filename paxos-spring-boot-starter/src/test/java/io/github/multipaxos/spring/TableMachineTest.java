@@ -184,7 +184,7 @@ class TableMachineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @ValueSource(booleans = true)
   void migratesTheRowsOfTheReleaseBefore(boolean isProxied, @TempDir Path data) {
     String[] place = {
       "paxos.id=1",
@@ -214,6 +214,13 @@ class TableMachineTest {
               context.getBean(MeterBinder.class).bindTo(meters);
               assertThat(meters.get("paxos.migration.rows.done").gauge().value()).isOne();
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = false)
+  @Tag("full")
+  void migratesTheRowsOfABeanWithoutAProxy(boolean isProxied, @TempDir Path data) {
+    migratesTheRowsOfTheReleaseBefore(isProxied, data);
   }
 
   static class Mailer implements Delivery<String> {

@@ -267,6 +267,7 @@ class ClientOverloadTest {
   }
 
   @Test
+  @Tag("full")
   void keepsSessionsSafeInAFloodOfUrgentCommands() {
     var clients = clients(50, 2);
     var idle = client(2);

@@ -22,12 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DelayStepTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "PROPOSE, 1, 400, 1000, 2, 1, 200, 1",
-    "READ, 2, 200, 2000, 2, 1, 300, 1",
-    "EXEC, 2, 200, 5000, 2, 1, 300, 1",
-    "EXEC, 1, 200, 2000, 2, 1, 2, 400"
-  })
+  @CsvSource("EXEC, 1, 200, 2000, 2, 1, 2, 400")
   void servesALoadWithinFiveSecondsOfAStep(
       Way way, String at, int rate, int timeout, int trip, int sync, int nextTrip, int nextSync)
       throws IOException {
@@ -43,6 +38,19 @@ class DelayStepTest {
     // A backlog that grows would fail only later.
     assertThat(load.open()).isLessThan(rate * (4 * nextTrip + 3 * nextSync + 50) / 1000);
     assertThat(load.finish().failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PROPOSE, 1, 400, 1000, 2, 1, 200, 1",
+    "READ, 2, 200, 2000, 2, 1, 300, 1",
+    "EXEC, 2, 200, 5000, 2, 1, 300, 1"
+  })
+  @Tag("full")
+  void servesOtherLoadsWithinFiveSecondsOfAStep(
+      Way way, String at, int rate, int timeout, int trip, int sync, int nextTrip, int nextSync)
+      throws IOException {
+    servesALoadWithinFiveSecondsOfAStep(way, at, rate, timeout, trip, sync, nextTrip, nextSync);
   }
 
   @ParameterizedTest
@@ -215,7 +223,7 @@ class DelayStepTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PROPOSE, 100", "READ, 100", "EXEC, 100", "PROPOSE, 400", "EXEC, 400"})
+  @CsvSource("EXEC, 400")
   void reportsNoOverloadWithoutAQuorum(Way way, int rate) throws IOException {
     LoadedCluster cluster = new LoadedCluster(2, 1, 1);
     cluster.applyNanos = 5_000_000;
@@ -233,6 +241,13 @@ class DelayStepTest {
 
     assertThat(load.take().failures()).containsKey("DEADLINE").doesNotContainKey("OVERLOADED");
     assertThat(cluster.warnsOfOverload(1)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PROPOSE, 100", "READ, 100", "EXEC, 100", "PROPOSE, 400"})
+  @Tag("full")
+  void reportsNoOverloadWithoutAQuorumUnderOtherLoads(Way way, int rate) throws IOException {
+    reportsNoOverloadWithoutAQuorum(way, rate);
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import io.github.multipaxos.session.SessionRequest;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -204,7 +205,7 @@ class ScoutTest {
 
   /** Its delay of 30 ms has the client race now and then, and pauses fall on every phase. */
   @ParameterizedTest
-  @CsvSource({"1, 200", "1, 900", "1, 2500", "2, 200", "2, 900", "2, 2500"})
+  @CsvSource("1, 900")
   void pausesWithoutAnElectionMoveNoClient(int id, int pause) {
     IntStream.rangeClosed(1, 3).forEach(it -> site.member(it).trip = 30);
     site.connectTo(id);
@@ -217,6 +218,13 @@ class ScoutTest {
 
     assertThat(site.dials).isPositive();
     assertThat(site.moves).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 200", "1, 2500", "2, 200", "2, 900", "2, 2500"})
+  @Tag("full")
+  void otherPausesWithoutAnElectionMoveNoClient(int id, int pause) {
+    pausesWithoutAnElectionMoveNoClient(id, pause);
   }
 
   @ParameterizedTest

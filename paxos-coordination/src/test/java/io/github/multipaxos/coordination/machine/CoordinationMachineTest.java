@@ -286,7 +286,7 @@ class CoordinationMachineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @ValueSource(ints = 2)
   void dropsTheOldestResultsBeyondItsBudgetFromTheSecondCommandVersion(int version) {
     var sessions =
         new OwningSessions<>(
@@ -313,6 +313,13 @@ class CoordinationMachineTest {
                   ? SessionReply.ResultDropped.class
                   : SessionReply.Applied.class);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = 1)
+  @Tag("full")
+  void keepsTheOldestResultsAtTheFirstCommandVersion(int version) {
+    dropsTheOldestResultsBeyondItsBudgetFromTheSecondCommandVersion(version);
   }
 
   @Test

@@ -81,11 +81,18 @@ class ExplorationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @ValueSource(booleans = true)
   void twoRecoveredSurvivorsNeverServeAtOnce(boolean isFleet) {
     assertThat(Exploration.afterRecoveries(isFleet, 2, new Faults(1, 0, 0)).run().seen())
         .contains("two histories refuse")
         .doesNotContain("whole", "serves without a host");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = false)
+  @Tag("full")
+  void twoRecoveredSurvivorsNeverServeAtOnceOutsideAFleet(boolean isFleet) {
+    twoRecoveredSurvivorsNeverServeAtOnce(isFleet);
   }
 
   @Test

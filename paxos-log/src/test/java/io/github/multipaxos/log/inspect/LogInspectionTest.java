@@ -151,7 +151,7 @@ class LogInspectionTest {
   @Test
   void saysWhatACutOffSegmentHasLost() throws IOException {
     byte[] good = directory.bytes(FIRST);
-    for (int bytes = 0; bytes < good.length; bytes++) {
+    for (int bytes = 0; bytes < good.length; bytes += Integer.getInteger("tests.oneIn", 1)) {
       RecordingVisitor seen =
           RecordingVisitor.in(TwoSegmentLog.with(directory, FIRST, Arrays.copyOf(good, bytes)));
 

@@ -192,7 +192,7 @@ class FileSnapshotStoreTest {
     SnapshotId snapshot = take(open(directory), 7, content(700, 1));
     byte[] intact = directory.bytes(OF_SLOT_7);
 
-    for (int at = 0; at < intact.length; at++) {
+    for (int at = 0; at < intact.length; at += Integer.getInteger("tests.oneIn", 1)) {
       for (int bit = 0; bit < 8; bit++) {
         byte[] damaged = intact.clone();
         damaged[at] ^= (byte) (1 << bit);

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,7 +74,7 @@ class StoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = 1)
   void randomTransactionsActLikeATreeMapAndEachSnapshotKeepsItsMoment(long seed)
       throws IOException {
     Random random = new Random(seed);
@@ -113,6 +114,13 @@ class StoreTest {
       assertThat(other.state().ids().last()).isEqualTo(each.token());
       assertThat(other.digest()).isEqualTo(each.digest());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3})
+  @Tag("full")
+  void randomTransactionsActLikeATreeMapWithFurtherSeeds(long seed) throws IOException {
+    randomTransactionsActLikeATreeMapAndEachSnapshotKeepsItsMoment(seed);
   }
 
   private void change(Random random, NavigableMap<Entry, Note> model) {

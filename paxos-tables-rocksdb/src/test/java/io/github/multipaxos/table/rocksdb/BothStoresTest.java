@@ -158,9 +158,16 @@ class BothStoresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {0, 3001})
+  @ValueSource(longs = 3001)
   void aRandomHistoryGivesTheSameAnswersDigestsAndSnapshots(long batchBytes) throws IOException {
     compare(batchBytes, batchBytes, 800);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = 0)
+  @Tag("full")
+  void aRandomHistoryGivesTheSameWithTheSmallestBatches(long batchBytes) throws IOException {
+    aRandomHistoryGivesTheSameAnswersDigestsAndSnapshots(batchBytes);
   }
 
   @ParameterizedTest

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,7 +148,7 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"70, 70", "70, 40", "50, 50"})
+  @CsvSource("50, 50")
   void theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(int second, int third) {
     members.start(SPEED, second, third);
     OpenLoad load = members.write(1, SATURATING);
@@ -169,7 +170,14 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {SPEED, 60})
+  @CsvSource({"70, 70", "70, 40"})
+  @Tag("full")
+  void theDeathOfTheFastestMemberPausesWritesAsBrieflyAtOtherSpeeds(int second, int third) {
+    theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(second, third);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = 60)
   void aRollingRestartFinishesAlsoIfTheNewReleaseIsSlower(int newSpeed) {
     OpenLoad load = saturate(1);
 
@@ -191,6 +199,13 @@ class PacingTest {
 
     assertThat(load.take().longestGap()).isLessThan(ofSeconds(2));
     assertThat(IntStream.rangeClosed(1, 3)).allMatch(members::isReady);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = SPEED)
+  @Tag("full")
+  void aRollingRestartFinishesIfTheNewReleaseIsAsFast(int newSpeed) {
+    aRollingRestartFinishesAlsoIfTheNewReleaseIsSlower(newSpeed);
   }
 
   @Test
@@ -228,6 +243,7 @@ class PacingTest {
   }
 
   @Test
+  @Tag("full")
   void theWarningLastsWhileTheSpeedOfALaggingMemberVariesAndEndsWhenItGains() {
     leaveBehind();
 

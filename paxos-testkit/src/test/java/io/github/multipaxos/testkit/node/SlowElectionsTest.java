@@ -113,9 +113,16 @@ class SlowElectionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 5})
+  @ValueSource(ints = 3)
   void aFrozenLeaderIsReplacedWithin450Milliseconds(int size) {
     assertThat(freezes(size, 2, Map.of())).allMatch(it -> it > 300 && it <= 450);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = 5)
+  @Tag("full")
+  void aFrozenLeaderOfALargerClusterIsReplacedAsSoon(int size) {
+    aFrozenLeaderIsReplacedWithin450Milliseconds(size);
   }
 
   @ParameterizedTest

@@ -368,6 +368,7 @@ class SlowLeaderTest {
   }
 
   @Test
+  @Tag("full")
   void aPreferredLeaderWithASlowDiskDoesNotReturnInEachBreakOfTheLoad() {
     start();
     prefer(1);

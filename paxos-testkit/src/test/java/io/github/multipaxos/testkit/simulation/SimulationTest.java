@@ -128,7 +128,7 @@ class SimulationTest {
    * search begins with a seed that is known to hit, and goes on only if a change has moved the hit.
    */
   @ParameterizedTest
-  @CsvSource({"UPGRADE, older release refused, 1", "LOG_ROT, corrupt log refused, 19"})
+  @CsvSource("UPGRADE, older release refused, 1")
   void knowsWhyANodeRefusesToRun(Fault fault, String mark, long first) {
     Faults faults = Faults.none().with(fault, 1).with(Fault.ROLLING_RESTART, 1);
 
@@ -138,6 +138,13 @@ class SimulationTest {
                     it -> counters(3).seed(it).tier(Tier.FULL).duration(SHORT).faults(faults).run())
                 .anyMatch(it -> it.coverage().counts().containsKey(mark)))
         .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource("LOG_ROT, corrupt log refused, 19")
+  @Tag("full")
+  void knowsWhyANodeRefusesToRunOnACorruptLog(Fault fault, String mark, long first) {
+    knowsWhyANodeRefusesToRun(fault, mark, first);
   }
 
   /** A transfer takes seconds, during which commands are chosen and other transfers begin. */
@@ -420,6 +427,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("full")
   void shrinksWhatItFinds() {
     SeedLine line = SeedLine.of(1).withDuration(Duration.ofMinutes(1));
     Simulation<Straying, Long, Long> simulation =

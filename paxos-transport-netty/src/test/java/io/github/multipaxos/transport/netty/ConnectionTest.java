@@ -144,7 +144,7 @@ class ConnectionTest {
 
   @Test
   void doesNothingButCloseOnRandomBytes() {
-    for (long seed = 0; seed < 2000; seed++) {
+    for (long seed = 0; seed < 2000; seed += Integer.getInteger("tests.oneIn", 1)) {
       SplittableRandom random = new SplittableRandom(seed);
       byte[] bytes = new byte[random.nextInt(300)];
       random.nextBytes(bytes);
@@ -156,7 +156,7 @@ class ConnectionTest {
   @Test
   void doesNothingButCloseOnMutatedFrames() {
     int kinds = new RandomMessages(0, 30).oneOfEach().size();
-    for (long seed = 0; seed < 2000; seed++) {
+    for (long seed = 0; seed < 2000; seed += Integer.getInteger("tests.oneIn", 1)) {
       SplittableRandom random = new SplittableRandom(seed);
       byte[] bytes = frames(seed);
       Set<Integer> bits = new TreeSet<>(); // a bit flipped twice is not flipped

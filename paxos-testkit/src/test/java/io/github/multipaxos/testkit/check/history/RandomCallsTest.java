@@ -56,7 +56,7 @@ class RandomCallsTest {
   @ParameterizedTest
   @EnumSource
   void passesHistoriesMadeFromASequentialRun(Kind kind) throws IOException {
-    for (long seed = 0; seed < 200; seed++) {
+    for (long seed = 0; seed < 200; seed += Integer.getInteger("tests.oneIn", 1)) {
       RecordedHistory history = new RandomCalls(kind, seed, 5, 3).make(120);
 
       assertThat(verdict(kind, history)).as("seed %d", seed).isEqualTo(Linearizable.YES);

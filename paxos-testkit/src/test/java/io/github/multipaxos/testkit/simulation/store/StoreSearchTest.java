@@ -16,6 +16,12 @@ class StoreSearchTest {
       Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 40 : 6);
 
   @Test
+  void findsNothingWithTheFirstSeed() {
+    assertThat(StoreSearch.run(FIRST).violation()).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
   void findsNothingAlthoughPowerFailsAndDisksAreDamagedOrFull() {
     Coverage coverage = new Coverage();
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {

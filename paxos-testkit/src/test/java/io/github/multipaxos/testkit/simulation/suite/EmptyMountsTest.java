@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rule N10 in the simulator. */
@@ -13,6 +14,7 @@ class EmptyMountsTest {
    * does.
    */
   @Test
+  @Tag("full")
   void aVoterIsRefusedOnAnEmptyMountPointAndReturnsWithItsOwnDisk() {
     boolean wasRefused =
         LongStream.rangeClosed(1, 50)
