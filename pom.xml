@@ -410,12 +410,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Some tests run other tests, such as those of the mutants and of the conformance suites. -->
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
