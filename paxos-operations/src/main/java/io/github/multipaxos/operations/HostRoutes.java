@@ -210,7 +210,11 @@ final class HostRoutes implements Routes {
   @Override
   public RowSource rows() {
     return main()
-        .orElseThrow(() -> new IllegalStateException(withoutMain("/tables").getMessage()))
+        .orElseThrow(
+            () ->
+                starting().containsKey(HostView.MAIN)
+                    ? new StartingRoutes.TooEarly()
+                    : new IllegalStateException(withoutMain("/tables").getMessage()))
         .rows();
   }
 

@@ -157,6 +157,8 @@ final class RowRoutes {
             : failure;
     if (cause instanceof RejectedException) {
       return text(503, cause.getMessage() + ". 'paxos status' shows the state of this member");
+    } else if (cause instanceof StartingRoutes.TooEarly) {
+      return text(503, StartingRoutes.TOO_EARLY);
     } else if (cause instanceof IllegalArgumentException) {
       return text(400, String.valueOf(cause.getMessage()));
     } else if (cause instanceof IllegalStateException) {

@@ -18,6 +18,15 @@ record StartingRoutes(StartProgress start) implements Routes {
   static final String TOO_EARLY =
       "this member is still starting; try again when 'paxos status' shows it as ready";
 
+  /** Refuses a request for rows that can succeed once the start has ended. */
+  static final class TooEarly extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    TooEarly() {
+      super(TOO_EARLY);
+    }
+  }
+
   static NodeHealth healthOf(StartProgress start) {
     return new NodeHealth(!start.isHung(), false, List.of(start.describe()));
   }
@@ -78,7 +87,7 @@ record StartingRoutes(StartProgress start) implements Routes {
 
   @Override
   public RowSource rows() {
-    throw new IllegalStateException(TOO_EARLY);
+    throw new TooEarly();
   }
 
   @Override

@@ -69,6 +69,21 @@ class SwitchablePortTest {
   }
 
   @Test
+  void answersARequestForRowsDuringTheStartAsOneThatMayBeRepeated() throws IOException {
+    showAStart();
+
+    try (OperationsServer early = ImplicitServer.takeOver(options.listen()).orElseThrow();
+        Socket socket = connect()) {
+      early.showRows();
+      socket
+          .getOutputStream()
+          .write("GET /tables HTTP/1.1\r\nConnection: close\r\n\r\n".getBytes(UTF_8));
+
+      assertThat(answer(socket)).startsWith(NOT_READY).contains("still starting");
+    }
+  }
+
+  @Test
   void answersEveryProbeWhileTheServerOfTheNodeTakesOver() throws Exception {
     cluster.node(1).propose(1L).join();
     showAStart();

@@ -259,7 +259,7 @@ final class Endpoint {
             + place()
             + ": "
             + reason
-            + ". Check that the process of this node runs, has restored its snapshot, and serves the page there (the setting"
+            + ". Check that the process of this node runs and serves the page there (the setting"
             + " status.listen; for kv-server --status-port), or name another node with --endpoint"
             + (tls.isEncrypted()
                 ? ""
