@@ -214,7 +214,8 @@ final class RowPages {
         + name
         + " is too large to show: this member allows "
         + MAX_ROW_MEBIBYTES
-        + " MiB for a row. Use 'paxos export', or leave the row out with --from and --to";
+        + " MiB for a row, because of the size of its heap. To see the row, run 'paxos backup', and"
+        + " then 'paxos export' on that file. A scan can go on from any key beyond this one";
   }
 
   /** Adds up the parts of one row, and ends its reading when they are too large. */
