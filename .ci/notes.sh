@@ -33,7 +33,7 @@ subject_changed() {
   ! git diff --quiet "$2" -- "${subject[@]}" 2>/dev/null
 }
 
-# is_due PART [COMMIT]: a part is also due if its last run did not pass, or if the clone lacks the commit.
+# is_due PART [COMMIT]: a part is also due if its last run did not pass.
 is_due() {
   local since=${2:-} result=passed
   [[ -n $since ]] || read -r since result _ <<<"$(notes_of "$1")"

@@ -61,6 +61,7 @@ jobs:
           BEFORE: ${{ github.event.pull_request.base.sha || github.event.before }}
         shell: bash # with pipefail
         run: |
+          git cat-file -e "$BEFORE^{commit}" || BEFORE= # A forced push has none, so the baseline counts.
           names=$(.ci/deep --list "$BEFORE" | jq -cRn '[inputs]')
           echo "names=$names" >> "$GITHUB_OUTPUT"
 
