@@ -116,8 +116,8 @@ public final class Service<C, R, E> {
    * super.service().withUrgent(it -> it instanceof Ping)}. Send such commands one at a time,
    * through a client that sends nothing else. On a member, {@code replica.endpoint().client()}
    * creates such a client. {@code Replica.propose} and {@code Replica.read} never skip the queue.
-   * An urgent operation still waits for the commands that were already sent, so give it a timeout
-   * of at least one second.
+   * An urgent operation may still wait for the commands that were already sent, so give it a
+   * timeout of at least one second.
    *
    * @param urgent selects them. It must be quick and thread-safe, and must not read the state
    * @since 0.1.0

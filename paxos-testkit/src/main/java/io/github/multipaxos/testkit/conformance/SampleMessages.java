@@ -170,6 +170,9 @@ final class SampleMessages {
     CommandId smallest = new CommandId(NodeId.of(1), 1, 1);
     CommandId largest = new CommandId(NodeId.of(Integer.MAX_VALUE), HUGE, HUGE);
     messages.add(new Forward(LOW, List.of(new Command(smallest, Bytes.EMPTY))));
+    Command urgent = new Command(smallest, Bytes.utf8("urgent"));
+    Command mark = new Command(smallest, Bytes.EMPTY); // It must neither replace nor precede it.
+    messages.add(new Forward(LOW, List.of(urgent, mark)));
     messages.add(
         new Forward(
             HIGH,
