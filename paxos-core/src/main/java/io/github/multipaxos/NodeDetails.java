@@ -272,7 +272,7 @@ public final class NodeDetails {
    *   <li>It has started, and has yet to catch up or has done so within the last minute. That
    *       applies to one start in an hour.
    *   <li>Without it, no majority of the voting replicas keeps up. The limit must then also be at
-   *       least a third of what the leader's state machine can apply.
+   *       least a third of what the quickest replica that keeps up can apply.
    * </ul>
    *
    * <p>A member never paces if the writers would keep less than a third of their earlier rate, or

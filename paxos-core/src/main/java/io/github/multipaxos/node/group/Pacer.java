@@ -76,13 +76,8 @@ final class Pacer {
     this.heldNanos = now - MEMORY_UNITS * unitNanos;
   }
 
-  /**
-   * Takes a new reading.
-   *
-   * @param ownSpeed what {@link OwnSpeed} has measured
-   */
-  void advance(
-      long now, ClusterConfiguration configuration, DelayMeter.Reading reading, double ownSpeed) {
+  /** Takes a new reading. */
+  void advance(long now, ClusterConfiguration configuration, DelayMeter.Reading reading) {
     Set<NodeId> replicas = new TreeSet<>(configuration.members().keySet());
     turns.retain(replicas);
     replicas.retainAll(reading.linked());
@@ -90,7 +85,6 @@ final class Pacer {
     measure(replicas, reading);
     Set<NodeId> keepingUp = keepingUp(replicas, reading, foremostBehindNanos(now));
     measureCluster(keepingUp, now);
-    possibleRate = Math.max(earlierRate, ownSpeed);
 
     List<NodeId> pacers = new ArrayList<>();
     for (Map.Entry<NodeId, ApplyRate> entry : rates.entrySet()) {
@@ -171,6 +165,8 @@ final class Pacer {
     }
     boolean isFree = now - heldNanos > MEMORY_UNITS * unitNanos;
     earlierRate = isFree ? rate : Math.max(earlierRate, rate);
+    // This node's own speed would not do, because this node may be the slow one.
+    possibleRate = keepingUp.stream().mapToDouble(this::possible).reduce(earlierRate, Math::max);
   }
 
   /**
@@ -235,6 +231,11 @@ final class Pacer {
   private double speed(NodeId member) {
     ApplyRate its = rates.get(member);
     return its == null ? 0 : its.speed();
+  }
+
+  private double possible(NodeId member) {
+    ApplyRate its = rates.get(member);
+    return its == null ? 0 : its.progress().possibleRate();
   }
 
   private double mean(NodeId member) {

@@ -47,6 +47,7 @@ final class PacingRule {
 
   private DelayMeter.Reading seen;
   private Event.Pace told = Event.Pace.UNLIMITED;
+  private double possibleRate;
   private long nextLineNanos;
   private volatile NodeId pacing = NodeId.NOBODY;
   private volatile List<NodeWarning> warnings = List.of();
@@ -85,14 +86,15 @@ final class PacingRule {
             applier.appliedCommands(),
             statusView.behindTicks() * tickNanos,
             statusView.hasCaughtUp(),
-            snapshots.newest().slot()));
+            snapshots.newest().slot(),
+            possibleRate));
     if (meter.reading() == seen) {
       return;
     }
     seen = meter.reading();
     long now = ticks.nanos();
-    double speed = ownSpeed.measure(now, applier.workedCommands(), applier.workNanos());
-    pacer.advance(now, core.configuration(), seen, speed);
+    possibleRate = ownSpeed.measure(now, applier.workedCommands(), applier.workNanos());
+    pacer.advance(now, core.configuration(), seen);
     pacing = pacer.pacing();
     Event.Pace pace =
         pacing().isEmpty()

@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Its bytes are the format 1, a byte of flags, and six big-endian numbers of eight bytes in the
  * order of the components. One byte with the {@link Lag} follows, and then the {@link Progress} as
  * two such numbers, a byte that is 1 or 0, and a third number. Earlier releases neither send nor
- * read these 26 bytes. A later release may append more.
+ * read these 26 bytes. The possible rate follows as a {@code double}, unless it is 0. A later
+ * release that appends more must also write a rate of 0.
  *
  * @param sentNanos the sender's monotonic clock
  * @param peerBootId the boot of the receiver that {@code transit} is about
@@ -61,7 +62,9 @@ record Echo(
         (transit.isPresent() ? HAS_TRANSIT : 0)
             | (delay.votes().isPresent() ? HAS_VOTES : 0)
             | (delay.isFit() ? IS_FIT : 0);
-    byte[] bytes = new byte[BYTES + 1 + (progress.isPresent() ? PROGRESS_BYTES : 0)];
+    double rate = progress.map(Progress::possibleRate).orElse(0.0);
+    int progressBytes = (progress.isPresent() ? PROGRESS_BYTES : 0) + (rate > 0 ? Double.BYTES : 0);
+    byte[] bytes = new byte[BYTES + 1 + progressBytes];
     ByteBuffer out = ByteBuffer.wrap(bytes);
     out.put(FORMAT)
         .put((byte) flags)
@@ -78,6 +81,9 @@ record Echo(
                 .putLong(it.behindNanos())
                 .put((byte) (it.hasCaughtUp() ? 1 : 0))
                 .putLong(it.snapshotSlot()));
+    if (rate > 0) {
+      out.putDouble(rate);
+    }
     if (used.hasBounds()) {
       return new Extension(self, bootId, Extension.ECHO, Bytes.wrap(bytes)).envelope();
     }
@@ -122,8 +128,14 @@ record Echo(
     if (in.remaining() < PROGRESS_BYTES) {
       return Optional.empty();
     }
-    return Optional.of(new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong()))
+    return Optional.of(
+            new Progress(in.getLong(), in.getLong(), in.get() != 0, in.getLong(), rateIn(in)))
         .filter(it -> it.commands() >= 0 && it.behindNanos() >= 0 && it.snapshotSlot() >= 0);
+  }
+
+  private static double rateIn(ByteBuffer in) {
+    double rate = in.remaining() < Double.BYTES ? 0 : in.getDouble();
+    return rate > 0 && Double.isFinite(rate) ? rate : 0;
   }
 
   private static boolean isPossible(long nanos) {

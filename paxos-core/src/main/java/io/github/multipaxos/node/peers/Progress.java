@@ -7,8 +7,11 @@ package io.github.multipaxos.node.peers;
  * @param behindNanos how long ago it knew of no chosen slot that it has not applied by now
  * @param hasCaughtUp whether it has been up to date since its process started
  * @param snapshotSlot the slot of its newest snapshot; 0 for none
+ * @param possibleRate how many commands it would apply in a second if it never lacked work; 0 if it
+ *     has had no work lately, or if its release does not say
  */
-public record Progress(long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot) {
+public record Progress(
+    long commands, long behindNanos, boolean hasCaughtUp, long snapshotSlot, double possibleRate) {
 
   /**
    * The progress of one process at one time.

@@ -463,6 +463,23 @@ class PacingTest {
     assertSlowsNobodyAndIsReported(load, 2, "The writers are not slowed for it");
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, 12", "20, 25"})
+  void aMuchSlowerLeaderDoesNotHoldALoadThatGrows(int speed, int earlierRate) {
+    startBesideAWitness(SPEED);
+    members.setSpeed(1, speed);
+    OpenLoad light = members.write(2, earlierRate);
+    members.pass(10);
+    light.stop();
+
+    OpenLoad load = members.write(2, SATURATING);
+    members.pass(5);
+    load.take();
+
+    assertThat(pacersDuring(10)).isEmpty();
+    assertThat(load.take().successes()).isGreaterThan(9 * SPEED);
+  }
+
   @Test
   void aMemberThatSlowsDownStepByStepNeverTakesTwoThirdsOfTheRate() {
     startBesideAWitness(SPEED);
