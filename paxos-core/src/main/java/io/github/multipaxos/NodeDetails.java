@@ -271,8 +271,9 @@ public final class NodeDetails {
    * <ul>
    *   <li>It has started, and has yet to catch up or has done so within the last minute. That
    *       applies to one start in an hour.
-   *   <li>Without it, no majority of the voting replicas keeps up. The limit must then also be at
-   *       least a third of what the quickest replica that keeps up can apply.
+   *   <li>Without it, no majority of the voting replicas keeps up. Unless most voters are slow, the
+   *       limit must then also be at least a third of what the quickest replica that keeps up can
+   *       apply.
    * </ul>
    *
    * <p>A member never paces if the writers would keep less than a third of their earlier rate, or

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.peers.DelayMeter;
 import io.github.multipaxos.node.peers.Progress;
@@ -100,7 +101,7 @@ final class Pacer {
       }
     }
     if (!keepingUp.isEmpty()) { // otherwise all callers wait for their own state machines
-      pacers.addAll(neededForMajority(configuration.membership().leaders(), keepingUp));
+      pacers.addAll(neededForMajority(configuration.membership(), keepingUp));
     }
     setLimit(pacers.stream().min(Comparator.comparingDouble(this::speed)), keepingUp, now);
     limit = Math.max(limit, FLOOR * earlierRate);
@@ -171,14 +172,20 @@ final class Pacer {
 
   /**
    * Returns the quickest voters that are behind, as many as a majority of the replicas lacks. Such
-   * pacing has no end, and hides whether the writers want more. So its floor is a part of what they
-   * could get, also if the load was light or had only just begun when the voter fell behind.
+   * pacing has no end, and hides whether the writers want more. So a minority must leave them a
+   * part of what they could get, also if the load was light or had only just begun when it fell
+   * behind. If most voters are slow, the earlier rate suffices: without pacing, none of them could
+   * take over.
    */
-  private List<NodeId> neededForMajority(Set<NodeId> voters, Set<NodeId> keepingUp) {
+  private List<NodeId> neededForMajority(Membership membership, Set<NodeId> keepingUp) {
+    Set<NodeId> voters = membership.leaders();
     long lacking = voters.size() / 2 + 1 - voters.stream().filter(keepingUp::contains).count();
-    return voters.stream()
-        .filter(it -> !keepingUp.contains(it) && speed(it) > 0)
-        .filter(it -> SHARE * speed(it) >= FLOOR * possibleRate)
+    List<NodeId> slow =
+        voters.stream().filter(it -> !keepingUp.contains(it) && speed(it) > 0).toList();
+    boolean isMinority = slow.size() <= membership.voters().size() / 2;
+    double least = FLOOR * (isMinority ? possibleRate : earlierRate);
+    return slow.stream()
+        .filter(it -> SHARE * speed(it) >= least)
         .sorted(Comparator.comparingDouble(it -> -speed(it)))
         .limit(Math.max(0, lacking))
         .toList();

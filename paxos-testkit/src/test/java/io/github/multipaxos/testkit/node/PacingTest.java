@@ -148,10 +148,11 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @CsvSource("50, 50")
-  void theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(int second, int third) {
+  @CsvSource({"50, 50, 150", "40, 40, 55"})
+  void theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(
+      int second, int third, int wanted) {
     members.start(SPEED, second, third);
-    OpenLoad load = members.write(1, SATURATING);
+    OpenLoad load = members.write(1, wanted);
     members.pass(20);
     load.take();
 
@@ -170,10 +171,11 @@ class PacingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"70, 70", "70, 40"})
+  @CsvSource({"70, 70, 150", "70, 40, 150", "25, 25, 35"})
   @Tag("full")
-  void theDeathOfTheFastestMemberPausesWritesAsBrieflyAtOtherSpeeds(int second, int third) {
-    theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(second, third);
+  void theDeathOfTheFastestMemberPausesWritesAsBrieflyAtOtherSpeeds(
+      int second, int third, int wanted) {
+    theDeathOfTheFastestMemberPausesWritesForLessThanTwoSeconds(second, third, wanted);
   }
 
   @ParameterizedTest
