@@ -6,9 +6,10 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.CommandRun;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -20,6 +21,10 @@ import java.util.function.Predicate;
 final class UrgentMarks {
 
   private static final byte[] EMPTY = new byte[0];
+  private static final Comparator<CommandId> ORDER =
+      Comparator.comparing(CommandId::origin)
+          .thenComparingLong(CommandId::boot)
+          .thenComparingLong(CommandId::sequence);
 
   private UrgentMarks() {}
 
@@ -42,9 +47,9 @@ final class UrgentMarks {
       first++;
     }
     if (first >= runs.size()) {
-      return Set.of();
+      return Collections.emptySet();
     }
-    Set<CommandId> marked = new HashSet<>();
+    Set<CommandId> marked = new TreeSet<>(ORDER);
     for (CommandRun run : runs.subList(first, runs.size())) {
       for (int index = 0; index < run.size(); index++) {
         if (!run.payload(index).hasRemaining()) {
