@@ -270,7 +270,8 @@ public final class NodeDetails {
    *
    * <ul>
    *   <li>It has started, and has yet to catch up or has done so within the last minute. That
-   *       applies to one start in an hour.
+   *       applies to one start in an hour. Under a light load, a member that is much slower than
+   *       the others does not pace.
    *   <li>Without it, no majority of the voting replicas keeps up. Unless most voters are slow, the
    *       limit must then also be at least a third of what the quickest replica that keeps up can
    *       apply.

@@ -45,6 +45,12 @@ final class Pacer {
    */
   private static final int MEMORY_UNITS = 30;
 
+  /**
+   * Any cluster is taken to order this many commands in a second. Above that, the speed of a state
+   * machine says little about what the writers could get, because disks and networks limit them.
+   */
+  private static final double ASSURED_RATE = 1000;
+
   private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
   private final long unitNanos;
@@ -56,6 +62,12 @@ final class Pacer {
 
   /** How far the foremost replica was behind, by the times of the latest readings. */
   private final SortedMap<Long, Long> foremost = new TreeMap<>();
+
+  /** The rate of the cluster, by the times of the readings within the memory. */
+  private final SortedMap<Long, Double> recentRates = new TreeMap<>();
+
+  /** When each replica last did not keep up, if that was within the window. */
+  private final Map<NodeId, Long> laggedNanos = new TreeMap<>();
 
   private NodeId pacing = NodeId.NOBODY;
   private double limit = UNLIMITED;
@@ -95,7 +107,7 @@ final class Pacer {
           !keepingUp.contains(node)
               && member(configuration, node).kind() != ConfiguredMember.Kind.LEARNER
               && wanted < earlierRate
-              && wanted >= FLOOR * earlierRate;
+              && wanted >= FLOOR * expectedRate();
       if (turns.paces(node, entry.getValue(), isWanted, now)) {
         pacers.add(node);
       }
@@ -160,7 +172,9 @@ final class Pacer {
   }
 
   private void measureCluster(Set<NodeId> keepingUp, long now) {
-    rate = keepingUp.stream().mapToDouble(this::mean).max().orElse(0);
+    rate = rateOf(keepingUp, now);
+    recentRates.headMap(now - MEMORY_UNITS * unitNanos).clear();
+    recentRates.put(now, rate);
     if (rate >= limit / 2) {
       heldNanos = now;
     }
@@ -168,6 +182,29 @@ final class Pacer {
     earlierRate = isFree ? rate : Math.max(earlierRate, rate);
     // This node's own speed would not do, because this node may be the slow one.
     possibleRate = keepingUp.stream().mapToDouble(this::possible).reduce(earlierRate, Math::max);
+  }
+
+  /**
+   * Returns the rate at which commands are chosen. A replica that has just caught up has applied
+   * more than that, so it counts only if no other keeps up.
+   */
+  private double rateOf(Set<NodeId> keepingUp, long now) {
+    laggedNanos.values().removeIf(it -> now - it > WINDOW_UNITS * unitNanos);
+    rates.keySet().stream()
+        .filter(it -> !keepingUp.contains(it))
+        .forEach(it -> laggedNanos.put(it, now));
+    List<NodeId> steady = keepingUp.stream().filter(it -> !laggedNanos.containsKey(it)).toList();
+    return (steady.isEmpty() ? keepingUp : steady).stream().mapToDouble(this::mean).max().orElse(0);
+  }
+
+  /**
+   * Returns the rate of which a member that has started must leave the writers their part. Its
+   * limit would hide that they want more, so the rate of a lull or of a light load does not
+   * suffice.
+   */
+  private double expectedRate() {
+    double lately = Math.max(earlierRate, Collections.max(recentRates.values()));
+    return Math.max(lately, Math.min(possibleRate, ASSURED_RATE));
   }
 
   /**

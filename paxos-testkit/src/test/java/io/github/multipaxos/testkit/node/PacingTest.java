@@ -310,6 +310,38 @@ class PacingTest {
   }
 
   @Test
+  void aLoadThatRisesDuringASlowReplayIsNotHeldToItsPace() {
+    saturate(1).finish();
+    OpenLoad light = members.write(1, 15);
+    members.pass(35); // The heavy load is forgotten.
+    members.restart(3, 10);
+    members.pass(5);
+    light.stop();
+
+    OpenLoad load = members.write(1, SATURATING);
+
+    assertSlowsNobodyAndIsReported(load, 3, "replays its log");
+  }
+
+  @Test
+  void aQuickCatchUpDoesNotEndThePacingThatAMajorityNeeds() {
+    members.start(SPEED, 60, SPEED);
+    cluster.kill(3);
+    members.write(1, 70);
+    members.pass(10);
+    cluster.process(2).holdStateMachine(true);
+    members.pass(5);
+    members.setSpeed(2, 2000);
+    cluster.process(2).holdStateMachine(false);
+    members.pass(1);
+
+    members.setSpeed(2, 60);
+    members.pass(5);
+
+    assertThat(pacersDuring(5)).containsExactly(2);
+  }
+
+  @Test
   void aMemberThatHangsWhileItPacesSlowsNobody() {
     OpenLoad load = saturate(1);
     members.restart(3, SPEED);
