@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * parameter would give other rows than were asked for.
  */
 final class RowParameters {
+
+  /** A longer position would not fit into the next request, which may have 128 KiB. */
+  private static final int MAX_POSITION_BYTES = 96 << 10;
+
+  /** Stands for such a position in the header. No text in Base64 has a dot. */
+  private static final String TOO_LONG = "too.long";
+
   private static final int DEFAULT_LIMIT = 100;
 
   private RowParameters() {}
@@ -80,10 +87,17 @@ final class RowParameters {
   }
 
   static String textOf(byte[] position) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(position);
+    return position.length > MAX_POSITION_BYTES
+        ? TOO_LONG
+        : Base64.getUrlEncoder().withoutPadding().encodeToString(position);
   }
 
   private static byte @Nullable [] positionOf(@Nullable String text) {
+    if (TOO_LONG.equals(text)) {
+      throw new IllegalStateException(
+          "a scan cannot go on after so long a key or indexed value; begin at a key beyond the last"
+              + " row, or run 'paxos backup' and then 'paxos export' on that file");
+    }
     try {
       return text == null || text.isBlank() ? null : Base64.getUrlDecoder().decode(text.strip());
     } catch (IllegalArgumentException e) {

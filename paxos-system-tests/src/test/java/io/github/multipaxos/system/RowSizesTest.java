@@ -43,6 +43,7 @@ class RowSizesTest {
 
   record State(
       Table<String, String> longKey,
+      Table<String, String> hugeKey,
       Table<Integer, String> escapes,
       Table<Integer, Node> nested,
       Table<Integer, String> huge,
@@ -67,6 +68,8 @@ class RowSizesTest {
         state().nested().put(i, new Node(Collections.nCopies(10, deep)));
       }
       state().longKey().put("z".repeat(20_000), "text");
+      state().hugeKey().put("a".repeat(300_000), "text");
+      state().hugeKey().put("b", "text");
       state().huge().put(1, "before");
       state().huge().put(2, "\0".repeat(HUGE));
       state().huge().put(3, "after");
@@ -156,6 +159,14 @@ class RowSizesTest {
       assertThat(get("huge/rows?from=3", type)).contains("after");
     }
     assertThat(get("huge/count", JSON)).endsWith("{\"count\":3}");
+  }
+
+  @Test
+  void aPageThatEndsOnAHugeKeyHasASmallHeaderAndTheNextRequestSaysWhy() throws IOException {
+    List<String> pages = scan("hugeKey/rows?limit=10", JSON);
+
+    assertThat(header("Paxos-Next", pages.get(0)).length()).isBetween(1, 100);
+    assertThat(pages.get(1)).startsWith("HTTP/1.1 409").contains("so long a key");
   }
 
   @Test

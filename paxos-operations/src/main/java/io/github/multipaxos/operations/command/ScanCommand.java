@@ -152,8 +152,8 @@ final class ScanCommand implements Callable<Integer> {
     if (position != null && position.length() > MAX_POSITION) {
       throw new Failure(
           Endpoint.REJECTED,
-          "a scan cannot go on after a key or an indexed value of more than 64 KiB; scan without"
-              + " the index, or use 'paxos export'");
+          "a scan cannot go on after a key or an indexed value of more than 64 KiB; begin at a"
+              + " key beyond the last row, or run 'paxos backup' and then 'paxos export' on that file");
     }
     Map<String, @Nullable String> parameters = new LinkedHashMap<>();
     parameters.put("index", index);
