@@ -135,10 +135,11 @@ public final class ForwardedCommands {
     }
   }
 
+  /** The reserve takes one command at a time, because a run may be far larger than it. */
   private boolean hasRoomFor(CommandRun run, boolean isUrgent) {
     return isLeading
         && (bytes + run.bytes() <= backlogBytes
-            || (isUrgent && urgentBytes < backlogBytes / URGENT_SHARE));
+            || (isUrgent && run.size() == 1 && urgentBytes < backlogBytes / URGENT_SHARE));
   }
 
   private void enqueue(CommandRun run, boolean isUrgent) {
