@@ -11,4 +11,6 @@ module io.github.multipaxos.codec {
   exports io.github.multipaxos.table.format to
       io.github.multipaxos.replica,
       io.github.multipaxos.tables.rocksdb;
+  exports io.github.multipaxos.table.schema to
+      io.github.multipaxos.replica;
 }

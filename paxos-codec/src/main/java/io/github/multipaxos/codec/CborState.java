@@ -2,8 +2,6 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.table.format.RowHash;
-import io.github.multipaxos.table.format.Schema;
-import io.github.multipaxos.table.format.SilentChanges;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,12 +36,6 @@ public final class CborState<S> {
 
   /** Whether the rows were checked when they were put, so that no snapshot is read back. */
   private final boolean hasTables;
-
-  static {
-    Schema.register(TableTypes::schema);
-    SilentChanges.register(
-        (type, state) -> StateWalk.silentChanges(type.stored(), type.name, state));
-  }
 
   private CborState(
       Class<?> type, CborSnapshots<S> snapshots, Converter<?>[] converters, boolean hasTables) {
@@ -80,6 +72,10 @@ public final class CborState<S> {
         new CborSnapshots<>(
             raw, TypeResolver.state(type, converters), TypeNames.Subject.HASHED_STATE);
     return new CborState<>(raw, snapshots, converters, /* hasTables= */ false);
+  }
+
+  String name() {
+    return name;
   }
 
   StoredType stored() {

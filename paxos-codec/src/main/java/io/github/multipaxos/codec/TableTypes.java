@@ -8,24 +8,19 @@ import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.RowFormat.Kind;
-import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.format.SilentChanges;
 import io.github.multipaxos.table.format.StoredRows;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +30,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -86,97 +80,18 @@ final class TableTypes {
   /** Whether the state itself is being resolved, so that it can only be met again in a row. */
   private boolean isBegun;
 
-  private TableTypes(Class<?> state, Function<RowFormat, StoredRows> empty) {
+  TableTypes(Class<?> state, Function<RowFormat, StoredRows> empty) {
     this.state = state;
     this.empty = empty;
   }
 
-  static Schema<Object> schema(
-      Type type,
-      List<Class<?>> hidden,
-      Function<RowFormat, StoredRows> empty,
-      Converter<?>[] converters) {
-    Class<?> raw = Declared.erased(type);
-    if (!raw.isRecord() || Arrays.stream(converters).anyMatch(it -> it.type() == raw)) {
-      throw rejected(
-          raw.getSimpleName(),
-          "the state of a TableMachine is a record without a converter; declare one such as record"
-              + " State(Table<String, Long> balances) {}");
-    }
-    TableTypes rules = new TableTypes(raw, empty);
-    TypeResolver resolver = TypeResolver.ofTables(rules, converters);
-    StoredType stored = resolver.root(type);
-    rules.isBegun = false; // the finished state is only looked up
-    RecordType record = (RecordType) resolver.resolve(Declared.of(type), raw.getSimpleName());
-    List<RecordField> fields = record.components();
-    List<List<RecordField>> further = hidden.stream().map(it -> componentsOf(it, empty)).toList();
-    StoredType whole =
-        new VariantType(
-            (VariantType) stored,
-            record.asArrayWith(further.stream().flatMap(List::stream).toList()));
-    Map<Class<?>, Keys> indexed = new ConcurrentHashMap<>();
-    Constructor<?> constructor = TypeResolver.constructor(raw);
-    return new Schema<>(
-        CborState.ofTables(raw, stored, converters),
-        fields.stream().map(TableTypes::partFor).toList(),
-        components -> create(constructor, fields, components),
-        rules.changes,
-        (key, place) ->
-            indexed.computeIfAbsent(
-                key,
-                any ->
-                    keys(
-                        Declared.of(key),
-                        place,
-                        TypeResolver.ofTables(new TableTypes(raw, empty), converters),
-                        List.of())),
-        further.stream().map(it -> it.stream().map(TableTypes::partFor).toList()).toList(),
-        CborState.ofTables(raw, whole, converters),
-        new Schema.FurtherNames() {
-          @Override
-          public CborState<Object[]> add(
-              CborState<Object[]> snapshots, String table, IndexRule index) {
-            TypeResolver own = TypeResolver.ofTables(new TableTypes(raw, empty), converters);
-            Keys order = keys(Declared.of(index.type()), index.name(), own, List.of());
-            StoredType value = own.resolve(index.type(), index.name());
-            return add(snapshots, TypeNames.ofIndex(table, index.name(), value, order));
-          }
-
-          @Override
-          public CborState<Object[]> add(CborState<Object[]> snapshots, Set<String> facts) {
-            return new CborState<>(snapshots, facts);
-          }
-        });
+  SilentChanges changes() {
+    return changes;
   }
 
-  private static List<RecordField> componentsOf(
-      Class<?> hidden, Function<RowFormat, StoredRows> empty) {
-    TypeResolver resolver =
-        TypeResolver.ofTables(new TableTypes(hidden, empty), new Converter<?>[0]);
-    return ((RecordType) resolver.resolve(hidden, hidden.getSimpleName())).components();
-  }
-
-  private static Schema.Part partFor(RecordField field) {
-    StoredRows rows = field.type() instanceof RowsType type ? type.emptyRows() : null;
-    return new Schema.Part(field.name(), field.place(), rows, it -> field.valueIn(it, null));
-  }
-
-  private static Object create(
-      Constructor<?> constructor, List<RecordField> fields, Object[] components) {
-    String name = constructor.getDeclaringClass().getSimpleName();
-    String wayOut = "; the library creates its components, so leave them as they are";
-    Object created;
-    try {
-      created = constructor.newInstance(components);
-    } catch (ReflectiveOperationException e) {
-      throw rejected(name, "its constructor throws " + e.getCause() + wayOut);
-    }
-    for (RecordField field : fields) {
-      if (!Copies.isSame(field.valueIn(created, null), components[field.index()])) {
-        throw rejected(field.place(), "its constructor or its accessor replaces it" + wayOut);
-      }
-    }
-    return created;
+  /** Notes that the state has been resolved. From now on, it is only looked up. */
+  void onResolved() {
+    isBegun = false;
   }
 
   /** Refuses a table, a cell or deadlines in any other place than the state's own record. */
@@ -271,8 +186,7 @@ final class TableTypes {
    *
    * @param outer the records of which this key is a component
    */
-  private static Keys keys(
-      Declared key, String place, TypeResolver resolver, List<Class<?>> outer) {
+  static Keys keys(Declared key, String place, TypeResolver resolver, List<Class<?>> outer) {
     Class<?> type = MethodType.methodType(key.raw()).wrap().returnType();
     if (SCALAR_KEYS.contains(type) || type.isEnum()) {
       return new Keys(type);

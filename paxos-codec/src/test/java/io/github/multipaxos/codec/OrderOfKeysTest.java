@@ -6,8 +6,8 @@ import io.github.multipaxos.node.state.names.TypeGaps;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.format.StoredRows;
+import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.wrapper.CodecNames;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ class OrderOfKeysTest {
             new Class<?>[] {StoredRows.class},
             (proxy, method, arguments) -> Map.of());
     return TypeNames.of(
-        Schema.of(state, List.of(), format -> (StoredRows) none).type().stored(),
+        CodecAccess.get().schemaOf(state, List.of(), format -> (StoredRows) none).type().stored(),
         TypeNames.Subject.TABLES);
   }
 

@@ -6,7 +6,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
-import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;

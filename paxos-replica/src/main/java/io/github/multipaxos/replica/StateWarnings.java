@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.table.format.SilentChanges;
+import io.github.multipaxos.table.schema.CodecAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +69,7 @@ final class StateWarnings {
                                     + " is a view of another collection, but a restarted replica has"
                                     + " a copy, so replicas differ if apply() changes one of the two."
                                     + " Store a copy"))
-            .or(() -> SilentChanges.in(type, state))
+            .or(() -> SilentChanges.joined(CodecAccess.get().silentChangesIn(type, state)))
             .orElse(""));
   }
 

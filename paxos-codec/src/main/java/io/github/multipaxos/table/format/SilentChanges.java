@@ -1,16 +1,12 @@
 package io.github.multipaxos.table.format;
 
-import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the places at which the codec has stored something else than it was given. Noting one
@@ -18,21 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SilentChanges {
 
-  /** The codec registers this, because a public method in its exported package would be API. */
-  private static volatile @Nullable BiFunction<CborState<?>, Object, List<String>> examiner;
-
   private final Set<String> masked = new CopyOnWriteArraySet<>();
   private final Set<String> reordered = new CopyOnWriteArraySet<>();
   private final Set<String> logged = new CopyOnWriteArraySet<>();
-
-  public static void register(BiFunction<CborState<?>, Object, List<String>> examine) {
-    examiner = examine;
-  }
-
-  /** Describes the masking accessors and the first shared array in the state of a RecordMachine. */
-  public static <S> Optional<String> in(CborState<S> type, S state) {
-    return joined(Objects.requireNonNull(examiner).apply(type, state));
-  }
 
   /** Notes a component whose accessor does not return its field. */
   public void onMasked(String place) {
@@ -73,7 +57,8 @@ public final class SilentChanges {
     return joined(messages());
   }
 
-  private static Optional<String> joined(List<String> messages) {
+  /** Returns messages as the text of one warning. */
+  public static Optional<String> joined(List<String> messages) {
     return messages.isEmpty() ? Optional.empty() : Optional.of(String.join(". Also, ", messages));
   }
 

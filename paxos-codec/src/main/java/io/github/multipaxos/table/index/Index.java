@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Index<V, I> {
 
   static {
-    IndexRule.register(it -> it.rule);
+    IndexRule.register(it -> ((Index<?, ?>) it).rule);
   }
 
   private final IndexRule rule;

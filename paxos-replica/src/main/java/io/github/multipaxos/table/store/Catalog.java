@@ -5,7 +5,7 @@ import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowSource.Page;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.schema.Schema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

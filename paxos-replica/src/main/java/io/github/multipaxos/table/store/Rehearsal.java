@@ -2,8 +2,9 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.table.schema.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,7 +41,8 @@ final class Rehearsal {
       return;
     }
     Schema<Object> schema =
-        Schema.of(State.class, List.of(MigrationCursors.Tables.class), Rows::empty);
+        CodecAccess.get()
+            .schemaOf(State.class, List.of(MigrationCursors.Tables.class), Rows::empty);
     Store<Object> store = new Store<>(schema);
     State state = (State) store.state();
     Index<Row, LocalDate> days = Index.of("days", LocalDate.class, Row::day);

@@ -11,8 +11,9 @@ import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.RowFormat;
-import io.github.multipaxos.table.format.Schema;
 import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class Store<S> {
     Rehearsal.ensure();
     List<Class<?>> all = new ArrayList<>(hidden);
     all.add(MigrationCursors.Tables.class);
-    return Schema.of(type, all, Rows::empty, converters);
+    return CodecAccess.get().schemaOf(type, all, Rows::empty, converters);
   }
 
   /** Creates an empty state. */

@@ -13,7 +13,7 @@ import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.schema.Schema;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.schema.Schema;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -8,7 +8,7 @@ import com.google.common.collect.testing.features.CollectionFeature;
 import com.google.common.collect.testing.features.CollectionSize;
 import com.google.common.collect.testing.features.MapFeature;
 import io.github.multipaxos.table.Table;
-import io.github.multipaxos.table.format.Schema;
+import io.github.multipaxos.table.schema.Schema;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

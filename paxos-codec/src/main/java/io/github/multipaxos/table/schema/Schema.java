@@ -1,11 +1,11 @@
-package io.github.multipaxos.table.format;
+package io.github.multipaxos.table.schema;
 
 import io.github.multipaxos.codec.CborState;
-import io.github.multipaxos.codec.Converter;
-import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Type;
+import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.SilentChanges;
+import io.github.multipaxos.table.format.StoredRows;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -56,41 +56,4 @@ public record Schema<S>(
       String place,
       @Nullable StoredRows empty,
       Function<Object, @Nullable Object> getter) {}
-
-  /** Does the work of {@link #of}. */
-  public interface Examiner {
-    Schema<?> examine(
-        Type type,
-        List<Class<?>> hidden,
-        Function<RowFormat, StoredRows> empty,
-        Converter<?>[] converters);
-  }
-
-  /** The codec registers this, because a public method in its exported package would be API. */
-  private static volatile @Nullable Examiner examiner;
-
-  public static void register(Examiner examine) {
-    examiner = examine;
-  }
-
-  /**
-   * Examines the type of a state.
-   *
-   * @param hidden the records with the components that the library adds
-   * @param empty creates the empty rows of a component, and thereby chooses the store
-   * @throws IllegalArgumentException if it breaks one of the rules TB1 to TB3
-   */
-  @SuppressWarnings("unchecked") // the caller knows that S is this type
-  public static <S> Schema<S> of(
-      Type type,
-      List<Class<?>> hidden,
-      Function<RowFormat, StoredRows> empty,
-      Converter<?>... converters) {
-    try {
-      MethodHandles.lookup().ensureInitialized(CborState.class);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the class is public", e);
-    }
-    return (Schema<S>) Objects.requireNonNull(examiner).examine(type, hidden, empty, converters);
-  }
 }
