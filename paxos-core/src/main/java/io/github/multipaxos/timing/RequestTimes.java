@@ -23,11 +23,6 @@ public final class RequestTimes {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.requests");
 
-  /** A state machine that tells the types of its requests. */
-  public interface Owner {
-    RequestTimes requestTimes();
-  }
-
   private record Key(String name, boolean isPooled) {}
 
   private record Node(String cluster, LongSupplier nanos, long thresholdNanos) {}

@@ -1,10 +1,6 @@
 package io.github.multipaxos.wrapper;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,47 +9,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Calls {
 
-  /** The {@link Sampler} of such a state machine implements this too. */
+  /** The {@linkplain Parts part} of such a state machine that makes its calls. */
   interface Maker {
     /** Called before the first request. */
     void attach(Calls calls, Capacity capacity);
 
-    /** Returns the estimated size of the tables. Called between two requests. */
-    long bytes();
-
-    /**
-     * Returns the limit that the heap sets for the tables if they have reached it, or else 0.
-     *
-     * @param isInForce false if the call only tells the other groups of the process the size
-     */
-    long reachedDefaultLimit(boolean isInForce);
-
     /** Drops what may quote deleted data. Called at the end of a slot (rule SV8). */
     void onErasure();
-
-    /**
-     * Returns the highest command version at which a request has found the state empty, so that the
-     * migrations up to it have nothing to do. Called by any thread.
-     */
-    int emptyVersion();
-
-    /** Returns whether the application has no rows. Called by any thread. */
-    boolean isEmpty();
-
-    /** Returns the migrations that the release declares. Called by any thread. */
-    List<MigrationName> declaredMigrations();
-
-    /**
-     * Returns for each migration that has begun the slot in which it has finished, or 0. Called by
-     * any thread.
-     */
-    SortedMap<MigrationName, Long> begunMigrations();
-
-    /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
-    void moveToDisk(Path home, long memoryBytes) throws IOException;
-
-    /** Returns null while the tables are in the heap. */
-    @Nullable DiskTables disk();
   }
 
   /**

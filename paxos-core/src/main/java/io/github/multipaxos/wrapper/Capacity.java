@@ -6,6 +6,19 @@ import org.jspecify.annotations.Nullable;
 /** What a node tells those who try commands before they propose them (rule BD5). Thread-safe. */
 public interface Capacity {
 
+  /** The {@linkplain Parts part} of a state machine that measures its tables. */
+  interface Gauge {
+    /** Returns the estimated size of the tables. Called between two requests. */
+    long bytes();
+
+    /**
+     * Returns the limit that the heap sets for the tables if they have reached it, or else 0.
+     *
+     * @param isInForce false if the call only tells the other groups of the process the size
+     */
+    long reachedDefaultLimit(boolean isInForce);
+  }
+
   /** Returns which member is full, and what to do about it; null if all have room. */
   @Nullable String whyFull();
 

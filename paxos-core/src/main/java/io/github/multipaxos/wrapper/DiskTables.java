@@ -1,10 +1,24 @@
 package io.github.multipaxos.wrapper;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The tables of one group while they are on disk, as their node sees them (rule ST1). The thread
  * that applies calls it between two slots.
  */
 public interface DiskTables extends AutoCloseable {
+
+  /** The {@linkplain Parts part} of a state machine that decides where its rows are. */
+  interface Place {
+    /** Has the tables, which are still empty, keep their rows below a directory (rule ST1). */
+    void moveToDisk(Path home, long memoryBytes) throws IOException;
+
+    /** Returns null while the tables are in the heap. */
+    @Nullable DiskTables disk();
+  }
+
   /**
    * Frees what old versions keep, and throws an error if the store has failed (rules ST5 and ST7).
    */

@@ -16,14 +16,9 @@ public interface Sampler {
   /** The slot of a digest that is no sample, but covers the present state. */
   long PRESENT = -1;
 
-  /** A state machine that has a sampler. */
-  interface Owner {
-    Sampler sampler();
-  }
-
   /** Returns the sampler of the state machine inside a wrapper, if it has one. */
   static Optional<Sampler> inside(StateMachine<?, ?> machine) {
-    return Wrapper.of(machine).map(it -> it.wrapped() instanceof Owner its ? its.sampler() : null);
+    return Parts.inside(machine, Sampler.class);
   }
 
   /**

@@ -95,9 +95,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
       int maxVersion) {
     super(machine, types);
     runner().keepRequestsWhole(); // The twins repeat whole steps.
-    if (runner() instanceof TableRunner<S, C> tables) {
-      tables.store().checkEveryUpdate();
-    }
+    tables().ifPresent(it -> it.store().checkEveryUpdate());
     this.machines = machines;
     this.types = types;
     this.problem = problem;
@@ -108,7 +106,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
     RecordMachine<S, C, R> second = machines.get();
     second.observe(types, this::onEvent);
     used = new ServedMachine<>(second, types);
-    used.runner().moveToTemporaryFiles(/* batchBytes= */ 0);
+    used.moveToTemporaryFiles(/* batchBytes= */ 0);
     types
         .state()
         .difference(initial, used.runner().state())
@@ -225,13 +223,11 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   private void checkIndexFunctions(ServedMachine<S, C, R> served) {
-    if (served.runner() instanceof TableRunner<S, C> tables) {
-      tables.store().unreliableIndex().ifPresent(this::report);
-    }
+    served.tables().flatMap(it -> it.store().unreliableIndex()).ifPresent(this::report);
   }
 
   private static String hintFor(ServedMachine<?, ?, ?> twin) {
-    return twin.runner() instanceof TableRunner<?, ?> tables && tables.disk() != null
+    return twin.tables().filter(it -> it.store().backing().isOnDisk()).isPresent()
         ? ". One has its tables on disk, so look also for == on keys, and for side effects in a stream that ends in count()"
         : "";
   }

@@ -8,6 +8,7 @@ import io.github.multipaxos.table.store.MigrationCursors.PaxosCursor;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.MigrationState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The migrations that a {@link TableMachine} has declared. It runs their steps (rules RL8 and RL9).
  * The declarations precede the start, after which any thread may ask how far they are.
  */
-final class Migrations {
+final class Migrations implements MigrationState {
 
   /** A row for which the function has thrown. */
   record FailedRow(Object key, Throwable cause) {}
@@ -68,8 +69,19 @@ final class Migrations {
     }
   }
 
+  @Override
+  public int emptyVersion() {
+    return store.migrations().emptyVersion();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return store.isEmpty();
+  }
+
   /** Returns the declared migrations in the order in which they run. */
-  List<MigrationName> declared() {
+  @Override
+  public List<MigrationName> declared() {
     return declared.keySet().stream()
         .sorted(Comparator.comparingInt(MigrationName::version))
         .toList();
@@ -109,7 +121,8 @@ final class Migrations {
   }
 
   /** Returns for each migration that has begun the slot in which it has finished, or 0. */
-  SortedMap<MigrationName, Long> begun() {
+  @Override
+  public SortedMap<MigrationName, Long> begun() {
     SortedMap<MigrationName, Long> all = new TreeMap<>();
     store.migrations().begun().forEach((name, cursor) -> all.put(name, cursor.finishedSlot()));
     return all;

@@ -151,8 +151,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
     return machine.state();
   }
 
-  @Override
-  public Sampler sampler() {
+  Sampler sampler() {
     return comparison;
   }
 

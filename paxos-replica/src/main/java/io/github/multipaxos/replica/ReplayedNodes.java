@@ -65,7 +65,7 @@ final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
   protected Replica<S, C, R> launch(int id, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
     var served = new PausingMachine<>(machines.get(), clock);
-    served.runner().moveToTemporaryFiles(Backing.BATCH_BYTES);
+    served.moveToTemporaryFiles(Backing.BATCH_BYTES);
     return served.startInTest(
         limits, place.andThen(node -> clock.attach(node.config(WITHOUT_UPGRADES))));
   }

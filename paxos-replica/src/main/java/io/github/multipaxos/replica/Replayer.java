@@ -158,7 +158,7 @@ final class Replayer<S, C, R> {
   }
 
   private LogReplay<?, ?> restore() throws IOException {
-    machine.runner().moveToTemporaryFiles(Backing.BATCH_BYTES);
+    machine.moveToTemporaryFiles(Backing.BATCH_BYTES);
     try {
       log.restore(start);
       return log;

@@ -140,7 +140,12 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
         () -> {
-          List<String> due = leads.getAsBoolean() ? runner.outboxesWithRows() : List.of();
+          List<String> due =
+              served
+                  .tables()
+                  .filter(it -> leads.getAsBoolean())
+                  .map(it -> it.outboxes().withRows())
+                  .orElse(List.of());
           return Stream.of(
                   runner.warnings().stream(),
                   outboxes.warnings(due).stream(),
@@ -160,10 +165,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
       throw e;
     }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
-    runner.offerRows(node);
+    served.tables().ifPresent(it -> it.queries().offerRows(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
-    migrator = runner.migrator(node, step -> propose((C) step));
+    migrator = served.tables().flatMap(it -> it.migrator(node, step -> propose((C) step)));
     if (served.migratesByItself()) {
       migrator.ifPresent(node::whileLeading); // The task ends with the node.
     }
@@ -496,7 +501,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
   public <V> Registration deliver(
       Function<? super S, ? extends Table<Long, V>> outbox, Delivery<V> consumer) {
-    Outbox.Source source = served.runner().outbox(outbox);
+    Outbox.Source source = sourceOf(outbox);
     if (!source.isDeclared()) {
       throw new IllegalArgumentException(
           source.name()
@@ -532,13 +537,22 @@ public final class Replica<S, C, R> implements AutoCloseable {
     return deliver(outbox, sent, consumer, 100);
   }
 
+  private Outbox.Source sourceOf(Function<? super S, ?> outbox) {
+    return served
+        .tables()
+        .orElseThrow(
+            () -> new IllegalArgumentException("an outbox is a Table, so it needs a TableMachine"))
+        .outboxes()
+        .find(outbox);
+  }
+
   private <V> Registration deliver(
       Function<? super S, ? extends Table<Long, V>> outbox,
       LongFunction<? extends C> sent,
       Delivery<V> consumer,
       int maxRows) {
     Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
-    Outbox.Source source = served.runner().outbox(outbox);
+    Outbox.Source source = sourceOf(outbox);
     Supplier<Table<Long, V>> rows = () -> served.read(outbox);
     Outbox.Reader<V> reader =
         () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot()));

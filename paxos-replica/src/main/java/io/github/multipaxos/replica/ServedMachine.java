@@ -11,12 +11,14 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
-import io.github.multipaxos.timing.RequestTimes;
 import io.github.multipaxos.watch.Feed;
-import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ServedMachine<S, C, R>
-    implements ServiceMachine<C, Object, Object>,
-        Sampler.Owner,
-        RequestTimes.Owner,
-        Wrapper.Adapter {
+class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts, Wrapper.Adapter {
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
   private final Results results;
   private final TimedRequests timed;
   private final Runner<S, C> runner;
+  private final @Nullable TableParts<S, C> tables;
+  private final List<Object> parts = new ArrayList<>();
   private final boolean decidesRenewals;
   private final boolean limitsResults;
   private boolean isInTest;
@@ -50,10 +50,17 @@ class ServedMachine<S, C, R>
     this.type = types.state();
     this.results = types.results();
     this.timed = new TimedRequests(types.requests(), /* hasPool= */ types.tables() != null);
-    this.runner =
-        machine instanceof TableMachine<S, C, R> tables
-            ? new TableRunner<>(tables, types, this::ownDigest, timed)
-            : new RecordRunner<>(machine, type, this::ownDigest, timed);
+    parts.add(timed.times());
+    if (machine instanceof TableMachine<S, C, R> own) {
+      this.tables = new TableParts<>(own, types, this::ownDigest, timed);
+      this.runner = tables.runner();
+      parts.addAll(tables.all());
+    } else {
+      RecordRunner<S, C, R> records = new RecordRunner<>(machine, type, this::ownDigest, timed);
+      this.tables = null;
+      this.runner = records;
+      parts.add(records.sampler());
+    }
     this.decidesRenewals = overrides(machine, "mayRenew", SessionId.class, Moment.class);
     this.limitsResults = overrides(machine, "maxCachedResultBytes", Moment.class);
   }
@@ -81,13 +88,18 @@ class ServedMachine<S, C, R>
   }
 
   @Override
-  public final Sampler sampler() {
-    return runner.sampler();
+  public final <T> Optional<T> part(Class<T> type) {
+    for (Object part : parts) {
+      if (type.isInstance(part)) {
+        return Optional.of(type.cast(part));
+      }
+    }
+    return Optional.empty();
   }
 
-  @Override
-  public final RequestTimes requestTimes() {
-    return timed.times();
+  /** Returns the parts of a {@link TableMachine}; empty for another machine. */
+  final Optional<TableParts<S, C>> tables() {
+    return Optional.ofNullable(tables);
   }
 
   final RecordMachine<S, C, R> machine() {
@@ -120,9 +132,14 @@ class ServedMachine<S, C, R>
     return !isInTest;
   }
 
+  /** Moves the empty tables of a test to disk, if the application has that store (rule ST11). */
+  final void moveToTemporaryFiles(long batchBytes) {
+    tables().ifPresent(it -> it.store().backing().moveToTemporaryFiles(batchBytes));
+  }
+
   /** Deletes the temporary files of a test. */
   void closeFiles() {
-    runner.closeFiles();
+    tables().ifPresent(it -> it.store().backing().close());
   }
 
   @Override
@@ -214,7 +231,7 @@ class ServedMachine<S, C, R>
 
   @Override
   public final long maxCachedResultBytes(Moment at) {
-    if (runner instanceof TableRunner<S, C> tables) {
+    if (tables != null) {
       tables.store().checkIntact(); // The session catches all while it encodes a result.
     }
     return limitsResults

@@ -207,23 +207,6 @@ final class Transactions<S> {
     commandVersion = at.commandVersion();
   }
 
-  boolean isDeclaredOutbox(Function<? super S, ?> table) {
-    return store.isOutbox(table.apply(store.state()));
-  }
-
-  /** Returns the name of the component that a function returns. Called by any thread. */
-  String placeOf(Function<? super S, ?> component) {
-    Object wanted = component.apply(store.state());
-    return schema.parts().stream()
-        .filter(it -> isSame(it.getter().apply(store.state()), wanted))
-        .map(Schema.Part::place)
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "an outbox is a whole table of the state; pass its accessor, as in State::mails"));
-  }
-
   @SuppressWarnings("ReferenceEquality") // empty components are equal
   private static boolean isSame(@Nullable Object one, @Nullable Object other) {
     return one == other;

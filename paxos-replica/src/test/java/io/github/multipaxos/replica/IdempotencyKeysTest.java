@@ -26,6 +26,8 @@ import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.Capacity;
+import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.Undone;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -123,7 +125,8 @@ class IdempotencyKeysTest {
     assertThat(served.digest()).isEqualTo(digest);
     now++;
     assertThat(send("2", new Add("a"))).startsWith("Note");
-    assertThat(served.sampler().statistics().tables().toString()).doesNotContain("paxos:keys");
+    assertThat(served.part(Sampler.class).orElseThrow().statistics().tables().toString())
+        .doesNotContain("paxos:keys");
   }
 
   @Test
@@ -138,11 +141,11 @@ class IdempotencyKeysTest {
 
     assertThat(send("last", new Add("!"))).startsWith("LOUD");
 
-    assertThat(served.sampler().statistics().tables().toString())
+    assertThat(served.part(Sampler.class).orElseThrow().statistics().tables().toString())
         .contains("paxos:keys: 101 rows", "paxos:codes: 101 rows");
     assertThat(send("last", new Clear())).startsWith("KEY_REUSED").contains("has run");
     served.onTime(new Moment(2, now + 100));
-    assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
+    assertThat(served.part(Capacity.Gauge.class).orElseThrow().bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
   }
 
@@ -154,7 +157,7 @@ class IdempotencyKeysTest {
     send("clear", new Clear());
     long digest = served.digest();
 
-    ((Calls.Maker) served.sampler()).onErasure();
+    served.part(Calls.Maker.class).orElseThrow().onErasure();
 
     assertThat(new String(restartAs(new Desk()), StandardCharsets.ISO_8859_1))
         .doesNotContain("Ann");
@@ -267,7 +270,7 @@ class IdempotencyKeysTest {
 
     served.onTime(new Moment(2, 3000));
 
-    assertThat(((Calls.Maker) served.sampler()).bytes()).isZero();
+    assertThat(served.part(Capacity.Gauge.class).orElseThrow().bytes()).isZero();
     assertThat(served.nextDeadlineMillis()).isEqualTo(Timers.NONE);
   }
 
@@ -349,7 +352,7 @@ class IdempotencyKeysTest {
   @SuppressWarnings("unchecked") // it takes the envelopes too
   void aFullMemberAdmitsOnlyRepeatsAndNewKeysThatShrinkTheTables() {
     send("old", new Add("a"));
-    var trials = (Trials.Subject<Object>) served.sampler();
+    var trials = (Trials.Subject<Object>) served.part(Trials.Subject.class).orElseThrow();
 
     assertThat(
             List.of(

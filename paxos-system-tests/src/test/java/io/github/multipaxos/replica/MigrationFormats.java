@@ -12,6 +12,7 @@ import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.Sampler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -92,7 +93,7 @@ public final class MigrationFormats {
     var notes = served(new Notes());
     notes.restore(new ByteArrayInputStream(snapshot));
 
-    assertThat(notes.sampler().statistics().migrations())
+    assertThat(notes.part(Sampler.class).orElseThrow().statistics().migrations())
         .extracting(MigrationProgress::table, MigrationProgress::finishedSlot)
         .containsExactly(tuple("notes", 4L), tuple("lengths", 0L));
   }
@@ -129,7 +130,7 @@ public final class MigrationFormats {
     notes.restore(new ByteArrayInputStream(snapshot));
 
     assertThat(notes.digest()).isEqualTo(halfWay().digest());
-    assertThat(notes.sampler().statistics().migrations())
+    assertThat(notes.part(Sampler.class).orElseThrow().statistics().migrations())
         .extracting(
             MigrationProgress::table,
             MigrationProgress::version,
@@ -161,7 +162,7 @@ public final class MigrationFormats {
     var later = served(new Later());
     later.restore(new ByteArrayInputStream(snapshot));
 
-    assertThat(later.sampler().statistics().migrations())
+    assertThat(later.part(Sampler.class).orElseThrow().statistics().migrations())
         .extracting(MigrationProgress::table, MigrationProgress::isDeclared)
         .containsExactly(tuple("notes", false), tuple("lengths", true));
   }

@@ -129,7 +129,7 @@ public final class TableFormats {
         .attach(new LoneCalls(true, true, new Versions(level, 1).hasKeyRows()), false);
     pay(till, "erased result", 5);
     pay(till, "erased refusal", 0);
-    ((Calls.Maker) till.sampler()).onErasure();
+    till.part(Calls.Maker.class).orElseThrow().onErasure();
     pay(till, "result", 7);
     pay(till, "refusal", 0);
     for (int i = 0; level >= 13 && i < 40; i++) {

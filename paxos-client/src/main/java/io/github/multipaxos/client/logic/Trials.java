@@ -14,6 +14,7 @@ import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.wrapper.Capacity;
+import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Sampler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -115,10 +116,7 @@ public final class Trials<C, T> {
     this.node = node;
     this.service = service;
     this.isNew = isNew;
-    this.subject =
-        machine instanceof Sampler.Owner owner && owner.sampler() instanceof Subject<?> its
-            ? (Subject<C>) its
-            : null;
+    this.subject = (Subject<C>) Parts.of(machine, Subject.class).orElse(null);
   }
 
   /** Proposes a request with the node's default timeout. */

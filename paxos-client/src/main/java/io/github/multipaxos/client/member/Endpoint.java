@@ -21,7 +21,7 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
-import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,6 +55,10 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
 
   private final Service<C, R, E> service;
   private final ServiceMachine<C, R, E> machine;
+
+  /** Runs typed queries in a pool; null unless the state is made of tables. */
+  private final PooledQuery.@Nullable Source source;
+
   private final OwningSessions<C, R> sessions;
   private final PaxosNode<SessionRequest<C>, SessionResponse<R>> node;
   private final Semaphore urgentCommands = new Semaphore(MAX_URGENT);
@@ -73,6 +77,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     this.offer = offer;
     this.service = service;
     this.machine = machine;
+    this.source = Parts.of(machine, PooledQuery.Source.class).orElse(null);
     this.sessions = sessions;
     this.node = node;
     this.trials = new Trials<>(node, service, machine, Wrapper.of(sessions).orElseThrow().isNew());
@@ -244,9 +249,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
       return CompletableFuture.failedFuture(e);
     }
     boolean isUrgent = service.isUrgent(query);
-    if (query instanceof Query<?, ?> typed
-        && machine instanceof Sampler.Owner owner
-        && owner.sampler() instanceof PooledQuery.Source source) {
+    if (query instanceof Query<?, ?> typed && source != null) {
       PooledQuery<T> pooled =
           new PooledQuery<>(source, source.timerOf(typed), timeout, isAbandoned);
       Function<Moment, Supplier<T>> prepare =

@@ -18,9 +18,9 @@ import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.protocol.step.UpgradeTerms;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.DiskTables;
-import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.MigrationState;
+import io.github.multipaxos.wrapper.Parts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -177,7 +177,7 @@ public record NodeSettings<C, R>(
 
   /** Returns why this node is too old for a cluster that uses these versions, if it is. */
   public Optional<String> whyTooOld(Versions used) {
-    boolean mayLackMigration = level >= used.level() && tables().isPresent();
+    boolean mayLackMigration = level >= used.level() && part(MigrationState.class).isPresent();
     String advice =
         ". If this release has deleted a migration, override oldestCommandVersion(), and return the"
             + " version of that migration";
@@ -326,13 +326,13 @@ public record NodeSettings<C, R>(
     return "paxos-" + cluster + "-" + self + "-" + threadRole;
   }
 
-  /** Returns the tables of the state machine, if it is made of tables. */
-  public Optional<Calls.Maker> tables() {
-    return Sampler.inside(machine).map(it -> it instanceof Calls.Maker tables ? tables : null);
+  /** Returns a {@linkplain Parts part} of the state machine, if it has that part. */
+  public <T> Optional<T> part(Class<T> type) {
+    return Parts.inside(machine, type);
   }
 
-  /** Returns those tables if they are on disk, which is settled once the log is open. */
+  /** Returns the tables if they are on disk, which is settled once the log is open. */
   public Optional<DiskTables> diskTables() {
-    return tables().map(Calls.Maker::disk);
+    return part(DiskTables.Place.class).map(DiskTables.Place::disk);
   }
 }

@@ -2,8 +2,9 @@ package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.timing.RequestTimes;
-import io.github.multipaxos.wrapper.Wrapper;
+import io.github.multipaxos.wrapper.Parts;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Connects the times of a state machine's requests with the clock and the settings of its node. */
 final class RequestTiming {
@@ -12,12 +13,9 @@ final class RequestTiming {
 
   /** Only the state machine of a {@code Replica} has types of requests. Others get empty times. */
   static RequestTimes attachTo(NodeSettings<?, ?> settings) {
-    if (Wrapper.of(settings.machine()).map(Wrapper::wrapped).orElse(null)
-        instanceof RequestTimes.Owner owner) {
-      Duration threshold = settings.attachments().tables().slowRequest();
-      owner.requestTimes().attach(settings.cluster().name(), settings.time()::nanos, threshold);
-      return owner.requestTimes();
-    }
-    return new RequestTimes();
+    Optional<RequestTimes> times = Parts.inside(settings.machine(), RequestTimes.class);
+    Duration threshold = settings.attachments().tables().slowRequest();
+    times.ifPresent(it -> it.attach(settings.cluster().name(), settings.time()::nanos, threshold));
+    return times.orElseGet(RequestTimes::new);
   }
 }

@@ -6,8 +6,8 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
-import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.MigrationState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class DeletedCode {
   private final NodeId self;
   private final int oldest;
   private final int newest;
-  private final Calls.@Nullable Maker tables;
+  private final @Nullable MigrationState tables;
   private MemberNames checkedNames = MemberNames.NONE;
   private @Nullable Need need;
 
@@ -57,7 +57,7 @@ public final class DeletedCode {
     this.self = settings.self();
     this.oldest = settings.oldestCommandVersion();
     this.newest = settings.supported().commands();
-    this.tables = settings.tables().orElse(null);
+    this.tables = settings.part(MigrationState.class).orElse(null);
   }
 
   /** Returns why this release has stopped, if this class has stopped it. */
@@ -253,11 +253,11 @@ public final class DeletedCode {
   }
 
   private List<MigrationName> declared() {
-    return tables == null ? List.of() : tables.declaredMigrations();
+    return tables == null ? List.of() : tables.declared();
   }
 
   private SortedMap<MigrationName, Long> begun() {
-    return tables == null ? new TreeMap<>() : tables.begunMigrations();
+    return tables == null ? new TreeMap<>() : tables.begun();
   }
 
   /** No step is proposed before all members declare its migration, so one cannot stop the rest. */

@@ -6,7 +6,6 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.base.UserCode;
-import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +29,7 @@ public final class Fullness implements Capacity {
 
   private final NodeSettings<?, ?> settings;
   private final UserCode userCode;
-  private final Calls.@Nullable Maker tables;
+  private final @Nullable Gauge tables;
   private final long maxBytes;
   private final Map<NodeId, Noted> notes = new ConcurrentSkipListMap<>();
   private final GrowthWatch growth = new GrowthWatch();
@@ -46,10 +45,10 @@ public final class Fullness implements Capacity {
   private @Nullable ClusterNote sent;
   private long sentNanos;
 
-  Fullness(NodeSettings<?, ?> settings, UserCode userCode, Calls.@Nullable Maker tables) {
+  Fullness(NodeSettings<?, ?> settings, UserCode userCode) {
     this.settings = settings;
     this.userCode = userCode;
-    this.tables = tables;
+    this.tables = settings.part(Gauge.class).orElse(null);
     this.maxBytes = settings.attachments().tables().maxBytes();
   }
 
@@ -185,7 +184,7 @@ public final class Fullness implements Capacity {
       return "; its heap is nearly full after a collection, so remove rows, or raise -Xmx on one"
           + " member after the other. The setting tables.max-bytes replaces this limit";
     }
-    String heap = tables != null && tables.disk() != null ? "" : " and the heap";
+    String heap = settings.diskTables().isPresent() ? "" : " and the heap";
     return "; remove rows, or raise tables.max-bytes"
         + heap
         + " on one member after the other"

@@ -4,8 +4,8 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.protocol.step.Effects.ReadBack;
 import io.github.multipaxos.spi.LocalFacts;
-import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.MigrationName;
+import io.github.multipaxos.wrapper.MigrationState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class Milestones {
   private static final byte FORMAT = 1;
   private static final int MAX_SLOTS = 16;
 
-  private final Calls.@Nullable Maker tables;
+  private final @Nullable MigrationState tables;
   private final boolean isWitness;
   private volatile long risenSlot;
   private volatile long notedSlot;
@@ -35,7 +35,7 @@ public final class Milestones {
   private List<Long> slots = List.of();
 
   Milestones(NodeSettings<?, ?> settings) {
-    this.tables = settings.tables().orElse(null);
+    this.tables = settings.part(MigrationState.class).orElse(null);
     this.isWitness = settings.isWitness();
   }
 
@@ -112,7 +112,7 @@ public final class Milestones {
   }
 
   private Map<MigrationName, Long> begun() {
-    return tables == null ? Map.of() : tables.begunMigrations();
+    return tables == null ? Map.of() : tables.begun();
   }
 
   /** Returns the last milestone; 0 if there is none. */
@@ -133,7 +133,7 @@ public final class Milestones {
   public boolean isMigrating(Versions used) {
     Map<MigrationName, Long> begun = begun();
     return tables != null
-        && tables.declaredMigrations().stream()
+        && tables.declared().stream()
             .anyMatch(it -> it.version() <= used.commands() && begun.getOrDefault(it, 0L) == 0);
   }
 

@@ -7,7 +7,6 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TableLimits;
 import io.github.multipaxos.node.state.Fullness;
 import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.DiskTables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +58,7 @@ public final class TableUpkeep {
   public static void open(NodeSettings<?, ?> settings) throws IOException {
     Path home = homeOf(settings);
     TableLimits limits = settings.attachments().tables();
-    Calls.Maker tables = settings.tables().orElse(null);
+    DiskTables.Place tables = settings.part(DiskTables.Place.class).orElse(null);
     if (home != null) {
       TableFiles.delete(home);
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Where the trees of one {@link Store} are: at first in the heap, and on request on disk (rule
  * ST1).
  */
-public final class Backing implements DiskTables {
+public final class Backing implements DiskTables, DiskTables.Place {
   /** So many bytes of a group's changes stay in the heap (rule ST3). */
   public static final long BATCH_BYTES = 1 << 20;
 
@@ -48,6 +48,7 @@ public final class Backing implements DiskTables {
   }
 
   /** Moves the empty tables below the directory of their group. */
+  @Override
   public void moveToDisk(Path home, long memoryBytes) throws IOException {
     TreeStore.Factory factory =
         factory()
@@ -103,6 +104,11 @@ public final class Backing implements DiskTables {
       disk = null;
       slots.forEach(it -> it.restore(null));
     }
+  }
+
+  @Override
+  public @Nullable DiskTables disk() {
+    return isOnDisk() ? this : null;
   }
 
   public boolean isOnDisk() {

@@ -1,0 +1,60 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.table.store.Store;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** Finds the tables of a state that are outboxes, and tells them which slots were compared. */
+final class OutboxTables<S> {
+
+  private final Schema<S> schema;
+  private final Store<S> store;
+  private final AtomicLong confirmedSlot = new AtomicLong();
+  private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
+
+  OutboxTables(Schema<S> schema, Store<S> store) {
+    this.schema = schema;
+    this.store = store;
+  }
+
+  /** Describes the table of the state that a function returns. Called by any thread. */
+  Outbox.Source find(Function<? super S, ?> accessor) {
+    Object table = accessor.apply(store.state());
+    return new Outbox.Source(
+        placeOf(table),
+        store.nameOf(table).orElseThrow(),
+        store.isOutbox(table),
+        confirmedSlot::get,
+        hashListeners);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // empty components are equal
+  private String placeOf(Object table) {
+    return schema.parts().stream()
+        .filter(it -> it.getter().apply(store.state()) == table)
+        .map(Schema.Part::place)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "an outbox is a whole table of the state; pass its accessor, as in State::mails"));
+  }
+
+  /** Returns the names of the declared outboxes that have rows. Called by any thread. */
+  List<String> withRows() {
+    return store.outboxesWithRows();
+  }
+
+  void onHashed(long slot) {
+    hashListeners.forEach(it -> it.accept(slot));
+  }
+
+  void onConfirmed(long slot) {
+    confirmedSlot.accumulateAndGet(slot, Math::max);
+  }
+}

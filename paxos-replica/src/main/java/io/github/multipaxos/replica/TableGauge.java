@@ -1,0 +1,27 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.wrapper.Capacity;
+
+/** Tells the node how large the tables of one group are, and whether they are full. */
+final class TableGauge implements Capacity.Gauge {
+
+  private final Store<?> store;
+  private final HeapRoom room;
+
+  TableGauge(Store<?> store, TableWarnings warnings) {
+    this.store = store;
+    this.room = warnings.room();
+  }
+
+  @Override
+  public long bytes() {
+    return store.heapBytes();
+  }
+
+  @Override
+  public long reachedDefaultLimit(boolean isInForce) {
+    store.checkIntact(); // The session catches all while it encodes a result.
+    return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes(), isInForce);
+  }
+}

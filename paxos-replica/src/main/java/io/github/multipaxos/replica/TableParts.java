@@ -1,0 +1,80 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.wrapper.MigrationName;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The parts of a {@link TableMachine} that a replica runs. Each part answers the questions about
+ * its own subject.
+ */
+final class TableParts<S, C> {
+
+  private final Transactions<S> transactions;
+  private final TableQueries<S> queries;
+  private final TableRunner<S, C> runner;
+  private final OutboxTables<S> outboxes;
+  private final List<Object> all;
+
+  TableParts(
+      TableMachine<S, C, ?> machine,
+      MachineTypes<S, C, ?> types,
+      LongSupplier digest,
+      TimedRequests timed) {
+    transactions = Transactions.of(machine);
+    queries = new TableQueries<>(transactions, types.results(), timed);
+    runner = new TableRunner<>(machine, types, queries, timed);
+    outboxes = new OutboxTables<>(Objects.requireNonNull(types.tables()), transactions.store());
+    all =
+        List.of(
+            runner,
+            queries,
+            new TableSampler(transactions, digest, runner.migrationWatch(), outboxes),
+            new TableGauge(transactions.store(), transactions.warnings()),
+            transactions.migrations(),
+            transactions.store().backing());
+  }
+
+  /** Returns the parts that a node or an endpoint looks up by their interfaces. */
+  List<Object> all() {
+    return all;
+  }
+
+  Runner<S, C> runner() {
+    return runner;
+  }
+
+  Store<S> store() {
+    return transactions.store();
+  }
+
+  TableQueries<S> queries() {
+    return queries;
+  }
+
+  OutboxTables<S> outboxes() {
+    return outboxes;
+  }
+
+  /** Returns what proposes the steps of the declared migrations, if there are any. */
+  Optional<Migrator> migrator(
+      PaxosNode<?, ?> node, Function<MigrationStep, CompletableFuture<?>> propose) {
+    Predicate<MigrationStep> isSkipped =
+        step ->
+            MigrationName.retryKey(ByteBuffer.wrap(CommandCodec.encodeStep(step)))
+                .filter(transactions.calls()::isSkipped)
+                .isPresent();
+    return Optional.of(transactions.migrations())
+        .filter(it -> !it.declared().isEmpty())
+        .map(it -> new Migrator(it, runner.migrationWatch(), node, propose, isSkipped));
+  }
+}

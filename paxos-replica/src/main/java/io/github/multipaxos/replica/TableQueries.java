@@ -1,0 +1,84 @@
+package io.github.multipaxos.replica;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.PooledQuery;
+import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.port.RowSource;
+import io.github.multipaxos.request.Query;
+import io.github.multipaxos.timing.QueryTimer;
+import io.github.multipaxos.wrapper.QueryPool;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the typed queries of a {@link TableMachine}, and the reads of the status port, in a pool.
+ */
+final class TableQueries<S> implements PooledQuery.Source {
+
+  private final Transactions<S> transactions;
+  private final Results results;
+  private final TimedRequests timed;
+  private final RareWarning failedQueries = new RareWarning(Replica.class);
+  private volatile boolean isClosed;
+  private volatile QueryPool pool = QueryPool.COMMON;
+
+  @SuppressWarnings("UnusedVariable") // The status port refers to it only weakly.
+  private @Nullable RowReads rowReads;
+
+  TableQueries(Transactions<S> transactions, Results results, TimedRequests timed) {
+    this.transactions = transactions;
+    this.results = results;
+    this.timed = timed;
+  }
+
+  void use(QueryPool pool) {
+    this.pool = pool;
+  }
+
+  void setRunning(boolean isRunning) {
+    isClosed = !isRunning;
+  }
+
+  /** Lets the status port of a node read the tables. */
+  void offerRows(PaxosNode<?, ?> node) {
+    RowReads reads = new RowReads(node, this, transactions.store().newCatalog(), timed.times());
+    rowReads = reads;
+    RowSource.add(node, reads);
+  }
+
+  @Override
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  @Override
+  public QueryPool pool() {
+    return pool;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the query of another state fails in its handler
+  public Supplier<Object> prepare(Query<?, ?> query, Moment at, BooleanSupplier hasEnded) {
+    Supplier<Object> answer =
+        transactions.store().query(it -> ((Query<S, Object>) query).readFrom(it, at), hasEnded);
+    return () -> {
+      try {
+        return results.reply(query, transactions.detach(answer.get()));
+      } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        if (!(e instanceof RefusedException) && !hasEnded.getAsBoolean()) {
+          failedQueries.log(
+              "the query " + query.getClass().getName() + " has thrown an exception", e);
+        }
+        throw e;
+      }
+    };
+  }
+
+  @Override
+  public QueryTimer timerOf(Query<?, ?> query) {
+    return timed.timerOf(query);
+  }
+}
