@@ -100,11 +100,11 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
     this.types = types;
     this.problem = problem;
     this.maxVersion = maxVersion;
-    machine.observe(types, this::onEvent);
+    ReplicaAccess.get().observe(machine, types, this::onEvent);
     S initial = runner().state();
     awaitNextMillisecond();
     RecordMachine<S, C, R> second = machines.get();
-    second.observe(types, this::onEvent);
+    ReplicaAccess.get().observe(second, types, this::onEvent);
     used = new ServedMachine<>(second, types);
     used.moveToTemporaryFiles(/* batchBytes= */ 0);
     types
@@ -241,7 +241,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   /** Looks for the mistakes that tables rule out. */
   private void checkChangesInPlace(
       Object step, Object reply, ServedMachine<S, C, R> before, List<Event> published) {
-    StateWarnings.hazardIn(types.state(), machine().state())
+    StateWarnings.hazardIn(types.state(), liveState())
         .or(escapes::changed)
         .ifPresent(it -> report("after " + step + ", " + it));
     noteEscapes(reply);
@@ -255,7 +255,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
 
   private void noteEscapes(@Nullable Object result) {
     if (types.tables() == null) {
-      escapes.onResult(result, machine().state());
+      escapes.onResult(result, liveState());
     }
   }
 
@@ -288,7 +288,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   private ServedMachine<S, C, R> twin() {
     if (twin == null || stepsLeft < 0) {
       RecordMachine<S, C, R> fresh = machines.get();
-      fresh.observe(types, this::onEvent);
+      ReplicaAccess.get().observe(fresh, types, this::onEvent);
       ServedMachine<S, C, R> served = new ServedMachine<>(fresh, types);
       try {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -19,7 +19,7 @@ final class FollowedRow {
   private byte @Nullable [] bytes;
   private @Nullable Object value;
 
-  FollowedRow(Store<?> store, ReplayOptions.Row row) {
+  FollowedRow(Store<?> store, ReplayPlan.Row row) {
     this.store = store;
     this.table = row.table().apply(store.state());
     this.key = row.key();
@@ -44,7 +44,7 @@ final class FollowedRow {
   void after(String call, Object argument, Moment at) {
     Object before = value;
     if (hasChanged()) {
-      changes.add(new Replay.Change(at, call + argument, before, value));
+      changes.add(ReplicaAccess.get().change(at, call + argument, before, value));
     }
   }
 

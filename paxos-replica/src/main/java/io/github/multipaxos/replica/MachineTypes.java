@@ -31,11 +31,15 @@ record MachineTypes<S, C, R>(
     @Nullable Schema<S> tables,
     Class<?> requests) {
 
+  /** So many bytes of events are kept for watches. */
+  static final int FEED_BYTES = 16 << 20;
+
   static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
-    Converter<?>[] converters = machine.converters().toArray(Converter<?>[]::new);
+    Converter<?>[] converters =
+        ReplicaAccess.get().convertersOf(machine).toArray(Converter<?>[]::new);
     String name = machine.getClass().getName();
-    Class<?> event = machine.eventType();
+    Class<?> event = ReplicaAccess.get().eventTypeOf(machine);
     RequestTypes typed =
         machine instanceof TableMachine ? new RequestTypes(machine.getClass(), types) : null;
     List<Class<?>> hidden =
@@ -55,8 +59,8 @@ record MachineTypes<S, C, R>(
               commands,
               !hidden.isEmpty(),
               typed.queries(),
-              () -> own.outboxNames(tables),
-              () -> own.migrationNames(tables));
+              () -> ReplicaAccess.get().outboxNames(own, tables),
+              () -> ReplicaAccess.get().migrationNames(own, tables));
     }
     Results results =
         naming(
@@ -101,7 +105,7 @@ record MachineTypes<S, C, R>(
 
   /** Returns the bytes of an event, or null if they exceed all that a feed keeps (rule BD3). */
   byte @Nullable [] encodeEvent(Object event) {
-    return BoundedCodec.tryEncode(service.events(), event, RecordMachine.FEED_BYTES);
+    return BoundedCodec.tryEncode(service.events(), event, FEED_BYTES);
   }
 
   private record EventCodec(Class<?> type, Codec<Object> events) implements BoundedCodec<Object> {

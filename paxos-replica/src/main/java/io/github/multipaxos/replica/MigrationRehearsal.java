@@ -6,6 +6,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Proposes the steps of migrations for a {@link TestCluster}, on the thread of the test. */
@@ -19,8 +20,13 @@ final class MigrationRehearsal {
   /** The test may kill a replica between two steps, so each step asks for a running one. */
   private final Supplier<Replica<?, ?, ?>> replicas;
 
-  MigrationRehearsal(Supplier<Replica<?, ?, ?>> replicas) {
+  private final Function<Replica<?, ?, ?>, Optional<Migrator>> migrators;
+
+  MigrationRehearsal(
+      Supplier<Replica<?, ?, ?>> replicas,
+      Function<Replica<?, ?, ?>, Optional<Migrator>> migrators) {
     this.replicas = replicas;
+    this.migrators = migrators;
   }
 
   /** Finishes the migrations that are due, and returns whether there were any. */
@@ -43,11 +49,13 @@ final class MigrationRehearsal {
 
   private Optional<MigrationName> due() {
     Replica<?, ?, ?> replica = replicas.get();
-    return replica
-        .migrator()
+    return migrators
+        .apply(replica)
         .flatMap(
             it -> {
-              replica.millisToDeadline().join(); // It must have applied the last step.
+              ReplicaAccess.get()
+                  .millisToDeadline(replica)
+                  .join(); // It must have applied the last step.
               return it.migrations().due(replica.node().commandVersion());
             });
   }
@@ -55,7 +63,7 @@ final class MigrationRehearsal {
   /** Fails a test that has forgotten to raise the command version, and would rehearse nothing. */
   void requireNoneWaits() {
     Optional<MigrationName> later =
-        replicas.get().migrator().flatMap(it -> it.migrations().due(Integer.MAX_VALUE));
+        migrators.apply(replicas.get()).flatMap(it -> it.migrations().due(Integer.MAX_VALUE));
     if (later.isPresent()) {
       throw new IllegalStateException(
           later.get() + " cannot begin, because that version is not active; call upgrade() first");
@@ -63,7 +71,7 @@ final class MigrationRehearsal {
   }
 
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
-  private static void step(Replica<?, ?, ?> replica, MigrationName name, int rows) {
+  private void step(Replica<?, ?, ?> replica, MigrationName name, int rows) {
     MigrationStep step = new MigrationStep(name, replica.node().commandVersion(), rows);
     try {
       var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
@@ -78,7 +86,7 @@ final class MigrationRehearsal {
     }
   }
 
-  private static Migrator migratorOf(Replica<?, ?, ?> replica) {
-    return replica.migrator().orElseThrow();
+  private Migrator migratorOf(Replica<?, ?, ?> replica) {
+    return migrators.apply(replica).orElseThrow();
   }
 }

@@ -52,7 +52,7 @@ final class MigrationWatch {
 
     /** A text gets quotation marks, because it may be empty or end with a space. */
     private static String quoted(Object key) {
-      String text = Replay.Failure.quote(key);
+      String text = ValueText.quote(key);
       return key instanceof String ? "'" + text + "'" : text;
     }
   }

@@ -166,9 +166,11 @@ import org.jspecify.annotations.Nullable;
 // No method is final, because a proxy of a subclass could not pass it on to its target.
 public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Object> {
 
-  static final int FEED_BYTES = 16 << 20;
+  static {
+    ReplicaAccess.register(new Bridge());
+  }
 
-  private final Feed<Object> feed = Feed.retaining(FEED_BYTES, event -> sizeOf(event));
+  private final Feed<Object> feed = Feed.retaining(MachineTypes.FEED_BYTES, event -> sizeOf(event));
   private final @Nullable S initial;
   private @Nullable S state;
   private final transient RareWarning lostEvents = new RareWarning(Replica.class);
@@ -232,7 +234,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
     onEvent.accept(key, event);
     Object copy;
     try {
-      copy = StoredBytes.copying(FEED_BYTES, () -> types().state().detach(event));
+      copy = StoredBytes.copying(MachineTypes.FEED_BYTES, () -> types().state().detach(event));
     } catch (RuntimeException e) { // it must not interrupt apply(), which has changed the state
       if (initial == null) { // a TableMachine undoes the call
         Overflows.passOn(e);
@@ -246,7 +248,7 @@ public abstract class RecordMachine<S, C, R> implements ServiceMachine<C, R, Obj
 
   private int sizeOf(Object event) {
     byte[] bytes = types().encodeEvent(event);
-    return bytes == null ? FEED_BYTES + 1 : bytes.length;
+    return bytes == null ? MachineTypes.FEED_BYTES + 1 : bytes.length;
   }
 
   /** Returns the type of {@linkplain #publish events}; by default {@code String}. */

@@ -27,6 +27,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
+  private final ReplicaAccess access = ReplicaAccess.get();
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
   private final TimedRequests timed;
@@ -42,13 +43,13 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
     this.timed = timed;
     this.machine = machine;
     this.type = type;
-    this.comparison = new StateComparison<>(type, machine::state, ownDigest, warnings);
+    this.comparison = new StateComparison<>(type, this::state, ownDigest, warnings);
   }
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
     comparison.onChange();
-    S before = machine.state();
+    S before = state();
     R result;
     try {
       result = session == null ? machine.apply(command, at) : machine.apply(command, session, at);
@@ -72,10 +73,10 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
    */
   @SuppressWarnings("ReferenceEquality") // only setState() changes the identity
   private void adopt(S before) {
-    S set = machine.state();
+    S set = state();
     S adopted = set == before ? set : type.adopt(set, before);
     if (adopted != set) {
-      machine.setState(adopted);
+      access.setState(machine, adopted);
     }
   }
 
@@ -109,7 +110,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
   @Override
   public void onTime(Moment at) {
     comparison.onTime(at);
-    S before = machine.state();
+    S before = state();
     TimerPolls polls = TimerPolls.current();
     // A refusal ends the application's loop over its timers, but the other due ones must fire too.
     for (long fired = -1; fired != polls.fired(); ) {
@@ -130,7 +131,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   @Override
   public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
-    S before = machine.state();
+    S before = state();
     try {
       machine.onSessionEnd(session, hasExpired, at);
       timed.endSession(null);
@@ -148,7 +149,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   @Override
   public S state() {
-    return machine.state();
+    return access.stateOf(machine);
   }
 
   Sampler sampler() {

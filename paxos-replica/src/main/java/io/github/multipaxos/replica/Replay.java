@@ -32,8 +32,6 @@ public final class Replay<S> {
   /** A call of the application that has thrown something else than a refusal. */
   public static final class Failure {
 
-    private static final int MAX_CHARS = 500;
-
     private final Moment at;
     private final String call;
     private final @Nullable Object command;
@@ -72,14 +70,11 @@ public final class Replay<S> {
     @Override
     public String toString() {
       return "at slot %d, %s, %s has thrown %s"
-          .formatted(slot(), time(), command == null ? call : quote(command), quote(exception));
-    }
-
-    /** The text comes from users, and must not control the terminal that shows the report. */
-    static String quote(Object value) {
-      String text = value.toString();
-      String head = text.length() > MAX_CHARS ? text.substring(0, MAX_CHARS) + "…" : text;
-      return head.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", " ");
+          .formatted(
+              slot(),
+              time(),
+              command == null ? call : ValueText.quote(command),
+              ValueText.quote(exception));
     }
   }
 
@@ -96,7 +91,7 @@ public final class Replay<S> {
 
     Change(Moment at, String cause, @Nullable Object before, @Nullable Object after) {
       this.at = at;
-      this.cause = Failure.quote(cause);
+      this.cause = ValueText.quote(cause);
       this.before = before;
       this.after = after;
     }
@@ -128,8 +123,8 @@ public final class Replay<S> {
               slot(),
               Instant.ofEpochMilli(at.timeMillis()),
               cause,
-              Failure.quote(before().orElse("no row")),
-              Failure.quote(after().orElse("no row")));
+              ValueText.quote(before().orElse("no row")),
+              ValueText.quote(after().orElse("no row")));
     }
   }
 

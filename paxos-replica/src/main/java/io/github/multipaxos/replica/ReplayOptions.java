@@ -20,13 +20,13 @@ public final class ReplayOptions {
   private final long stopSlot;
   private final boolean beginsAtNewest;
   private final SessionLimits limits;
-  private final @Nullable Row followed;
-
-  /** The row whose changes are reported. */
-  record Row(Function<Object, Table<?, ?>> table, Object key) {}
+  private final ReplayPlan.@Nullable Row followed;
 
   private ReplayOptions(
-      long stopSlot, boolean beginsAtNewest, SessionLimits limits, @Nullable Row followed) {
+      long stopSlot,
+      boolean beginsAtNewest,
+      SessionLimits limits,
+      ReplayPlan.@Nullable Row followed) {
     this.followed = followed;
     this.stopSlot = stopSlot;
     this.beginsAtNewest = beginsAtNewest;
@@ -78,23 +78,10 @@ public final class ReplayOptions {
     Objects.requireNonNull(table, "follow(…) needs a table, which is null");
     Objects.requireNonNull(key, "follow(…) needs a key, which is null");
     return new ReplayOptions(
-        stopSlot, beginsAtNewest, limits, new Row(it -> table.apply((S) it), key));
+        stopSlot, beginsAtNewest, limits, new ReplayPlan.Row(it -> table.apply((S) it), key));
   }
 
-  @Nullable Row followed() {
-    return followed;
-  }
-
-  /** Returns the first slot that is not replayed; 0 to replay all. */
-  long stopSlot() {
-    return stopSlot;
-  }
-
-  boolean beginsAtNewest() {
-    return beginsAtNewest;
-  }
-
-  SessionLimits limits() {
-    return limits;
+  ReplayPlan plan() {
+    return new ReplayPlan(stopSlot, beginsAtNewest, limits, followed);
   }
 }

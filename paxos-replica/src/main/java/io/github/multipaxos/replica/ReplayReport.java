@@ -36,7 +36,8 @@ final class ReplayReport {
     if (start < data.newestSnapshot()) {
       addAdviceOnOldCommands(log.moment().slot() + 1);
     }
-    return new ReplayError(replay(machine.firstUndone(), Replay.Hash.NOT_COMPARED, null), cause);
+    return ReplicaAccess.get()
+        .error(replay(machine.firstUndone(), Replay.Hash.NOT_COMPARED, null), cause);
   }
 
   /**
@@ -61,7 +62,7 @@ final class ReplayReport {
     }
     addAdviceOnOldCommands(fatal.slot());
     Replay.Failure first = machine.firstUndone() == null ? fatal : machine.firstUndone();
-    return new ReplayError(replay(first, hash, null), fatal.exception());
+    return ReplicaAccess.get().error(replay(first, hash, null), fatal.exception());
   }
 
   /**
@@ -99,7 +100,7 @@ final class ReplayReport {
     Replay.Failure first = machine.firstUndone();
     Replay<S> replay = replay(first, hash, state);
     if (differs) {
-      throw new ReplayError(replay, first == null ? null : first.exception());
+      throw ReplicaAccess.get().error(replay, first == null ? null : first.exception());
     }
     return replay;
   }
@@ -192,8 +193,15 @@ final class ReplayReport {
     if (data.isInUse()) {
       add("note", "a node is running on this directory, so its log may go further by now");
     }
-    return new Replay<>(
-        log.moment(), machine.commands(), first, hash, state, String.join("\n", lines), changes);
+    return ReplicaAccess.get()
+        .replay(
+            log.moment(),
+            machine.commands(),
+            first,
+            hash,
+            state,
+            String.join("\n", lines),
+            changes);
   }
 
   private static String count(long count, String noun) {

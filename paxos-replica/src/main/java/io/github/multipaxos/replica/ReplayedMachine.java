@@ -29,14 +29,12 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private final @Nullable FollowedRow followed;
   private Moment now = new Moment(0, 0);
 
-  ReplayedMachine(RecordMachine<S, C, R> machine, ReplayOptions.@Nullable Row row) {
+  ReplayedMachine(RecordMachine<S, C, R> machine, ReplayPlan.@Nullable Row row) {
     this(machine, MachineTypes.of(machine), row);
   }
 
   private ReplayedMachine(
-      RecordMachine<S, C, R> machine,
-      MachineTypes<S, C, R> types,
-      ReplayOptions.@Nullable Row row) {
+      RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types, ReplayPlan.@Nullable Row row) {
     super(machine, types);
     type = types.state();
     if (machine instanceof TableMachine<S, C, R> tables) {
@@ -83,7 +81,9 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
       commands--;
       throw e;
     } catch (RuntimeException | Error e) {
-      fatal = new Replay.Failure(at, "a command", Keyed.inner(command), RecordRunner.thrownBy(e));
+      fatal =
+          ReplicaAccess.get()
+              .failure(at, "a command", Keyed.inner(command), RecordRunner.thrownBy(e));
       throw e;
     }
   }
@@ -106,14 +106,14 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     } catch (Rerun e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      fatal = new Replay.Failure(at, name, null, e);
+      fatal = ReplicaAccess.get().failure(at, name, null, e);
       throw e;
     }
   }
 
   private void onUndone(String call, @Nullable C command, Throwable cause, Moment at) {
     if (!(cause instanceof RefusedException) && undone++ == 0) {
-      firstUndone = new Replay.Failure(at, call, command, cause);
+      firstUndone = ReplicaAccess.get().failure(at, call, command, cause);
     }
   }
 
@@ -125,7 +125,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     return content() == restored.content()
         ? Optional.empty()
         : type.difference(restored.runner().state(), runner().state())
-            .map(it -> Replay.Failure.quote(it) + "; the first is the stored one");
+            .map(it -> ValueText.quote(it) + "; the first is the stored one");
   }
 
   /** Hashes the whole state, whatever the application's own digest covers. */

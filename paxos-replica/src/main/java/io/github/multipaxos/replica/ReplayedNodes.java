@@ -47,7 +47,7 @@ final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
   static <S, C, R> ClusterFixture<Replica<S, C, R>> start(
       Replayer.Outcome<S> from,
       Supplier<? extends RecordMachine<S, C, R>> machines,
-      ReplayOptions options) {
+      ReplayPlan options) {
     Instant time = from.replay().time(); // data without any command has none
     Instant begin = time.equals(Instant.EPOCH) ? Instant.now() : time;
     ReplayedNodes<S, C, R> nodes = new ReplayedNodes<>(machines, options.limits(), begin);

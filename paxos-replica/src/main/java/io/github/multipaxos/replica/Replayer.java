@@ -38,7 +38,7 @@ final class Replayer<S, C, R> {
   private Replayer(
       StoredData data,
       RecordMachine<S, C, R> fresh,
-      ReplayOptions options,
+      ReplayPlan options,
       long start,
       List<CommandName> skipped)
       throws IOException {
@@ -49,7 +49,7 @@ final class Replayer<S, C, R> {
     log =
         LogReplay.of(
             data,
-            place -> new Replica<>(served, options.limits(), place, null).close(),
+            place -> served.start(options.limits(), place).close(),
             skipped,
             served::commands);
     report = new ReplayReport(data, start, served, log);
@@ -64,7 +64,7 @@ final class Replayer<S, C, R> {
   static <S, C, R> Outcome<S> replay(
       Path source,
       Supplier<? extends RecordMachine<S, C, R>> machines,
-      ReplayOptions options,
+      ReplayPlan options,
       int size)
       throws IOException {
     StoredData data = StoredData.open(source, null, line -> LOG.info("{}: {}", source, line));
@@ -84,7 +84,7 @@ final class Replayer<S, C, R> {
   private static <S, C, R> @Nullable Outcome<S> fromOlder(
       StoredData data,
       Supplier<? extends RecordMachine<S, C, R>> machines,
-      ReplayOptions options,
+      ReplayPlan options,
       int size,
       List<Long> starts)
       throws IOException {
@@ -208,7 +208,7 @@ final class Replayer<S, C, R> {
     Moment last = log.moment();
     Moment at = new Moment(last.slot() + 1, last.timeMillis(), last.commandVersion());
     return report.stopped(
-        new Replay.Failure(at, "reading a command", null, cause),
+        ReplicaAccess.get().failure(at, "reading a command", null, cause),
         log.refusal().orElse(failure.summary()));
   }
 }

@@ -76,8 +76,9 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   }
 
   /** Returns a machine for the simulator, which has no place for a failure among the results. */
-  static <S, C, R> ServedMachine<S, C, R> simulated(TableMachine<S, C, R> machine) {
-    return new ServedMachine<>(machine, machine.types()) {
+  static <S, C, R> ServedMachine<S, C, R> simulated(
+      TableMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
+    return new ServedMachine<>(machine, types) {
       @Override
       @SuppressWarnings("NullAway") // any result may be null
       Object run(C command, @Nullable SessionId session, Moment at) {
@@ -111,8 +112,19 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
     return (Service<C, Object, Object>) machine.service();
   }
 
+  /** Returns the state as the application sees it. */
+  final S liveState() {
+    return ReplicaAccess.get().stateOf(machine);
+  }
+
   final Runner<S, C> runner() {
     return runner;
+  }
+
+  /** Starts a replica without a host. */
+  final Replica<S, C, R> start(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
+      throws IOException {
+    return ReplicaAccess.get().start(this, limits, place);
   }
 
   /** Starts the replica of a test, which leaves no files if that fails. */
@@ -120,7 +132,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
       throws IOException {
     isInTest = true;
     try {
-      return new Replica<>(this, limits, place, null);
+      return start(limits, place);
     } catch (IOException | RuntimeException | Error e) {
       closeFiles();
       throw e;
@@ -163,7 +175,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   }
 
   <T> T read(Function<? super S, ? extends T> query) {
-    return runner.read(() -> type.detach(query.apply(machine.state())));
+    return runner.read(() -> type.detach(query.apply(liveState())));
   }
 
   /** Runs the function of a {@code Replica.read}. */

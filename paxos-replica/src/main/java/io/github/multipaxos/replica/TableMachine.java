@@ -175,8 +175,7 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
           "nextDeadlineMillis[]", "the library knows the Deadlines of the state");
 
   static {
-    Adapters.register(
-        TableMachine.class, it -> ServedMachine.simulated((TableMachine<?, ?, ?>) it));
+    Adapters.register(TableMachine.class, it -> simulated((TableMachine<?, ?, ?>) it));
   }
 
   private record Migrated<S>(int version, Function<? super S, ?> table) {}
@@ -463,6 +462,10 @@ public abstract class TableMachine<S, C, R> extends RecordMachine<S, C, R> {
     return migrations.stream()
         .map(it -> empty.declareMigration(it.version, it.table.apply(empty.state())))
         .toList();
+  }
+
+  private static <S, C, R> ServedMachine<S, C, R> simulated(TableMachine<S, C, R> machine) {
+    return ServedMachine.simulated(machine, machine.types());
   }
 
   private Transactions<S> transactions() {

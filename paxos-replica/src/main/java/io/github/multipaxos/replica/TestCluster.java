@@ -166,7 +166,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
           replica(id).millisToDeadline().join();
         }
       }
-      var unused = new MigrationRehearsal(this::first).run(() -> {}); // The tables are empty.
+      var unused =
+          new MigrationRehearsal(this::first, Replica::migrator)
+              .run(() -> {}); // The tables are empty.
     } catch (RuntimeException | Error e) {
       nodes.close();
       throw e;
@@ -251,9 +253,9 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
     Objects.requireNonNull(options, "from(…) needs options, which are null");
     requireTestKit();
     try {
-      Replayer.Outcome<S> done = Replayer.replay(source, machines, options, SIZE);
+      Replayer.Outcome<S> done = Replayer.replay(source, machines, options.plan(), SIZE);
       return new TestCluster<>(
-          ReplayedNodes.start(done, machines, options), done.replay(), machines);
+          ReplayedNodes.start(done, machines, options.plan()), done.replay(), machines);
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -388,7 +390,7 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    */
   public void finishMigrations(Runnable betweenSteps) {
     Objects.requireNonNull(betweenSteps, "finishMigrations(…) needs a task, which is null");
-    MigrationRehearsal rehearsal = new MigrationRehearsal(this::first);
+    MigrationRehearsal rehearsal = new MigrationRehearsal(this::first, Replica::migrator);
     if (!rehearsal.run(betweenSteps)) {
       rehearsal.requireNoneWaits();
     }

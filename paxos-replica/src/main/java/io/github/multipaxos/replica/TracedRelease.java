@@ -51,7 +51,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     log =
         LogReplay.of(
             data,
-            place -> new Replica<>(this, SessionLimits.defaults(), place, null).close(),
+            place -> start(SessionLimits.defaults(), place).close(),
             List.of(),
             this::commands);
   }
@@ -74,12 +74,12 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
 
   @Override
   void after(String call, Object argument, Moment at) {
-    calls.add(call + Replay.Failure.quote(argument));
+    calls.add(call + ValueText.quote(argument));
   }
 
   @Override
   Object run(C command, @Nullable SessionId session, Moment at) {
-    String before = Replay.Failure.quote(command); // A RecordMachine may change its collections.
+    String before = ValueText.quote(command); // A RecordMachine may change its collections.
     Object reply = super.run(command, session, at);
     RuntimeException failure = ApplyFailure.failureOf(reply);
     if (failure == null) {
@@ -88,10 +88,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     String result = failure == null ? textOf(reply, command) : "a failure: " + failure.getMessage();
     applied.add(
         new Applied(
-            Keyed.inner(command).getClass(),
-            before,
-            Replay.Failure.quote(result),
-            failure == null));
+            Keyed.inner(command).getClass(), before, ValueText.quote(result), failure == null));
     return reply;
   }
 
