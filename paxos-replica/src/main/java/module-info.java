@@ -18,7 +18,7 @@ module io.github.multipaxos.replica {
   uses io.github.multipaxos.table.tree.TreeStore.Factory;
 
   // The codec reads the records of the hidden tables and of Rehearsal.
-  opens io.github.multipaxos.replica to
+  opens io.github.multipaxos.replica.keys to
       io.github.multipaxos.codec;
   opens io.github.multipaxos.table.store to
       io.github.multipaxos.codec;

@@ -6,6 +6,7 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
+import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;

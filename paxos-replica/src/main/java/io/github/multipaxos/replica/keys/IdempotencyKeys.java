@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.keys;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
@@ -8,6 +8,7 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.KeyRows.Use;
@@ -27,10 +28,11 @@ import org.jspecify.annotations.Nullable;
  * The idempotency keys of a {@link TableMachine}, with their outcomes (rules SV6 to SV8). Used
  * between two calls, by the thread that applies.
  */
-final class IdempotencyKeys {
+public final class IdempotencyKeys {
 
   /** The records with the hidden tables. */
-  static final List<Class<?>> TABLES = List.of(EarlierKeys.KeyTables.class, KeyRows.Tables.class);
+  public static final List<Class<?>> TABLES =
+      List.of(EarlierKeys.KeyTables.class, KeyRows.Tables.class);
 
   /** In a row, so much of the SHA-256 of a command precedes its {@link CommandForm}. */
   private static final int SHA_BYTES = KeyRows.COMMAND_BYTES - Integer.BYTES;
@@ -42,10 +44,11 @@ final class IdempotencyKeys {
    * @param command the SHA-256 of the key with the bytes of the command
    * @param first the first use of the key; null if it has none that is in force
    */
-  @SuppressWarnings("ArrayRecordComponent") // lookups are never compared
+  @SuppressWarnings("ArrayRecordComponent")
+  public // lookups are never compared
   record Lookup(Keyed request, byte[] key, byte[] command, @Nullable Use first) {
 
-    boolean isKnown() {
+    public boolean isKnown() {
       return first != null;
     }
   }
@@ -55,7 +58,7 @@ final class IdempotencyKeys {
   private final Codec<Object> replies;
   private final MessageDigest sha;
 
-  IdempotencyKeys(Store<?> store, Codec<Object> replies) {
+  public IdempotencyKeys(Store<?> store, Codec<Object> replies) {
     this.earlier = new EarlierKeys(store);
     this.rows = new KeyRows(store);
     this.replies = replies;
@@ -66,7 +69,7 @@ final class IdempotencyKeys {
     }
   }
 
-  Lookup lookUp(Keyed request, Moment at) {
+  public Lookup lookUp(Keyed request, Moment at) {
     byte[] text = request.key().getBytes(StandardCharsets.UTF_8);
     byte[] key = sha.digest(text);
     sha.update(text); // Its stored hash would let a reader of the tables confirm a guessed command.
@@ -94,7 +97,7 @@ final class IdempotencyKeys {
   }
 
   /** Returns the reply to a command whose key is known. */
-  Object repeat(Lookup found) {
+  public Object repeat(Lookup found) {
     Use first = Objects.requireNonNull(found.first);
     boolean hasForm = first.command().length == KeyRows.COMMAND_BYTES;
     int length = hasForm ? SHA_BYTES : found.command.length;
@@ -134,7 +137,7 @@ final class IdempotencyKeys {
    *
    * @param hasKeyRows whether the cluster has reached level 13
    */
-  void keep(Lookup found, Object reply, int maxResultBytes, Moment at, boolean hasKeyRows) {
+  public void keep(Lookup found, Object reply, int maxResultBytes, Moment at, boolean hasKeyRows) {
     RefusedException refusal = reply instanceof ApplyFailure failure ? failure.asRefusal() : null;
     String code = refusal == null ? "" : refusal.code();
     long untilMillis = at.timeMillis() + found.request.retentionMillis();
@@ -157,16 +160,16 @@ final class IdempotencyKeys {
     }
   }
 
-  void expire(Moment at) {
+  public void expire(Moment at) {
     earlier.expire(at.timeMillis());
     rows.expire(at.timeMillis());
   }
 
-  long nextDeadlineMillis() {
+  public long nextDeadlineMillis() {
     return Math.min(earlier.nextDeadlineMillis(), rows.nextDeadlineMillis());
   }
 
-  void onErasure() {
+  public void onErasure() {
     earlier.eraseReplies();
     rows.eraseReplies();
   }

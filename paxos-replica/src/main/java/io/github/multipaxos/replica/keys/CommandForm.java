@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.keys;
 
 import io.github.multipaxos.table.format.RowHash;
 import java.nio.ByteBuffer;
@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * other values. The <em>form</em> of an encoded command is what a release can change: the names of
  * the components that it has, and its floating-point numbers. These hashes are stored.
  */
-final class CommandForm {
+public final class CommandForm {
 
   // The major types of CBOR, and the first argument that says how many further bytes it has.
   private static final int BYTES = 2;
@@ -31,7 +31,7 @@ final class CommandForm {
   }
 
   /** Returns 8 bits of a hash of the name of a well-formed command, and 24 of one of its form. */
-  static int of(ByteBuffer command, long seed) {
+  public static int of(ByteBuffer command, long seed) {
     CommandForm form = new CommandForm(command.slice(), seed);
     if (form.nextType() == ARRAY) {
       var unused = form.readArgument();

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.keys;
 
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.StoredName;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Stores idempotency keys below level 13, in three rows each (rule SV7). They stay here until they
  * expire, so an upgrade moves nothing. Used between two calls, by the thread that applies.
  */
-final class EarlierKeys {
+public final class EarlierKeys {
 
   private static final String KEYS = "paxos:keys";
   private static final String CODES = "paxos:codes";
@@ -57,7 +57,7 @@ final class EarlierKeys {
             Objects.requireNonNull(store.table(REPLIES)));
   }
 
-  static boolean areKeptIn(Store<?> store) {
+  public static boolean areKeptIn(Store<?> store) {
     return store.table(KEYS) != null;
   }
 
