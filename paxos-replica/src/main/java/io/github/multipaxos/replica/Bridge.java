@@ -4,6 +4,8 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.wrapper.MigrationName;

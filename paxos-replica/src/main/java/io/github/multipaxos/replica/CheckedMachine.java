@@ -9,6 +9,8 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.table.store.StoreFailure;

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.logic.EncodesQueries;
+import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.testkit.cluster.PausingClock;
 import java.util.function.Function;

@@ -7,6 +7,8 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.node.base.TimerPolls;
+import io.github.multipaxos.replica.types.ReplicaAccess;
+import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.replica.types.ValueText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.log.tool.StoredData;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.testkit.replay.HashCheck;
 import io.github.multipaxos.testkit.replay.LogReplay;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.replay.LogReplay;

@@ -16,6 +16,8 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica;
 
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.types.Generics;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.testkit.replay.SavedRelease;
 import io.github.multipaxos.testkit.replay.TestLog;

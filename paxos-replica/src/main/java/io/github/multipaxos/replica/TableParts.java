@@ -2,6 +2,8 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.types.CommandCodec;
+import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;

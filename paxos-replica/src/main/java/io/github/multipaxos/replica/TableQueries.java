@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.port.RowSource;
+import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.timing.QueryTimer;
 import io.github.multipaxos.wrapper.QueryPool;

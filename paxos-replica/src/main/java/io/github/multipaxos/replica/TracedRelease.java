@@ -7,6 +7,7 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.replay.LogReplay;

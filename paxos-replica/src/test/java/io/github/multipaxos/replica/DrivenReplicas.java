@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.memory.MemoryDisk;

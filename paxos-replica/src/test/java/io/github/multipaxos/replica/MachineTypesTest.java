@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.replica.types.ReplyCodec;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.replica.types.Generics;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import java.io.IOException;

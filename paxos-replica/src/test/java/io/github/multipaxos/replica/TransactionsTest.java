@@ -14,6 +14,7 @@ import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Alarm;
 import io.github.multipaxos.replica.Ledger.Ring;
 import io.github.multipaxos.replica.Ledger.State;
+import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;

@@ -14,6 +14,7 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.replica.keys.CommandForm;
+import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;

@@ -1,9 +1,14 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.ReplayError;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -21,17 +26,17 @@ import org.jspecify.annotations.Nullable;
  * become part of the API. {@link RecordMachine} registers this access when its class is
  * initialized.
  */
-abstract class ReplicaAccess {
+public abstract class ReplicaAccess {
 
   private static volatile @Nullable ReplicaAccess registered;
 
   protected ReplicaAccess() {}
 
-  static void register(ReplicaAccess access) {
+  public static void register(ReplicaAccess access) {
     registered = access;
   }
 
-  static ReplicaAccess get() {
+  public static ReplicaAccess get() {
     return Objects.requireNonNull(registered, "no state machine has been created");
   }
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.Service;
@@ -6,6 +6,8 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.UnstorableTypeException;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables the components of the state of a {@link TableMachine}; null for another machine
  * @param requests the class of the commands and queries
  */
-record MachineTypes<S, C, R>(
+public record MachineTypes<S, C, R>(
     CborState<S> state,
     Results results,
     Service<C, R, Object> service,
@@ -33,9 +35,9 @@ record MachineTypes<S, C, R>(
     Class<?> requests) {
 
   /** So many bytes of events are kept for watches. */
-  static final int FEED_BYTES = 16 << 20;
+  public static final int FEED_BYTES = 16 << 20;
 
-  static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
+  public static <S, C, R> MachineTypes<S, C, R> of(RecordMachine<S, C, R> machine) {
     List<Type> types = argumentsOf(machine.getClass());
     Converter<?>[] converters =
         ReplicaAccess.get().convertersOf(machine).toArray(Converter<?>[]::new);
@@ -105,7 +107,7 @@ record MachineTypes<S, C, R>(
   }
 
   /** Returns the bytes of an event, or null if they exceed all that a feed keeps (rule BD3). */
-  byte @Nullable [] encodeEvent(Object event) {
+  public byte @Nullable [] encodeEvent(Object event) {
     return BoundedCodec.tryEncode(service.events(), event, FEED_BYTES);
   }
 

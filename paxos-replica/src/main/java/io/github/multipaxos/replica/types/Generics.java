@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the type arguments that a class gives to one of its supertypes. */
-final class Generics {
+public final class Generics {
 
   private Generics() {}
 
   /** A proxy or an intermediate type is just one more step on the way up. */
-  static List<Type> argumentsOf(Class<?> type, Class<?> supertype) {
+  public static List<Type> argumentsOf(Class<?> type, Class<?> supertype) {
     return argumentsOf(type, supertype, new HashMap<>());
   }
 
@@ -44,7 +44,7 @@ final class Generics {
     return argumentsOf(next, supertype, known);
   }
 
-  static Class<?> erased(Type type) {
+  public static Class<?> erased(Type type) {
     if (type instanceof ParameterizedType generic) {
       return (Class<?>) generic.getRawType();
     }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientCodes;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes a result as CBOR, like any service, or a refusal in its place: {@link #REFUSAL}, then the
  * code, a space and the message in UTF-8.
  */
-final class ReplyCodec implements BoundedCodec<Object> {
+public final class ReplyCodec implements BoundedCodec<Object> {
 
   /** CBOR's "break", with which no value begins. */
   private static final byte REFUSAL = (byte) 0xFF;
@@ -26,7 +26,8 @@ final class ReplyCodec implements BoundedCodec<Object> {
     this.results = results;
   }
 
-  @SuppressWarnings("unchecked") // clients throw a refusal, so no caller gets one as an R
+  @SuppressWarnings("unchecked")
+  public // clients throw a refusal, so no caller gets one as an R
   static <R> Codec<R> around(Codec<Object> results) {
     return (Codec<R>) new ReplyCodec(results);
   }

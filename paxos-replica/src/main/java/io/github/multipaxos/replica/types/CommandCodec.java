@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +7,7 @@ import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
  *
  * <p>These texts have a length of two bytes, and these numbers have eight.
  */
-final class CommandCodec implements Codec<Object> {
+public final class CommandCodec implements Codec<Object> {
 
   private static final String ONCE = "paxos:once";
 
@@ -111,7 +112,7 @@ final class CommandCodec implements Codec<Object> {
   }
 
   /** The number of rows comes last, because the retry key of a step is all that precedes it. */
-  static byte[] encodeStep(MigrationStep step) {
+  public static byte[] encodeStep(MigrationStep step) {
     ByteBuffer out = begin(step.migration().variant(), 2, 0);
     putNumber(out.put(COMMAND_VERSION), step.commandVersion());
     putNumber(out.put(ROWS), step.rows());

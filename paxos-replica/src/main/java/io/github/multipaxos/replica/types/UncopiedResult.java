@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
@@ -8,11 +8,11 @@ import io.github.multipaxos.UnknownOutcomeReason;
  * Takes the place of a result that cannot be copied. It is no record, so that the hash of the
  * results, which replicas compare, leaves it out.
  */
-final class UncopiedResult {
+public final class UncopiedResult {
 
   private final RuntimeException cause;
 
-  UncopiedResult(RuntimeException cause) {
+  public UncopiedResult(RuntimeException cause) {
     this.cause = cause;
   }
 
@@ -21,7 +21,7 @@ final class UncopiedResult {
   }
 
   /** Returns what the caller gets, as a client does if a result cannot be encoded. */
-  OutcomeUnknownException failure() {
+  public OutcomeUnknownException failure() {
     return new OutcomeUnknownException(
             UnknownOutcomeReason.RESULT_LOST,
             "the command was applied, but its result cannot be copied; correct the result ("

@@ -1,7 +1,8 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import java.lang.reflect.Type;

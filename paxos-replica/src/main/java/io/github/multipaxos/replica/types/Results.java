@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
@@ -8,7 +8,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 
 /** Encodes and compares the results of a state machine. Thread-safe. */
-interface Results {
+public interface Results {
 
   /** Returns the codec of what {@link #reply} returns. */
   Codec<Object> codec();
