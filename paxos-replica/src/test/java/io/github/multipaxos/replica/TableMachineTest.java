@@ -9,6 +9,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Ring;
+import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;

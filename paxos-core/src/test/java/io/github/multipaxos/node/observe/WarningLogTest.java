@@ -33,7 +33,7 @@ class WarningLogTest {
           Map.entry("STATE_DISPUTED", new Line("core", "node/group/DisputeNotes", "LOG.error(")),
           Map.entry(
               "APPLY_FAILED",
-              new Line("replica", "replica/TableWarnings", "has thrown and is undone")),
+              new Line("replica", "replica/capacity/TableWarnings", "has thrown and is undone")),
           Map.entry(
               "COMMAND_HANGS",
               new Line("core", "node/state/skip/HangWatch", "LOG.warn(\"{}\", text")),

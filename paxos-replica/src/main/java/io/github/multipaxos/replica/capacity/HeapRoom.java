@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.capacity;
 
 import java.util.function.LongSupplier;
 

@@ -1,15 +1,15 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.capacity;
 
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Capacity;
 
 /** Tells the node how large the tables of one group are, and whether they are full. */
-final class TableGauge implements Capacity.Gauge {
+public final class TableGauge implements Capacity.Gauge {
 
   private final Store<?> store;
   private final HeapRoom room;
 
-  TableGauge(Store<?> store, TableWarnings warnings) {
+  public TableGauge(Store<?> store, TableWarnings warnings) {
     this.store = store;
     this.room = warnings.room();
   }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.capacity;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -7,6 +7,7 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.table.store.Finding;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The warnings about the failed calls, the parked timers and the size of tables. Thread-safe. */
-final class TableWarnings {
+public final class TableWarnings {
 
   private static final long FAILURE_MILLIS = Duration.ofHours(1).toMillis();
   private static final long OVERDUE_SECONDS = 10;
@@ -84,7 +85,7 @@ final class TableWarnings {
 
   private volatile boolean areTimersOverdue;
 
-  TableWarnings(Supplier<List<Store.Size>> sizes, BooleanSupplier isOnDisk) {
+  public TableWarnings(Supplier<List<Store.Size>> sizes, BooleanSupplier isOnDisk) {
     this.isOnDisk = isOnDisk;
     this.sizes = sizes;
   }
@@ -100,7 +101,7 @@ final class TableWarnings {
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */
-  synchronized void setRunning(boolean isRunning) {
+  public synchronized void setRunning(boolean isRunning) {
     this.isRunning = isRunning;
     if (isRunning) {
       RUNNING.add(this);
@@ -109,11 +110,11 @@ final class TableWarnings {
     }
   }
 
-  void onFailure(Class<?> command, Throwable cause, Moment at) {
+  public void onFailure(Class<?> command, Throwable cause, Moment at) {
     onFailure("the command " + command.getName(), command.getName(), "", cause, at);
   }
 
-  void onFailure(String call, String consequence, Throwable cause, Moment at) {
+  public void onFailure(String call, String consequence, Throwable cause, Moment at) {
     onFailure(call, call, consequence, cause, at);
   }
 
@@ -140,7 +141,7 @@ final class TableWarnings {
   }
 
   /** Returns the warning for a finding. The node does not log this code, so the first call does. */
-  synchronized NodeWarning of(Finding finding) {
+  public synchronized NodeWarning of(Finding finding) {
     NodeWarning warning = NodeWarning.of(NodeWarning.UNSAFE_STATE, finding.message());
     if (isRunning && loggedFindings.add(finding.kind())) {
       AsyncLogger.of(Replica.class).warn("{}", warning, finding.cause());
@@ -149,7 +150,7 @@ final class TableWarnings {
   }
 
   /** Notes whether a request has left timers that are due. */
-  void afterTimers(boolean isBehind, Moment at) {
+  public void afterTimers(boolean isBehind, Moment at) {
     if (isBehind || behindSinceMillis != Timers.NONE) {
       behindSinceMillis = isBehind ? Math.min(behindSinceMillis, at.timeMillis()) : Timers.NONE;
       areTimersOverdue = isBehind && at.timeMillis() - behindSinceMillis >= OVERDUE_SECONDS * 1000;
@@ -157,13 +158,13 @@ final class TableWarnings {
   }
 
   /** Returns the failures by kind, in the order in which each kind first occurred. */
-  synchronized List<Failures> failures() {
+  public synchronized List<Failures> failures() {
     return counts.entrySet().stream()
         .map(it -> Failures.of(it.getKey().command(), it.getKey().exception(), it.getValue()))
         .toList();
   }
 
-  List<NodeWarning> all() {
+  public List<NodeWarning> all() {
     List<NodeWarning> all = new ArrayList<>();
     addFailures(all);
     List<Store.Size> own = sizes.get();
@@ -232,7 +233,7 @@ final class TableWarnings {
   }
 
   /** Returns the warning for a process with these tables, if they are large for its heap. */
-  static Optional<NodeWarning> aboutSize(List<Store.Size> tables, long heapBytes) {
+  public static Optional<NodeWarning> aboutSize(List<Store.Size> tables, long heapBytes) {
     long bytes = tables.stream().mapToLong(Store.Size::heapBytes).sum();
     if (bytes < heapBytes / 100 * PERCENT_OF_HEAP) {
       return Optional.empty();
