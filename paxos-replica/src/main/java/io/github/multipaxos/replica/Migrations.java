@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.table.store.MigrationCursors;
 import io.github.multipaxos.table.store.MigrationCursors.PaxosCursor;
 import io.github.multipaxos.table.store.Store;

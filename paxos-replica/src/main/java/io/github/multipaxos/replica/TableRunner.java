@@ -9,6 +9,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.EarlierKeys;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.replica.types.MachineTypes;

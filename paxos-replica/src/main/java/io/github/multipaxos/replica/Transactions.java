@@ -7,6 +7,7 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Deadlines;

@@ -21,6 +21,7 @@ import io.github.multipaxos.replica.Desk.Add;
 import io.github.multipaxos.replica.Desk.Batch;
 import io.github.multipaxos.replica.Desk.Clear;
 import io.github.multipaxos.replica.Desk.Note;
+import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.StoredResults;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.types.MachineTypes;
 import java.time.Duration;
 import java.util.ArrayList;

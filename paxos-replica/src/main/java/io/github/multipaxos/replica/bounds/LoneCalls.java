@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.bounds;
 
 import io.github.multipaxos.failure.LargeStack;
 import io.github.multipaxos.wrapper.Calls;
@@ -7,10 +7,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the node of a machine that a test or a simulation calls by itself. */
-record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows)
+public record LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat, boolean hasKeyRows)
     implements Calls {
 
-  LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) {
+  public LoneCalls(boolean mustTimersAdvance, boolean mayTimersRepeat) {
     this(mustTimersAdvance, mayTimersRepeat, /* hasKeyRows= */ true);
   }
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.bounds;
 
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Trials.Effect;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * second run on a large stack, or the end of the member (rules BD1, BD2 and BD11). One thread at a
  * time uses it.
  */
-final class BoundedCalls {
+public final class BoundedCalls {
 
   /** The causes of an exception can form a circle. */
   private static final int MAX_CAUSES = 20;
@@ -33,7 +33,7 @@ final class BoundedCalls {
   private boolean interruptsRequests;
   private boolean isRerunDue;
 
-  BoundedCalls(Store<?> store, Feed.Driver events) {
+  public BoundedCalls(Store<?> store, Feed.Driver events) {
     this.store = store;
     this.events = events;
   }
@@ -43,34 +43,34 @@ final class BoundedCalls {
    *
    * @param interruptsRequests whether its callers understand a {@link Rerun}
    */
-  void attach(Calls node, boolean interruptsRequests) {
+  public void attach(Calls node, boolean interruptsRequests) {
     this.node = node;
     this.interruptsRequests = interruptsRequests;
   }
 
-  boolean mustTimersAdvance() {
+  public boolean mustTimersAdvance() {
     return node.mustTimersAdvance();
   }
 
-  boolean mayTimersRepeat() {
+  public boolean mayTimersRepeat() {
     return node.mayTimersRepeat();
   }
 
   /** Returns whether the present slot has level 12, which is also when timers may repeat. */
-  boolean hasReleaseChecks() {
+  public boolean hasReleaseChecks() {
     return node.mayTimersRepeat();
   }
 
-  boolean hasKeyRows() {
+  public boolean hasKeyRows() {
     return node.hasKeyRows();
   }
 
-  boolean isSkipped(ByteBuffer retryKey) {
+  public boolean isSkipped(ByteBuffer retryKey) {
     return node.isSkipped(retryKey);
   }
 
   /** Returns whether the next call is the second run of one that has interrupted its request. */
-  boolean isRerunDue() {
+  public boolean isRerunDue() {
     return isRerunDue;
   }
 
@@ -80,7 +80,7 @@ final class BoundedCalls {
    *
    * @param handler describes the call; null for a command
    */
-  Object make(@Nullable String handler, Supplier<Object> call) {
+  public Object make(@Nullable String handler, Supplier<Object> call) {
     Object outcome;
     if (isRerunDue) {
       isRerunDue = false;
@@ -125,7 +125,7 @@ final class BoundedCalls {
   }
 
   /** Makes a call between two slots, undoes it, and returns what it had done to the tables. */
-  Effect tryOut(Runnable call) {
+  public Effect tryOut(Runnable call) {
     long before = store.heapBytes();
     long digest = store.digest();
     Supplier<Object> trial =
@@ -205,7 +205,7 @@ final class BoundedCalls {
    * codec wrap what they catch. Old logs decide which wrappers count: a checked exception is always
    * undone, and so is a {@link LinkageError} inside any exception.
    */
-  static @Nullable Error errorOfProcess(Throwable thrown) {
+  public static @Nullable Error errorOfProcess(Throwable thrown) {
     Error found = null;
     boolean isError = !(thrown instanceof Exception);
     Throwable cause = isError || thrown instanceof RuntimeException ? thrown : null;
