@@ -3,6 +3,8 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.migration.MigrationWatch;
+import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Optional;

@@ -12,6 +12,8 @@ import io.github.multipaxos.client.logic.Trials;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.EarlierKeys;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
+import io.github.multipaxos.replica.migration.MigrationWatch;
+import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplyCodec;
 import io.github.multipaxos.replica.types.Results;

@@ -9,6 +9,7 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
+import io.github.multipaxos.replica.migration.Migrations;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;

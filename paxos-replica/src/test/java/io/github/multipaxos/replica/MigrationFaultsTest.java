@@ -14,6 +14,8 @@ import io.github.multipaxos.replica.MigratedJobs.Fill;
 import io.github.multipaxos.replica.MigratedJobs.Job;
 import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.State;
+import io.github.multipaxos.replica.migration.MigrationWatch;
+import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.migration;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
@@ -20,10 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The leader task that proposes the steps of the migrations, one at a time (rule RL9). */
-final class Migrator implements LeaderTask {
+public final class Migrator implements LeaderTask {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  public static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** A rejected step does not reach the log, so it is cheap to try it again soon. */
   private static final long FULL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -57,7 +57,7 @@ final class Migrator implements LeaderTask {
    *
    * @param isSkipped says whether an operator has had the cluster skip a step like the given one
    */
-  Migrator(
+  public Migrator(
       Migrations migrations,
       MigrationWatch watch,
       PaxosNode<?, ?> node,
@@ -83,7 +83,7 @@ final class Migrator implements LeaderTask {
   }
 
   /** Proposes a step if one is due, and returns for how many nanoseconds to rest. */
-  long migrateOnce() throws InterruptedException {
+  public long migrateOnce() throws InterruptedException {
     ClusterConfiguration members = node.status().members();
     int version = node.commandVersion();
     MigrationName due = migrations.due(version).orElse(null);
@@ -155,16 +155,16 @@ final class Migrator implements LeaderTask {
             .isPresent();
   }
 
-  Migrations migrations() {
+  public Migrations migrations() {
     return migrations;
   }
 
-  MigrationWatch watch() {
+  public MigrationWatch watch() {
     return watch;
   }
 
   /** Returns why a migration does not get on. Called by any thread of any member. */
-  Optional<NodeWarning> warning() {
+  public Optional<NodeWarning> warning() {
     int version = node.commandVersion();
     boolean mayRun = node.status().members().versions().hasReleaseChecks();
     String known = obstacle;

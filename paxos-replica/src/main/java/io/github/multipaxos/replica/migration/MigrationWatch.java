@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.migration;
 
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
@@ -7,6 +7,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.MigrationName;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
  * What one replica has seen of the last steps of a migration: their cost, their rate and their
  * failure. None of this is replicated. Thread-safe.
  */
-final class MigrationWatch {
+public final class MigrationWatch {
 
   /**
    * A step that this replica has applied.
@@ -35,7 +36,7 @@ final class MigrationWatch {
    * @param key the row that has failed; null if the step was undone as a whole
    * @param wasRun false if the setting fail-calls has kept it from running
    */
-  record Seen(
+  public record Seen(
       MigrationStep step,
       int rows,
       long nanos,
@@ -44,7 +45,7 @@ final class MigrationWatch {
       boolean wasRun) {
 
     /** Says what has failed, without the exception's message, which may quote a whole row. */
-    String problem() {
+    public String problem() {
       return (key == null
               ? "a step fails with a "
               : "its function fails for the row " + quoted(key) + " with a ")
@@ -82,7 +83,7 @@ final class MigrationWatch {
   private long advancedNanos;
   private boolean isRunning;
 
-  MigrationWatch(Migrations migrations, Supplier<@Nullable Capacity> capacity) {
+  public MigrationWatch(Migrations migrations, Supplier<@Nullable Capacity> capacity) {
     this.migrations = migrations;
     this.capacity = capacity;
   }
@@ -94,12 +95,12 @@ final class MigrationWatch {
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */
-  synchronized void setRunning(boolean isRunning) {
+  public synchronized void setRunning(boolean isRunning) {
     this.isRunning = isRunning;
   }
 
   /** Notes a step that has just been applied. */
-  synchronized void add(Seen seen, Moment at) {
+  public synchronized void add(Seen seen, Moment at) {
     MigrationName name = seen.step.migration();
     if (last == null || !last.step.migration().equals(name)) {
       samples.clear();
@@ -129,7 +130,7 @@ final class MigrationWatch {
   }
 
   /** Returns the last step that this replica has applied, if that belongs to a migration. */
-  synchronized Optional<Seen> lastOf(MigrationName name) {
+  public synchronized Optional<Seen> lastOf(MigrationName name) {
     return Optional.ofNullable(last).filter(it -> it.step.migration().equals(name));
   }
 
@@ -162,7 +163,7 @@ final class MigrationWatch {
   }
 
   /** Returns the progress of all migrations, with the time that the running one still needs. */
-  synchronized List<MigrationProgress> progress() {
+  public synchronized List<MigrationProgress> progress() {
     return migrations.progress().stream().map(this::withTimeLeft).toList();
   }
 

@@ -1,8 +1,10 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.migration;
 
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.Migration;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.table.store.MigrationCursors;
 import io.github.multipaxos.table.store.MigrationCursors.PaxosCursor;
@@ -25,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * The migrations that a {@link TableMachine} has declared. It runs their steps (rules RL8 and RL9).
  * The declarations precede the start, after which any thread may ask how far they are.
  */
-final class Migrations implements MigrationState {
+public final class Migrations implements MigrationState {
 
   /** A row for which the function has thrown. */
-  record FailedRow(Object key, Throwable cause) {}
+  public record FailedRow(Object key, Throwable cause) {}
 
   /** What a step has done. */
-  record Outcome(int rows, @Nullable FailedRow failure) {}
+  public record Outcome(int rows, @Nullable FailedRow failure) {}
 
   private final Store<?> store;
   private final Feed.Driver events;
@@ -39,16 +41,16 @@ final class Migrations implements MigrationState {
   private @Nullable FailedRow failure;
   private int oldestVersion = 1;
 
-  Migrations(Store<?> store, Feed.Driver events) {
+  public Migrations(Store<?> store, Feed.Driver events) {
     this.store = store;
     this.events = events;
   }
 
-  void declare(int version, Object table, Migration<Object, Object> function) {
+  public void declare(int version, Object table, Migration<Object, Object> function) {
     declared.put(store.declareMigration(version, table), function);
   }
 
-  void setOldestVersion(int version) {
+  public void setOldestVersion(int version) {
     oldestVersion = version;
     if (version > 1) {
       store.addName(MigrationName.oldestFact(version));
@@ -60,7 +62,7 @@ final class Migrations implements MigrationState {
    * cluster. A release that has deleted them then writes the same form as one that has not. Called
    * before each request from level 12 on.
    */
-  void endIfEmpty(Moment at) {
+  public void endIfEmpty(Moment at) {
     if (at.commandVersion() > store.migrations().emptyVersion()
         && (oldestVersion > 1 || !declared.isEmpty())
         && store.isEmpty()) {
@@ -89,7 +91,7 @@ final class Migrations implements MigrationState {
   }
 
   /** Refuses a migration that could never begin. */
-  void requireReachable(Class<?> machine, int newestVersion) {
+  public void requireReachable(Class<?> machine, int newestVersion) {
     for (MigrationName name : declared.keySet()) {
       if (name.version() > newestVersion) {
         throw new IllegalArgumentException(
@@ -100,7 +102,7 @@ final class Migrations implements MigrationState {
   }
 
   /** Returns the first migration that is unfinished, if a command version lets it run. */
-  Optional<MigrationName> due(int commandVersion) {
+  public Optional<MigrationName> due(int commandVersion) {
     return declared().stream()
         .filter(it -> it.version() <= commandVersion && !isFinished(it))
         .findFirst();
@@ -117,7 +119,7 @@ final class Migrations implements MigrationState {
     return cursor == null ? 0 : cursor.rows() / Math.max(leastRows, cursor.total());
   }
 
-  int rowsOf(MigrationName name) {
+  public int rowsOf(MigrationName name) {
     return store.migrations().rowsOf(name);
   }
 
@@ -156,7 +158,7 @@ final class Migrations implements MigrationState {
    * A step can be chosen long after it was proposed, also after the last one of its migration. A
    * release that lacks an unfinished migration has stopped before its step (rule RL10).
    */
-  boolean isInForce(MigrationStep step, Moment at) {
+  public boolean isInForce(MigrationStep step, Moment at) {
     return step.commandVersion() == at.commandVersion()
         && step.migration().version() <= at.commandVersion()
         && declared.containsKey(step.migration())
@@ -164,7 +166,7 @@ final class Migrations implements MigrationState {
   }
 
   /** Runs a step within a call that may write. */
-  Outcome run(MigrationStep step, Moment at) {
+  public Outcome run(MigrationStep step, Moment at) {
     Migration<Object, Object> function = declared.get(step.migration());
     if (function == null || !isInForce(step, at)) {
       return new Outcome(0, null);

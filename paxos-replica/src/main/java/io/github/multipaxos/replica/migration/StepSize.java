@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.migration;
 
 import java.util.concurrent.TimeUnit;
 

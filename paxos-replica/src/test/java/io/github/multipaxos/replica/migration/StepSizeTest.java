@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
