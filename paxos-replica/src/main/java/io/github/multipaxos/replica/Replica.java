@@ -17,6 +17,8 @@ import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.migration.Migrator;
+import io.github.multipaxos.replica.outbox.Outbox;
+import io.github.multipaxos.replica.outbox.Outboxes;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionCommand;

@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
+import io.github.multipaxos.replica.outbox.OutboxTables;
 import io.github.multipaxos.replica.types.CommandCodec;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.store.Store;

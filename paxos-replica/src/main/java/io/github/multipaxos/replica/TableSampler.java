@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.migration.MigrationWatch;
+import io.github.multipaxos.replica.outbox.OutboxTables;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.util.List;

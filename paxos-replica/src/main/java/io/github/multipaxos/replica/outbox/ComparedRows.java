@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.StoredBytes;

@@ -1,20 +1,21 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.replica.Replica;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** The outboxes of a replica that have a consumer, by the names of their tables. Thread-safe. */
-final class Outboxes {
+public final class Outboxes {
 
   private final Map<String, Outbox<?>> byName = new ConcurrentSkipListMap<>();
 
-  Registration start(Outbox<?> outbox, PaxosNode<?, ?> node) {
+  public Registration start(Outbox<?> outbox, PaxosNode<?, ?> node) {
     if (byName.putIfAbsent(outbox.name(), outbox) != null) {
       throw new IllegalStateException(
           outbox.name()
@@ -35,7 +36,7 @@ final class Outboxes {
    *
    * @param due the outboxes whose rows this replica should be delivering
    */
-  List<NodeWarning> warnings(List<String> due) {
+  public List<NodeWarning> warnings(List<String> due) {
     return Stream.concat(
             byName.values().stream().flatMap(it -> it.warnings().stream()),
             due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))

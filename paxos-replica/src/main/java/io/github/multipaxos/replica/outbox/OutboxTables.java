@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
@@ -10,20 +10,20 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /** Finds the tables of a state that are outboxes, and tells them which slots were compared. */
-final class OutboxTables<S> {
+public final class OutboxTables<S> {
 
   private final Schema<S> schema;
   private final Store<S> store;
   private final AtomicLong confirmedSlot = new AtomicLong();
   private final Set<LongConsumer> hashListeners = new CopyOnWriteArraySet<>();
 
-  OutboxTables(Schema<S> schema, Store<S> store) {
+  public OutboxTables(Schema<S> schema, Store<S> store) {
     this.schema = schema;
     this.store = store;
   }
 
   /** Describes the table of the state that a function returns. Called by any thread. */
-  Outbox.Source find(Function<? super S, ?> accessor) {
+  public Outbox.Source find(Function<? super S, ?> accessor) {
     Object table = accessor.apply(store.state());
     return new Outbox.Source(
         placeOf(table),
@@ -46,15 +46,15 @@ final class OutboxTables<S> {
   }
 
   /** Returns the names of the declared outboxes that have rows. Called by any thread. */
-  List<String> withRows() {
+  public List<String> withRows() {
     return store.outboxesWithRows();
   }
 
-  void onHashed(long slot) {
+  public void onHashed(long slot) {
     hashListeners.forEach(it -> it.accept(slot));
   }
 
-  void onConfirmed(long slot) {
+  public void onConfirmed(long slot) {
     confirmedSlot.accumulateAndGet(slot, Math::max);
   }
 }

@@ -1,10 +1,12 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.Delivery;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoredBytes;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the rows
  */
-final class Outbox<V> implements LeaderTask {
+public final class Outbox<V> implements LeaderTask {
 
   /** A receiver that takes 1 MiB then has room for a format that is larger than ours. */
   private static final int BATCH_BYTES = 256 << 10;
@@ -51,7 +53,7 @@ final class Outbox<V> implements LeaderTask {
    * @param confirmedSlot the last slot at which a majority of the replicas had the same state
    * @param hashListeners are called with each slot that will be compared, while its state is live
    */
-  record Source(
+  public record Source(
       String name,
       String storedName,
       boolean isDeclared,
@@ -59,10 +61,10 @@ final class Outbox<V> implements LeaderTask {
       Set<LongConsumer> hashListeners) {}
 
   /** The rows of the table after a slot. */
-  record Version<V>(Table<Long, V> rows, long slot) {}
+  public record Version<V>(Table<Long, V> rows, long slot) {}
 
   /** A local read is enough: it shows only chosen rows, and an old one only repeats some. */
-  interface Reader<V> {
+  public interface Reader<V> {
     Future<Version<V>> read();
   }
 
@@ -101,7 +103,7 @@ final class Outbox<V> implements LeaderTask {
   private volatile @Nullable String problem;
   private volatile @Nullable Wait wait;
 
-  Outbox(
+  public Outbox(
       Source source,
       Supplier<Table<Long, V>> liveRows,
       Reader<V> reader,
