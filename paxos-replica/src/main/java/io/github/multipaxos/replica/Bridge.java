@@ -4,6 +4,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.session.SessionLimits;

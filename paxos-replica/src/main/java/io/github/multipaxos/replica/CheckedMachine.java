@@ -9,6 +9,11 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.replica.run.RecordRunner;
+import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.StateWarnings;
+import io.github.multipaxos.replica.run.TableRunner;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.retry.StoredResults;
@@ -121,7 +126,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   @Override
-  Object run(C command, @Nullable SessionId session, Moment at) {
+  public Object run(C command, @Nullable SessionId session, Moment at) {
     Codec<C> codec = service().requests();
     byte[] bytes = codec.encode(command);
     return check(
@@ -159,7 +164,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   @Override
-  <T> T read(Function<? super S, ? extends T> query) {
+  public <T> T read(Function<? super S, ? extends T> query) {
     ServedMachine<S, C, R> before = problem.get() == null ? twin() : null;
     T result = super.read(query);
     if (before != null) {
@@ -235,7 +240,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   @Override
-  void closeFiles() {
+  public void closeFiles() {
     checkIndexFunctions(this); // A query may have noticed it since the last step.
     used.closeFiles();
   }
@@ -346,7 +351,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
 
   /** Keeps the node from stopping with a worse message. */
   @Override
-  long ownDigest() {
+  public long ownDigest() {
     return problem.get() == null ? super.ownDigest() : NO_DIGEST;
   }
 

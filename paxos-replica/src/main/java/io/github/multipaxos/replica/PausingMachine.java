@@ -2,6 +2,7 @@ package io.github.multipaxos.replica;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.logic.EncodesQueries;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.testkit.cluster.PausingClock;
@@ -26,12 +27,12 @@ final class PausingMachine<S, C, R> extends ServedMachine<S, C, R> implements En
   }
 
   @Override
-  Object run(C command, @Nullable SessionId session, Moment at) {
+  public Object run(C command, @Nullable SessionId session, Moment at) {
     return clock.during(() -> super.run(command, session, at));
   }
 
   @Override
-  <T> T read(Function<? super S, ? extends T> query) {
+  public <T> T read(Function<? super S, ? extends T> query) {
     return clock.during(() -> super.read(query));
   }
 

@@ -8,6 +8,7 @@ import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.logging.RareWarning;
+import io.github.multipaxos.replica.run.StateComparison;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.table.store.StoredBytes;

@@ -5,6 +5,9 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.replica.run.RecordRunner;
+import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.ValueText;
@@ -71,7 +74,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   }
 
   @Override
-  Object run(C command, @Nullable SessionId session, Moment at) {
+  public Object run(C command, @Nullable SessionId session, Moment at) {
     commands++;
     try {
       Object reply = super.run(command, session, at);

@@ -19,6 +19,8 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.outbox.Outbox;
 import io.github.multipaxos.replica.outbox.Outboxes;
+import io.github.multipaxos.replica.run.Runner;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionCommand;

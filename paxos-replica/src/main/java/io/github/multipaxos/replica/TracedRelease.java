@@ -7,6 +7,7 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
@@ -79,7 +80,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
   }
 
   @Override
-  Object run(C command, @Nullable SessionId session, Moment at) {
+  public Object run(C command, @Nullable SessionId session, Moment at) {
     String before = ValueText.quote(command); // A RecordMachine may change its collections.
     Object reply = super.run(command, session, at);
     RuntimeException failure = ApplyFailure.failureOf(reply);

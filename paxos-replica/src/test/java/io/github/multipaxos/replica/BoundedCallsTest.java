@@ -11,6 +11,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;

@@ -3,6 +3,8 @@ package io.github.multipaxos.replica;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Stores;

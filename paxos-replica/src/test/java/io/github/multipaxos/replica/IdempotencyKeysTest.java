@@ -22,6 +22,8 @@ import io.github.multipaxos.replica.Desk.Batch;
 import io.github.multipaxos.replica.Desk.Clear;
 import io.github.multipaxos.replica.Desk.Note;
 import io.github.multipaxos.replica.bounds.LoneCalls;
+import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.retry.StoredResults;

@@ -9,6 +9,7 @@ import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.index.Index;
 import java.util.List;

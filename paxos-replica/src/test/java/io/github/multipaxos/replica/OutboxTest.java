@@ -12,6 +12,7 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.replica.outbox.Outbox;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
 import java.io.IOException;

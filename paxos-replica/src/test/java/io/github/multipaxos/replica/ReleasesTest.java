@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.replica.run.StateWarnings;
 import io.github.multipaxos.table.Cell;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,6 +14,8 @@ import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Alarm;
 import io.github.multipaxos.replica.Ledger.Ring;
 import io.github.multipaxos.replica.Ledger.State;
+import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;

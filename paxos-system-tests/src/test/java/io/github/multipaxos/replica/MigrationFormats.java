@@ -8,6 +8,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.MigrationProgress;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;

@@ -55,7 +55,8 @@ class WarningLogTest {
           Map.entry(
               "TWO_HISTORIES",
               new Line("host", "host/inquiry/GroupKeeper", "error(\"{}\", why.get())")),
-          Map.entry("UNSAFE_STATE", new Line("replica", "replica/StateWarnings", "log.accept(")));
+          Map.entry(
+              "UNSAFE_STATE", new Line("replica", "replica/run/StateWarnings", "log.accept(")));
 
   private static final NodeWarning LARGE = NodeWarning.of(NodeWarning.LARGE_STATE, "40 MiB");
 

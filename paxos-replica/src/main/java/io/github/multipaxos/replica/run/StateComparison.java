@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import static io.github.multipaxos.StateMachine.NO_DIGEST;
 
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  *
  * @param <S> the type of the state
  */
-final class StateComparison<S> implements Sampler {
+public final class StateComparison<S> implements Sampler {
 
   /** The digest of a state that is too large to hash at once. */
   static final long LARGE = NO_DIGEST + 1;
@@ -72,7 +72,7 @@ final class StateComparison<S> implements Sampler {
     this.warnings = warnings;
   }
 
-  static <S> long digestIfSmall(CborState<S> type, S state) {
+  public static <S> long digestIfSmall(CborState<S> type, S state) {
     return orNone(() -> isSmall(type, state) ? type.digest(state) : LARGE);
   }
 

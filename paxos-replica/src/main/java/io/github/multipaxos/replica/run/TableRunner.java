@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -9,6 +9,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.Trials;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.LoneCalls;
 import io.github.multipaxos.replica.keys.EarlierKeys;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  */
-final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trials.Subject<C> {
+public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trials.Subject<C> {
 
   private final TableMachine<S, C, ?> machine;
   private final Transactions<S> transactions;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
@@ -8,6 +8,9 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.Results;
@@ -36,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts, Wrapper.Adapter {
+public class ServedMachine<S, C, R>
+    implements ServiceMachine<C, Object, Object>, Parts, Wrapper.Adapter {
 
   private final RecordMachine<S, C, R> machine;
   private final CborState<S> type;
@@ -49,7 +53,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   private final boolean limitsResults;
   private boolean isInTest;
 
-  ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
+  public ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
     this.type = types.state();
     this.results = types.results();
@@ -80,11 +84,12 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   }
 
   /** Returns a machine for the simulator, which has no place for a failure among the results. */
-  static <S, C, R> ServedMachine<S, C, R> simulated(
+  public static <S, C, R> ServedMachine<S, C, R> simulated(
       TableMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     return new ServedMachine<>(machine, types) {
       @Override
-      @SuppressWarnings("NullAway") // any result may be null
+      @SuppressWarnings("NullAway")
+      public // any result may be null
       Object run(C command, @Nullable SessionId session, Moment at) {
         Object reply = super.run(command, session, at);
         return ApplyFailure.failureOf(reply) == null ? reply : null;
@@ -103,37 +108,38 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   }
 
   /** Returns the parts of a {@link TableMachine}; empty for another machine. */
-  final Optional<TableParts<S, C>> tables() {
+  public final Optional<TableParts<S, C>> tables() {
     return Optional.ofNullable(tables);
   }
 
-  final RecordMachine<S, C, R> machine() {
+  public final RecordMachine<S, C, R> machine() {
     return machine;
   }
 
-  @SuppressWarnings("unchecked") // its codec of results carries refusals too
+  @SuppressWarnings("unchecked")
+  public // its codec of results carries refusals too
   final Service<C, Object, Object> service() {
     return (Service<C, Object, Object>) machine.service();
   }
 
   /** Returns the state as the application sees it. */
-  final S liveState() {
+  public final S liveState() {
     return ReplicaAccess.get().stateOf(machine);
   }
 
-  final Runner<S, C> runner() {
+  public final Runner<S, C> runner() {
     return runner;
   }
 
   /** Starts a replica without a host. */
-  final Replica<S, C, R> start(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
+  public final Replica<S, C, R> start(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
       throws IOException {
     return ReplicaAccess.get().start(this, limits, place);
   }
 
   /** Starts the replica of a test, which leaves no files if that fails. */
-  final Replica<S, C, R> startInTest(SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place)
-      throws IOException {
+  public final Replica<S, C, R> startInTest(
+      SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> place) throws IOException {
     isInTest = true;
     try {
       return start(limits, place);
@@ -144,17 +150,17 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
   }
 
   /** Returns false in a test, which decides itself when the steps of migrations run. */
-  final boolean migratesByItself() {
+  public final boolean migratesByItself() {
     return !isInTest;
   }
 
   /** Moves the empty tables of a test to disk, if the application has that store (rule ST11). */
-  final void moveToTemporaryFiles(long batchBytes) {
+  public final void moveToTemporaryFiles(long batchBytes) {
     tables().ifPresent(it -> it.store().backing().moveToTemporaryFiles(batchBytes));
   }
 
   /** Deletes the temporary files of a test. */
-  void closeFiles() {
+  public void closeFiles() {
     tables().ifPresent(it -> it.store().backing().close());
   }
 
@@ -172,18 +178,18 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
    * Returns the result of a command, its {@code RefusedException}, an {@link ApplyFailure} or an
    * {@link UncopiedResult}.
    */
-  Object run(C command, @Nullable SessionId session, Moment at) {
+  public Object run(C command, @Nullable SessionId session, Moment at) {
     Object reply = runner.run(command, session, at);
     timed.onCommand(command, reply);
     return reply;
   }
 
-  <T> T read(Function<? super S, ? extends T> query) {
+  public <T> T read(Function<? super S, ? extends T> query) {
     return runner.read(() -> type.detach(query.apply(liveState())));
   }
 
   /** Runs the function of a {@code Replica.read}. */
-  final <T> T readTimed(Function<? super S, ? extends T> query) {
+  public final <T> T readTimed(Function<? super S, ? extends T> query) {
     return timed.read(() -> read(query));
   }
 
@@ -209,7 +215,7 @@ class ServedMachine<S, C, R> implements ServiceMachine<C, Object, Object>, Parts
     return own == StateComparison.LARGE ? NO_DIGEST : own;
   }
 
-  long ownDigest() {
+  public long ownDigest() {
     return machine.digest();
   }
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -7,6 +7,8 @@ import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.node.base.TimerPolls;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionId;
@@ -25,7 +27,7 @@ import org.slf4j.Logger;
  * @param <C> the command type
  * @param <R> the result type
  */
-final class RecordRunner<S, C, R> implements Runner<S, C> {
+public final class RecordRunner<S, C, R> implements Runner<S, C> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -83,7 +85,7 @@ final class RecordRunner<S, C, R> implements Runner<S, C> {
   }
 
   /** Returns the exception of the application, given what {@link #run} has thrown. */
-  static Throwable thrownBy(Throwable thrown) {
+  public static Throwable thrownBy(Throwable thrown) {
     return thrown instanceof NotARefusal && thrown.getCause() != null ? thrown.getCause() : thrown;
   }
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
@@ -7,6 +7,7 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.bounds.BoundedCalls;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.replica.migration.Migrations;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the state
  */
-final class Transactions<S> {
+public final class Transactions<S> {
 
   /** So many timers fire before one request, so that a backlog does not stall the replica. */
   private static final int TIMERS_PER_REQUEST = 1000;
@@ -53,11 +54,11 @@ final class Transactions<S> {
           + " handler can ask for a retry (docs/use/timers-and-watches.md#clean-up-after-a-session)";
 
   /** What the constructor of a machine has passed to {@code onDue}. */
-  record OnDue<S>(
+  public record OnDue<S>(
       Function<? super S, ? extends Deadlines<?>> deadlines, BiConsumer<Object, Moment> handler) {}
 
   /** Learns of a call without a caller that has thrown and was undone. */
-  interface FailedAttempts {
+  public interface FailedAttempts {
     void add(String call, Throwable cause, Moment at);
   }
 
@@ -101,7 +102,8 @@ final class Transactions<S> {
    * @param given the handlers, to which a constructor that is still running may add
    * @param newestVersion gives the command version when a unit test calls {@code apply} itself
    */
-  Transactions(Schema<S> schema, Feed<?> feed, List<OnDue<S>> given, IntSupplier newestVersion) {
+  public Transactions(
+      Schema<S> schema, Feed<?> feed, List<OnDue<S>> given, IntSupplier newestVersion) {
     this.newestVersion = newestVersion;
     this.schema = schema;
     this.store = new Store<>(schema);
@@ -113,29 +115,30 @@ final class Transactions<S> {
   }
 
   /** The machine may be a proxy, which passes on only the calls of public and protected methods. */
-  @SuppressWarnings("unchecked") // a TableMachine cannot override snapshot()
+  @SuppressWarnings("unchecked")
+  public // a TableMachine cannot override snapshot()
   static <S> Transactions<S> of(TableMachine<S, ?, ?> machine) {
     return ((Captured<S>) machine.snapshot()).source;
   }
 
-  Store<S> store() {
+  public Store<S> store() {
     return store;
   }
 
-  BoundedCalls calls() {
+  public BoundedCalls calls() {
     return calls;
   }
 
-  Migrations migrations() {
+  public Migrations migrations() {
     return migrations;
   }
 
-  TableWarnings warnings() {
+  public TableWarnings warnings() {
     return warnings;
   }
 
   /** Sets who learns of each timer that has fired, and of its key. */
-  void afterTimer(BiConsumer<String, Object> listener) {
+  public void afterTimer(BiConsumer<String, Object> listener) {
     afterTimer = listener;
   }
 
@@ -146,11 +149,11 @@ final class Transactions<S> {
     timerEnds = listener;
   }
 
-  void onFailedAttempt(FailedAttempts listener) {
+  public void onFailedAttempt(FailedAttempts listener) {
     failedAttempts = listener;
   }
 
-  Snapshot snapshot() {
+  public Snapshot snapshot() {
     return new Captured<>(this, store.snapshot());
   }
 
@@ -190,15 +193,15 @@ final class Transactions<S> {
     }
   }
 
-  boolean isStarted() {
+  public boolean isStarted() {
     return isStarted;
   }
 
-  void declareOutbox(Function<? super S, ?> table, Function<? super S, Tokens> keys) {
+  public void declareOutbox(Function<? super S, ?> table, Function<? super S, Tokens> keys) {
     store.declareOutbox(table.apply(store.state()), keys.apply(store.state()));
   }
 
-  void declareIndex(Function<? super S, ?> table, Index<?, ?> index) {
+  public void declareIndex(Function<? super S, ?> table, Index<?, ?> index) {
     store.declareIndex(
         table.apply(store.state()),
         index,
@@ -244,7 +247,7 @@ final class Transactions<S> {
   }
 
   /** Runs a part of a call, which alone is undone if it throws (rule SV9). */
-  <M> Object applyPart(Command<M, Object> part, M machine, Moment at) {
+  public <M> Object applyPart(Command<M, Object> part, M machine, Moment at) {
     if (store.isFree()) { // A unit test has called apply().
       commandVersion = newestVersion.getAsInt();
       store.begin(/* mayWrite= */ true);
@@ -278,13 +281,13 @@ final class Transactions<S> {
     }
   }
 
-  long nextDeadlineMillis() {
+  public long nextDeadlineMillis() {
     Store.Timer next = store.nextTimer();
     return next == null ? Timers.NONE : next.atMillis();
   }
 
   /** Fires due timers, each in a transaction of its own, and parks those whose handler throws. */
-  void fireTimers(Moment at) {
+  public void fireTimers(Moment at) {
     if (store.isCaller()) {
       throw new IllegalStateException(
           "the library fires the timers before each command; remove the call of onTime()");

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import static io.github.multipaxos.timing.RequestType.NO_CODE;
 

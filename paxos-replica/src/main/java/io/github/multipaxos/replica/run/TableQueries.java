@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
@@ -6,6 +6,8 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.PooledQuery;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.port.RowSource;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.timing.QueryTimer;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the typed queries of a {@link TableMachine}, and the reads of the status port, in a pool.
  */
-final class TableQueries<S> implements PooledQuery.Source {
+public final class TableQueries<S> implements PooledQuery.Source {
 
   private final Transactions<S> transactions;
   private final Results results;
@@ -44,7 +46,7 @@ final class TableQueries<S> implements PooledQuery.Source {
   }
 
   /** Lets the status port of a node read the tables. */
-  void offerRows(PaxosNode<?, ?> node) {
+  public void offerRows(PaxosNode<?, ?> node) {
     RowReads reads = new RowReads(node, this, transactions.store().newCatalog(), timed.times());
     rowReads = reads;
     RowSource.add(node, reads);

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.StateStatistics;

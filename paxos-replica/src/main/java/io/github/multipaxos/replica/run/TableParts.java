@@ -1,7 +1,8 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.outbox.OutboxTables;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
  * The parts of a {@link TableMachine} that a replica runs. Each part answers the questions about
  * its own subject.
  */
-final class TableParts<S, C> {
+public final class TableParts<S, C> {
 
   private final Transactions<S> transactions;
   private final TableQueries<S> queries;
@@ -58,20 +59,20 @@ final class TableParts<S, C> {
     return runner;
   }
 
-  Store<S> store() {
+  public Store<S> store() {
     return transactions.store();
   }
 
-  TableQueries<S> queries() {
+  public TableQueries<S> queries() {
     return queries;
   }
 
-  OutboxTables<S> outboxes() {
+  public OutboxTables<S> outboxes() {
     return outboxes;
   }
 
   /** Returns what proposes the steps of the declared migrations, if there are any. */
-  Optional<Migrator> migrator(
+  public Optional<Migrator> migrator(
       PaxosNode<?, ?> node, Function<MigrationStep, CompletableFuture<?>> propose) {
     Predicate<MigrationStep> isSkipped =
         step ->

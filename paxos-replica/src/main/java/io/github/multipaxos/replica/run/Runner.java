@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  * @param <C> the command type
  */
-interface Runner<S, C> {
+public interface Runner<S, C> {
 
   /** Applies a command, and returns its copied result or what takes the place of that. */
   Object run(C command, @Nullable SessionId session, Moment at);

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.run;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.CborState;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps what the checks of the state have found, each until a later check of the same kind finds
  * nothing. Thread-safe.
  */
-final class StateWarnings {
+public final class StateWarnings {
 
   private static final String WAY_OUT =
       ". The way out is a TableMachine, whose tables a restart does not change"
@@ -31,12 +31,12 @@ final class StateWarnings {
   private final Consumer<String> log;
 
   /** Creates an instance that logs each warning when it begins. */
-  StateWarnings(Consumer<String> log) {
+  public StateWarnings(Consumer<String> log) {
     this.log = log;
   }
 
   /** Describes a part of the state that a restored replica is known to have in another way. */
-  static <S> Optional<String> hazardIn(CborState<S> type, S state) {
+  public static <S> Optional<String> hazardIn(CborState<S> type, S state) {
     return type.unordered(state, Long.MAX_VALUE)
         .map(
             path ->
@@ -57,7 +57,7 @@ final class StateWarnings {
   }
 
   /** Looks for what only the live objects can show: their order, eviction and sharing. */
-  <S> void checkLive(CborState<S> type, S state) {
+  public <S> void checkLive(CborState<S> type, S state) {
     onHazard(
         hazardIn(type, state)
             .or(
@@ -81,12 +81,12 @@ final class StateWarnings {
   }
 
   /** Notes that the state was read back, and what that has found. */
-  void onReadBack(Optional<String> found) {
+  public void onReadBack(Optional<String> found) {
     setReadBack(
         found.map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it + WAY_OUT)).orElse(null));
   }
 
-  void onUnrestorable(Throwable cause) {
+  public void onUnrestorable(Throwable cause) {
     boolean isOfCodec = cause instanceof IllegalArgumentException;
     setReadBack(
         NodeWarning.of(
@@ -133,7 +133,7 @@ final class StateWarnings {
         + ". Once the program and the state are corrected, a new snapshot ends this warning";
   }
 
-  synchronized List<NodeWarning> all() {
+  public synchronized List<NodeWarning> all() {
     List<NodeWarning> all = new ArrayList<>();
     if (!hazard.isEmpty() || !hazardBeforeRestore.isEmpty()) {
       all.add(
