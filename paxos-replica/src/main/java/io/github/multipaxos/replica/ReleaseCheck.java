@@ -4,6 +4,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.testkit.replay.HashCheck;
 import io.github.multipaxos.testkit.replay.SavedNames;
 import io.github.multipaxos.testkit.replay.SavedRelease;

@@ -5,6 +5,8 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.replica.replay.ReplayedNodes;
+import io.github.multipaxos.replica.replay.Replayer;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;

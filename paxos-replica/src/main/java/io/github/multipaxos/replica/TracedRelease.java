@@ -7,6 +7,7 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
@@ -75,7 +76,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
   }
 
   @Override
-  void after(String call, Object argument, Moment at) {
+  public void after(String call, Object argument, Moment at) {
     calls.add(call + ValueText.quote(argument));
   }
 

@@ -1,7 +1,10 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
@@ -20,16 +23,16 @@ import java.util.function.Supplier;
  * @param <C> the command type
  * @param <R> the result type
  */
-final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
+public final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
 
   /**
    * No snapshot may replace the log of a test, because {@link TestCluster#saveRelease} needs it.
    */
-  static final PaxosConfig WITHOUT_SNAPSHOTS =
+  public static final PaxosConfig WITHOUT_SNAPSHOTS =
       CONFIG.with(Settings.of(Map.of("snapshot-bytes", "0")));
 
   /** The command version of the data stays until the test raises it. */
-  static final PaxosConfig WITHOUT_UPGRADES =
+  public static final PaxosConfig WITHOUT_UPGRADES =
       WITHOUT_SNAPSHOTS.with(Settings.of(Map.of("upgrade-delay", "0s")));
 
   private final Supplier<? extends RecordMachine<S, C, R>> machines;
@@ -44,7 +47,7 @@ final class ReplayedNodes<S, C, R> extends ClusterFixture<Replica<S, C, R>> {
     this.clock = new PausingClock(begin.toEpochMilli());
   }
 
-  static <S, C, R> ClusterFixture<Replica<S, C, R>> start(
+  public static <S, C, R> ClusterFixture<Replica<S, C, R>> start(
       Replayer.Outcome<S> from,
       Supplier<? extends RecordMachine<S, C, R>> machines,
       ReplayPlan options) {

@@ -1,5 +1,6 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
+import io.github.multipaxos.replica.ReplayOptions;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.Table;
 import java.util.function.Function;
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param stopSlot the first slot that is not applied, or 0 to apply all
  * @param followed the row whose changes are noted, if any
  */
-record ReplayPlan(
+public record ReplayPlan(
     long stopSlot, boolean beginsAtNewest, SessionLimits limits, @Nullable Row followed) {
 
   /** A key, and the function that returns its table from a state. */
-  record Row(Function<Object, Table<?, ?>> table, Object key) {}
+  public record Row(Function<Object, Table<?, ?>> table, Object key) {}
 }

@@ -1,10 +1,14 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.log.tool.StoredData;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.ReplayError;
+import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.table.store.Backing;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
@@ -23,12 +27,12 @@ import org.slf4j.Logger;
  * @param <C> the command type
  * @param <R> the result type
  */
-final class Replayer<S, C, R> {
+public final class Replayer<S, C, R> {
 
   private static final Logger LOG = AsyncLogger.of(TestCluster.class);
 
   /** A replay that has succeeded, and the disks from which a cluster continues it. */
-  record Outcome<S>(Replay<S> replay, List<MemoryDisk> disks, AutoCloseable files) {}
+  public record Outcome<S>(Replay<S> replay, List<MemoryDisk> disks, AutoCloseable files) {}
 
   private final StoredData data;
   private final ReplayedMachine<S, C, R> machine;
@@ -62,7 +66,7 @@ final class Replayer<S, C, R> {
    * @throws IOException if the files cannot be used, whatever the release is
    * @throws ReplayError if this release fails on them
    */
-  static <S, C, R> Outcome<S> replay(
+  public static <S, C, R> Outcome<S> replay(
       Path source,
       Supplier<? extends RecordMachine<S, C, R>> machines,
       ReplayPlan options,

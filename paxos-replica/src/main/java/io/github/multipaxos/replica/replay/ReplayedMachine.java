@@ -1,10 +1,13 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.CborState;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.run.RecordRunner;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
+public class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
 
   private final CborState<S> type;
   private long commands;
@@ -35,7 +38,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   private final @Nullable FollowedRow followed;
   private Moment now = new Moment(0, 0);
 
-  ReplayedMachine(RecordMachine<S, C, R> machine, ReplayPlan.@Nullable Row row) {
+  public ReplayedMachine(RecordMachine<S, C, R> machine, ReplayPlan.@Nullable Row row) {
     this(machine, MachineTypes.of(machine), row);
   }
 
@@ -55,7 +58,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
   }
 
   /** Called after each command, timer and end of a session. */
-  void after(String call, Object argument, Moment at) {
+  public void after(String call, Object argument, Moment at) {
     if (followed != null) {
       followed.after(call, argument, at);
     }
@@ -127,7 +130,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
    * Describes the first value that is not as in a machine of this release which has restored a
    * snapshot. The order of maps and sets does not count, because it stops no member.
    */
-  Optional<String> differenceFrom(ReplayedMachine<S, C, R> restored) {
+  public Optional<String> differenceFrom(ReplayedMachine<S, C, R> restored) {
     return content() == restored.content()
         ? Optional.empty()
         : type.difference(restored.runner().state(), runner().state())
@@ -139,7 +142,7 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     return machine() instanceof TableMachine ? digest() : type.digest(runner().state());
   }
 
-  long commands() {
+  public long commands() {
     return commands;
   }
 
@@ -148,12 +151,12 @@ class ReplayedMachine<S, C, R> extends ServedMachine<S, C, R> {
     return undone;
   }
 
-  Replay.@Nullable Failure firstUndone() {
+  public Replay.@Nullable Failure firstUndone() {
     return firstUndone;
   }
 
   /** Returns the call whose exception would stop a replica. */
-  Replay.@Nullable Failure fatal() {
+  public Replay.@Nullable Failure fatal() {
     return fatal;
   }
 }

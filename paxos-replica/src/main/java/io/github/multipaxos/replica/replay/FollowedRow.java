@@ -1,6 +1,7 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.replica.Replay;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;

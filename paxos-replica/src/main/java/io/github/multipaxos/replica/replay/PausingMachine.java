@@ -1,7 +1,8 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.logic.EncodesQueries;
+import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionId;

@@ -1,8 +1,11 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.replay;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.log.tool.StoredData;
+import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.ReplayError;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.testkit.replay.HashCheck;
 import io.github.multipaxos.testkit.replay.LogReplay;
