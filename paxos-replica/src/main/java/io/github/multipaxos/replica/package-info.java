@@ -3,9 +3,7 @@
  * io.github.multipaxos.replica.Replica} on each machine, and test with a {@link
  * io.github.multipaxos.replica.TestCluster}.
  *
- * <p>The rules that this package cites are in {@code docs/internals/tables.md}, {@code
- * docs/internals/bounds.md}, {@code docs/internals/comparing-states.md}, {@code
- * docs/internals/names.md} and {@code docs/internals/releases.md}.
+ * <p>The rules that this package cites are in {@code docs/internals/releases.md}.
  *
  * @since 0.1.0
  */

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.replica.check.SavedReleases;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Table;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import io.github.multipaxos.Tokens;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.codec.StoredName;
+import io.github.multipaxos.replica.check.SavedReleases;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.session.SessionId;

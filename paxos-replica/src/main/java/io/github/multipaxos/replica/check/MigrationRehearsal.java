@@ -1,8 +1,10 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.types.ReplicaAccess;
@@ -13,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Proposes the steps of migrations for a {@link TestCluster}, on the thread of the test. */
-final class MigrationRehearsal {
+public final class MigrationRehearsal {
 
   /** A large table gets about so many steps. */
   private static final int STEPS = 100;
@@ -25,7 +27,7 @@ final class MigrationRehearsal {
 
   private final Function<Replica<?, ?, ?>, Optional<Migrator>> migrators;
 
-  MigrationRehearsal(
+  public MigrationRehearsal(
       Supplier<Replica<?, ?, ?>> replicas,
       Function<Replica<?, ?, ?>, Optional<Migrator>> migrators) {
     this.replicas = replicas;
@@ -33,7 +35,7 @@ final class MigrationRehearsal {
   }
 
   /** Finishes the migrations that are due, and returns whether there were any. */
-  boolean run(Runnable betweenSteps) {
+  public boolean run(Runnable betweenSteps) {
     Optional<MigrationName> due = due();
     boolean wasDue = due.isPresent();
     while (due.isPresent()) {
@@ -64,7 +66,7 @@ final class MigrationRehearsal {
   }
 
   /** Fails a test that has forgotten to raise the command version, and would rehearse nothing. */
-  void requireNoneWaits() {
+  public void requireNoneWaits() {
     Optional<MigrationName> later =
         migrators.apply(replicas.get()).flatMap(it -> it.migrations().due(Integer.MAX_VALUE));
     if (later.isPresent()) {

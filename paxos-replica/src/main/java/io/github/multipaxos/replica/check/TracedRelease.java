@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -7,6 +7,8 @@ import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.ValueText;

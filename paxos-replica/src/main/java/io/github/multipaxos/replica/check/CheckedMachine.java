@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
@@ -9,6 +9,9 @@ import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.EncodesQueries;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.run.RecordRunner;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.StateWarnings;
@@ -48,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the command type
  * @param <R> the result type
  */
-final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements EncodesQueries {
+public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
+    implements EncodesQueries {
 
   /** A twin lives for one step, and for one more for each so many entries of the state. */
   private static final int ENTRIES_PER_STEP = 16;
@@ -94,7 +98,7 @@ final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R> implements En
    * @param problem receives the first problem of the cluster, after which all commands are refused
    * @param maxVersion the newest command version that it admits to
    */
-  CheckedMachine(
+  public CheckedMachine(
       RecordMachine<S, C, R> machine,
       MachineTypes<S, C, R> types,
       Supplier<? extends RecordMachine<S, C, R>> machines,

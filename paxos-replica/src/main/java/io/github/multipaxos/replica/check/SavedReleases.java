@@ -1,6 +1,7 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.types.Generics;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.testkit.replay.SavedRelease;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param <R> the result type
  * @param warnings gets what a user should know although the test passes
  */
-record SavedReleases<S, C, R>(
+public record SavedReleases<S, C, R>(
     Supplier<? extends RecordMachine<S, C, R>> machines, Consumer<String> warnings) {
 
   /** Only the name decides, because a damaged release must not pass for some other file. */
@@ -45,7 +46,7 @@ record SavedReleases<S, C, R>(
           + " keep this command as it was, and add one with the new result";
 
   /** Saves the running code, or checks it against the file if that exists. */
-  void save(Path file, Supplier<TestLog> log) throws IOException {
+  public void save(Path file, Supplier<TestLog> log) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IllegalArgumentException(
           file + " is a directory; name the file of the release, such as " + file.resolve("1.0"));
@@ -94,7 +95,7 @@ record SavedReleases<S, C, R>(
   }
 
   /** Checks the running code against all files, and returns the commands that none covers. */
-  List<String> checkAll(Path directory) throws IOException {
+  public List<String> checkAll(Path directory) throws IOException {
     if (Files.isRegularFile(directory)) {
       throw new IOException(directory + " is a file; name the directory of the releases");
     }

@@ -1,9 +1,11 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.replica.RecordMachine;
+import io.github.multipaxos.replica.Replay;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.testkit.replay.HashCheck;
 import io.github.multipaxos.testkit.replay.SavedNames;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.replica;
+package io.github.multipaxos.replica.check;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
