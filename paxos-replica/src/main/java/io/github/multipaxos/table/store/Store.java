@@ -75,7 +75,7 @@ public final class Store<S> {
   private CborState<Object[]> snapshots;
   private volatile Duration lastRestore = Duration.ZERO;
 
-  /** Examines the type of a state whose rows are in the heap; see {@link Schema#of}. */
+  /** Examines the type of a state whose rows are in the heap; see {@link CodecAccess#schemaOf}. */
   public static <S> Schema<S> schemaOf(Type type, Converter<?>... converters) {
     return schemaOf(type, List.of(), converters);
   }
