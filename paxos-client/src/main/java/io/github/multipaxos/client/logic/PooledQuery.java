@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 public final class PooledQuery<T> {
 
-  /** The {@code Sampler} of a state machine that has versions implements this too. */
+  /** The part of a state machine that runs queries on versions of its state. */
   public interface Source {
 
     QueryPool pool();

@@ -15,7 +15,6 @@ import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.wrapper.Capacity;
 import io.github.multipaxos.wrapper.Parts;
-import io.github.multipaxos.wrapper.Sampler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -51,7 +50,7 @@ public final class Trials<C, T> {
     REPETITION
   }
 
-  /** The {@link Sampler} of a state machine that can try a command implements this too. */
+  /** The {@linkplain Parts part} of a state machine that can try a command. */
   public interface Subject<C> {
     /** Returns null until a node has started the state machine. */
     @Nullable Capacity capacity();

@@ -44,9 +44,8 @@ public final class IdempotencyKeys {
    * @param command the SHA-256 of the key with the bytes of the command
    * @param first the first use of the key; null if it has none that is in force
    */
-  @SuppressWarnings("ArrayRecordComponent")
-  public // lookups are never compared
-  record Lookup(Keyed request, byte[] key, byte[] command, @Nullable Use first) {
+  @SuppressWarnings("ArrayRecordComponent") // lookups are never compared
+  public record Lookup(Keyed request, byte[] key, byte[] command, @Nullable Use first) {
 
     public boolean isKnown() {
       return first != null;

@@ -1,7 +1,7 @@
 /**
  * Idempotency keys. {@code IdempotencyKeys} looks a key up before its command runs, keeps the
- * outcome, and expires the key. {@code EarlierKeys} does the same for the keys that were stored
- * below level 13. The rows of both are hidden tables of the state.
+ * outcome, and expires the key. It keeps the keys in hidden tables of the state: through the
+ * store's {@code KeyRows}, and below level 13 through {@code EarlierKeys}.
  *
  * <p>The rules that this package cites are in {@code docs/internals/tables.md}.
  */

@@ -88,9 +88,8 @@ public class ServedMachine<S, C, R>
       TableMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     return new ServedMachine<>(machine, types) {
       @Override
-      @SuppressWarnings("NullAway")
-      public // any result may be null
-      Object run(C command, @Nullable SessionId session, Moment at) {
+      @SuppressWarnings("NullAway") // any result may be null
+      public Object run(C command, @Nullable SessionId session, Moment at) {
         Object reply = super.run(command, session, at);
         return ApplyFailure.failureOf(reply) == null ? reply : null;
       }
@@ -116,9 +115,8 @@ public class ServedMachine<S, C, R>
     return machine;
   }
 
-  @SuppressWarnings("unchecked")
-  public // its codec of results carries refusals too
-  final Service<C, Object, Object> service() {
+  @SuppressWarnings("unchecked") // its codec of results carries refusals too
+  public final Service<C, Object, Object> service() {
     return (Service<C, Object, Object>) machine.service();
   }
 

@@ -115,9 +115,8 @@ public final class Transactions<S> {
   }
 
   /** The machine may be a proxy, which passes on only the calls of public and protected methods. */
-  @SuppressWarnings("unchecked")
-  public // a TableMachine cannot override snapshot()
-  static <S> Transactions<S> of(TableMachine<S, ?, ?> machine) {
+  @SuppressWarnings("unchecked") // a TableMachine cannot override snapshot()
+  public static <S> Transactions<S> of(TableMachine<S, ?, ?> machine) {
     return ((Captured<S>) machine.snapshot()).source;
   }
 

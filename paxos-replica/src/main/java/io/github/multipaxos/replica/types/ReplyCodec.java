@@ -26,9 +26,8 @@ public final class ReplyCodec implements BoundedCodec<Object> {
     this.results = results;
   }
 
-  @SuppressWarnings("unchecked")
-  public // clients throw a refusal, so no caller gets one as an R
-  static <R> Codec<R> around(Codec<Object> results) {
+  @SuppressWarnings("unchecked") // clients throw a refusal, so no caller gets one as an R
+  public static <R> Codec<R> around(Codec<Object> results) {
     return (Codec<R>) new ReplyCodec(results);
   }
 
