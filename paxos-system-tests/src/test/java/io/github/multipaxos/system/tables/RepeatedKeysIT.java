@@ -92,7 +92,7 @@ class RepeatedKeysIT {
 
   private List<Long> mailed() throws IOException {
     List<Long> orders = new ArrayList<>();
-    try (var outputs = Files.newDirectoryStream(directory, "output*")) {
+    try (var outputs = Files.newDirectoryStream(directory, "member-*.log")) {
       for (Path output : outputs) {
         Files.readAllLines(output).stream()
             .filter(it -> it.startsWith("MAILED "))
