@@ -3,8 +3,8 @@
  * io.github.multipaxos.replica.Replica} on each machine, and test with a {@link
  * io.github.multipaxos.replica.TestCluster}.
  *
- * <p>The packages below this one are internal. {@code docs/internals/architecture.md} says what each
- * of them owns.
+ * <p>The packages below this one are internal. {@code docs/internals/architecture.md} says what
+ * each of them owns.
  *
  * <p>The rules that this package cites are in {@code docs/internals/releases.md}.
  *
