@@ -1,4 +1,5 @@
-# Which parts of .ci/deep have passed, and which are due. Source it in the root of the checkout.
+# When the gate and the parts of .ci/deep have passed, and which parts are due. Source it in the root
+# of the checkout.
 #
 # $notes/PART has a line for each start and end of the part: the commit, the result, the day and the
 # seconds.
