@@ -66,7 +66,7 @@ final class Mutants {
   public static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
     Path root = Path.of(System.getProperty("root", ".")).toAbsolutePath().normalize();
-    Set<String> wanted = Set.of(System.getProperty("mutants", "").split(","));
+    Set<String> wanted = Set.copyOf(List.of(System.getProperty("mutants", "").split(",")));
     List<Mutant> mutants = new ArrayList<>();
     List<Mutant> others = new ArrayList<>();
     for (Mutant mutant : Mutant.in(root.resolve("paxos-testkit/src/test/mutants"))) {
