@@ -99,7 +99,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.task to
       io.github.multipaxos.client,
       io.github.multipaxos.coordination,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.replica,
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.text.development to
       io.github.multipaxos.host,

@@ -54,19 +54,30 @@ public final class TaskRun implements Grant {
    * @param onChange called when the task has returned, and when it has closed its grant
    */
   public void start(LeaderTask task, Executor threads, Runnable onChange) {
-    synchronized (this) {
-      this.threads = threads;
-      this.onChange = onChange;
+    Runnable onReturn =
+        () -> {
+          leave();
+          onChange.run();
+        };
+    if (task instanceof SteppedTask steps && threads instanceof SteppedTask.Simulator simulator) {
+      use(simulator.steps(), onChange);
+      simulator.run(steps, this, onReturn);
+      return;
     }
+    use(threads, onChange);
     threads.execute(
         () -> {
           try {
             runUntilItReturns(task);
           } finally {
-            leave();
-            onChange.run();
+            onReturn.run();
           }
         });
+  }
+
+  private synchronized void use(Executor threads, Runnable onChange) {
+    this.threads = threads;
+    this.onChange = onChange;
   }
 
   private void runUntilItReturns(LeaderTask task) {

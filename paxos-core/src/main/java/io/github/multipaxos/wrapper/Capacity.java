@@ -34,6 +34,9 @@ public interface Capacity {
   /** Reads the node's monotonic clock. */
   long nanos();
 
+  /** Reads the node's wall clock. */
+  long wallMillis();
+
   /** Returns the setting {@code operation-timeout}. */
   Duration defaultTimeout();
 }

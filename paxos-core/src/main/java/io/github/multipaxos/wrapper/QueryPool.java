@@ -29,7 +29,16 @@ public final class QueryPool {
   private int working;
 
   public QueryPool(int threads) {
+    this(threads, newThreads(threads));
+  }
+
+  /** Creates a pool on an executor that runs no task on the calling thread. */
+  public QueryPool(int threads, Executor executor) {
     this.threads = threads;
+    this.executor = executor;
+  }
+
+  private static Executor newThreads(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
             threads,
@@ -39,7 +48,7 @@ public final class QueryPool {
             new LinkedBlockingQueue<>(),
             Daemons.named("paxos-queries"));
     pool.allowCoreThreadTimeOut(true);
-    this.executor = pool;
+    return pool;
   }
 
   /** Queues a query that does not throw, and returns false if too many wait. */

@@ -33,7 +33,7 @@ class QualifiedExportsTest {
       protocol.slots: log testkit
       protocol.step: testkit
       retry: client coordination replica
-      task: client coordination replica
+      task: client coordination replica testkit
       text.development: host operations replica spring
       text.unused: host replica spring
       timing: client operations replica

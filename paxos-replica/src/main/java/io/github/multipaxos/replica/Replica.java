@@ -561,12 +561,13 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Objects.requireNonNull(consumer, "deliver(…) needs a consumer, which is null");
     Outbox.Source source = sourceOf(outbox);
     Supplier<Table<Long, V>> rows = () -> served.read(outbox);
-    Outbox.Reader<V> reader =
-        () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot()));
-    return outboxes.start(
-        new Outbox<>(
-            source, rows, reader, lastKey -> propose(sent.apply(lastKey)), consumer, maxRows),
-        node);
+    Outbox.Node<V> access =
+        new Outbox.Node<>(
+            rows,
+            () -> node.read(Consistency.LOCAL, at -> new Outbox.Version<V>(rows.get(), at.slot())),
+            lastKey -> propose(sent.apply(lastKey)),
+            served.tables().orElseThrow()::nanos);
+    return outboxes.start(new Outbox<>(source, access, consumer, maxRows), node);
   }
 
   /**

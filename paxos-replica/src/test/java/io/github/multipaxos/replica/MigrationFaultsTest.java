@@ -46,8 +46,13 @@ class MigrationFaultsTest {
     return cluster;
   }
 
-  private static long migrateOnce(DrivenReplicas cluster, int id) throws InterruptedException {
-    return cluster.replica(id).migrator().orElseThrow().migrateOnce();
+  private static long migrateOnce(DrivenReplicas cluster, int id) {
+    var next = cluster.replica(id).migrator().orElseThrow().migrateOnce();
+    if (next.awaited() != null) {
+      cluster.driver.await(next.awaited().handle((result, failure) -> true));
+      next = next.step().get();
+    }
+    return next.pauseNanos();
   }
 
   private static List<MigrationProgress> progress(DrivenReplicas cluster, int id) {
@@ -65,7 +70,7 @@ class MigrationFaultsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void migratesEachRowExactlyOnce(long seed) throws InterruptedException {
+  void migratesEachRowExactlyOnce(long seed) {
     Random random = new Random(seed);
     Map<Long, String> bodies = new TreeMap<>();
     LongStream.rangeClosed(1, JOBS).forEach(it -> bodies.put(10 * it, "b" + it));
@@ -133,7 +138,7 @@ class MigrationFaultsTest {
   }
 
   @Test
-  void waitsWhileTheTablesAreFullAndGoesOnWhenTheyHaveRoom() throws InterruptedException {
+  void waitsWhileTheTablesAreFullAndGoesOnWhenTheyHaveRoom() {
     try (var cluster = filled(MigratedJobs::new)) {
       cluster.start(3, MigratedJobs::new, Map.of("tables.max-bytes", "1000"));
       cluster.rest();
@@ -165,7 +170,7 @@ class MigrationFaultsTest {
   }
 
   @Test
-  void blamesFullTablesOnAFollowerOnlyOnceTheFailingRowIsRepaired() throws InterruptedException {
+  void blamesFullTablesOnAFollowerOnlyOnceTheFailingRowIsRepaired() {
     try (var cluster = filled(MigratedJobs::new)) {
       cluster.propose(1, new Put(10, MigratedJobs.BAD));
       cluster.start(3, MigratedJobs::new, Map.of("tables.max-bytes", "1000"));
@@ -190,7 +195,7 @@ class MigrationFaultsTest {
   }
 
   @Test
-  void doesNotWarnWhileStepsGoOnInFullTables() throws InterruptedException {
+  void doesNotWarnWhileStepsGoOnInFullTables() {
     try (var cluster = filled(Shrinking::new)) {
       cluster.start(3, Shrinking::new, Map.of("tables.max-bytes", "1000"));
       cluster.rest();
@@ -229,7 +234,7 @@ class MigrationFaultsTest {
   }
 
   @Test
-  void warnsOfAFailingRowOnEveryMemberAndRetriesAfterGrowingPauses() throws InterruptedException {
+  void warnsOfAFailingRowOnEveryMemberAndRetriesAfterGrowingPauses() {
     try (var cluster = filled(MigratedJobs::new)) {
       cluster.propose(1, new Put(10, MigratedJobs.BAD));
 
@@ -280,7 +285,7 @@ class MigrationFaultsTest {
   }
 
   @Test
-  void pausesAfterASkippedStepUntilTheNextCommandVersion() throws InterruptedException {
+  void pausesAfterASkippedStepUntilTheNextCommandVersion() {
     try (var cluster = filled(Fatal::new)) {
       var unused = cluster.replica(1).propose(new MigrationStep(FIRST, 3, 7));
       cluster.rest();

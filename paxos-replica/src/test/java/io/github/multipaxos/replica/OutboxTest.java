@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -239,7 +240,7 @@ class OutboxTest {
     Set<LongConsumer> hashListeners = new HashSet<>();
     AtomicLong confirmedSlot = new AtomicLong();
     AtomicInteger reads = new AtomicInteger();
-    Outbox.Reader<Integer> reader =
+    Supplier<CompletableFuture<Outbox.Version<Integer>>> reader =
         () -> {
           if (reads.incrementAndGet() == 1) {
             return CompletableFuture.completedFuture(new Outbox.Version<>(all, 1));
@@ -252,9 +253,11 @@ class OutboxTest {
 
     new Outbox<Integer>(
             new Outbox.Source("State.mails", "mails", true, confirmedSlot::get, hashListeners),
-            () -> later.headMap(later.lastKey()),
-            reader,
-            key -> CompletableFuture.completedFuture(true),
+            new Outbox.Node<>(
+                () -> later.headMap(later.lastKey()),
+                reader,
+                key -> CompletableFuture.completedFuture(true),
+                System::nanoTime),
             (batch, same) -> {
               receiver.deliver(batch, same);
               same.close();
@@ -540,9 +543,11 @@ class OutboxTest {
     var outbox =
         new Outbox<byte[]>(
             new Outbox.Source("all", "all", true, () -> 1, new HashSet<>()),
-            () -> all,
-            () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),
-            key -> endless,
+            new Outbox.Node<>(
+                () -> all,
+                () -> CompletableFuture.completedFuture(new Outbox.Version<>(all, 1)),
+                key -> endless,
+                System::nanoTime),
             (batch, same) -> sizes.add(batch.size()),
             100);
 

@@ -9,6 +9,7 @@ import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.StateStatistics;
 import io.github.multipaxos.replica.Ledger.Add;
 import io.github.multipaxos.replica.Ledger.Ring;
+import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.capacity.TableWarnings;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
@@ -72,8 +73,8 @@ class TableMachineTest {
             new Store.Size("State.few", 1, 0, 1 << 20),
             new Store.Size("State.jobs", 9, 0, 40 << 20));
 
-    assertThat(TableWarnings.aboutSize(tables, 110 << 20)).isEmpty();
-    assertThat(TableWarnings.aboutSize(tables, 100 << 20).map(NodeWarning::toString))
+    assertThat(ProcessHeap.aboutSize(tables, 110 << 20)).isEmpty();
+    assertThat(ProcessHeap.aboutSize(tables, 100 << 20).map(NodeWarning::toString))
         .get()
         .asString()
         .contains("LARGE_STATE", "State.jobs (9 rows, 40 MiB), State.few", "raise -Xmx");

@@ -31,6 +31,9 @@ public final class PooledQuery<T> {
 
     QueryPool pool();
 
+    /** Returns the clock that ends the queries. */
+    ClientClock clock();
+
     /** Returns whether the replica has been closed. Called by any thread. */
     boolean isClosed();
 
@@ -46,7 +49,7 @@ public final class PooledQuery<T> {
   }
 
   private final CompletableFuture<Answer<T>> result = new CompletableFuture<>();
-  private final long beganNanos = System.nanoTime();
+  private final long beganNanos;
   private final Duration timeout;
   private final Source source;
   private final BooleanSupplier isAbandoned;
@@ -59,6 +62,7 @@ public final class PooledQuery<T> {
       Source source, QueryTimer times, Duration timeout, BooleanSupplier isAbandoned) {
     this.times = times;
     this.source = source;
+    this.beganNanos = source.clock().nanos();
     this.timeout = timeout;
     this.isAbandoned = isAbandoned;
   }
@@ -99,8 +103,8 @@ public final class PooledQuery<T> {
               Duration.ofMillis(100)));
       return;
     }
-    long leftNanos = ClientClock.bounded(timeout) - (System.nanoTime() - beganNanos);
-    Registration timer = SystemClock.INSTANCE.after(Math.max(0, leftNanos), () -> fail(timedOut()));
+    long leftNanos = ClientClock.bounded(timeout) - (source.clock().nanos() - beganNanos);
+    Registration timer = source.clock().after(Math.max(0, leftNanos), () -> fail(timedOut()));
     var unused =
         result.whenComplete(
             (answer, failure) -> {

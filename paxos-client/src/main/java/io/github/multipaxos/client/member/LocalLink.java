@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the event type
  * @param endpoint the member
  * @param encodings those of its service
+ * @param feeds takes events from the feed to the client
  */
-record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
+record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings, Executor feeds)
     implements Link<C, R, E> {
 
   /** Takes events from feeds to clients. It runs no subscriber, so one thread is enough. */
@@ -47,7 +48,11 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
           Daemons.named("paxos-client-feeds"));
 
   LocalLink(Endpoint<C, R, E> endpoint) {
-    this(endpoint, new Encodings<>(endpoint.service().requests(), /* isRemote= */ false));
+    this(endpoint, FEEDS);
+  }
+
+  LocalLink(Endpoint<C, R, E> endpoint, Executor feeds) {
+    this(endpoint, new Encodings<>(endpoint.service().requests(), /* isRemote= */ false), feeds);
   }
 
   @Override
@@ -111,7 +116,7 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint, Encodings<C> encodings)
 
   @Override
   public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot) {
-    return endpoint.feed().watch(prefix, afterSlot, FEEDS);
+    return endpoint.feed().watch(prefix, afterSlot, feeds);
   }
 
   @Override

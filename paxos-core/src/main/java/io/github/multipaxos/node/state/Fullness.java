@@ -206,6 +206,11 @@ public final class Fullness implements Capacity {
   }
 
   @Override
+  public long wallMillis() {
+    return settings.time().wallMillis();
+  }
+
+  @Override
   public Duration defaultTimeout() {
     return settings.config().operationTimeout();
   }

@@ -11,10 +11,10 @@ import java.util.function.LongSupplier;
  * That pauses the process, and therefore the gauge extrapolates its last measurement by the
  * estimated size of the tables for as long as that is safe.
  */
-final class HeapGauge {
+public final class HeapGauge {
 
   /** What the gauge needs to know about a heap. */
-  interface Heap {
+  public interface Heap {
     /** Returns the size of the whole heap. */
     long maxBytes();
 

@@ -12,17 +12,14 @@ import io.github.multipaxos.table.store.Finding;
 import io.github.multipaxos.table.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -32,29 +29,11 @@ public final class TableWarnings {
   private static final long FAILURE_MILLIS = Duration.ofHours(1).toMillis();
   private static final long OVERDUE_SECONDS = 10;
 
-  /** While a snapshot is written, the heap may hold each row twice. */
-  private static final int PERCENT_OF_HEAP = 40;
-
-  private static final int NAMED_TABLES = 3;
-
   private static final String REPAIR =
       ". To turn the exception into a RefusedException is safe, unless the state machine catches"
           + " it or it retries a timer. A repair that changes the effect of the call"
           + " needs a command version, because members run old commands again"
           + " (docs/use/replica.md#repair-a-failing-command)";
-
-  /** All groups of a process share its heap. */
-  private static final Set<TableWarnings> RUNNING =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-  private static final HeapGauge HEAP = new HeapGauge(new JvmHeap(), System::nanoTime);
-
-  /**
-   * Every group asks for the size of all, so the answer holds for a millisecond per other group.
-   */
-  private static volatile Sized sized = new Sized(Optional.empty(), System.nanoTime());
-
-  private record Sized(Optional<NodeWarning> warning, long untilNanos) {}
 
   private record Kind(String call, Class<?> exception) {}
 
@@ -66,7 +45,6 @@ public final class TableWarnings {
   private static final Label OTHER = new Label("other", "other");
 
   private final Supplier<List<Store.Size>> sizes;
-  private final HeapRoom room = new HeapRoom(HEAP, TableWarnings::bytesOfAll);
   private final BooleanSupplier isOnDisk;
   private final Map<Label, Long> counts = new LinkedHashMap<>();
 
@@ -74,6 +52,9 @@ public final class TableWarnings {
   private final Map<Kind, RareWarning> logs = new HashMap<>();
 
   private final Set<String> loggedFindings = new HashSet<>();
+  private volatile ProcessHeap heap = ProcessHeap.OF_JVM;
+  private volatile HeapRoom room = heap.newRoom();
+  private volatile LongSupplier wallMillis = System::currentTimeMillis;
   private boolean isRunning;
   private long failures;
   private String lastCall = "";
@@ -94,20 +75,25 @@ public final class TableWarnings {
     return room;
   }
 
-  private static long bytesOfAll() {
-    synchronized (RUNNING) {
-      return RUNNING.stream().mapToLong(it -> it.room.bytes()).sum();
-    }
+  /** Replaces the heap of the JVM, before a replica is made of the machine. */
+  public void useHeap(ProcessHeap heap) {
+    this.heap = heap;
+    this.room = heap.newRoom();
+  }
+
+  /** Replaces the wall clock of the system with that of the node. */
+  public void useClock(LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
+  }
+
+  List<Store.Size> sizesInHeap() {
+    return isOnDisk.getAsBoolean() ? List.of() : sizes.get();
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */
   public synchronized void setRunning(boolean isRunning) {
     this.isRunning = isRunning;
-    if (isRunning) {
-      RUNNING.add(this);
-    } else {
-      RUNNING.remove(this);
-    }
+    heap.setRunning(this, isRunning);
   }
 
   public void onFailure(Class<?> command, Throwable cause, Moment at) {
@@ -191,15 +177,15 @@ public final class TableWarnings {
                   + " and commands are slow. Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause"));
     }
-    if (!isOnDisk.getAsBoolean()) {
-      addSize(all, own);
+    if (!isOnDisk.getAsBoolean() && !own.isEmpty()) {
+      heap.warning().ifPresent(all::add);
     }
     return all;
   }
 
   /** The message of the exception is left out, because it may quote the data of users. */
   private synchronized void addFailures(List<NodeWarning> all) {
-    if (failures > 0 && System.currentTimeMillis() - lastMillis < FAILURE_MILLIS) {
+    if (failures > 0 && wallMillis.getAsLong() - lastMillis < FAILURE_MILLIS) {
       all.add(
           NodeWarning.of(
               NodeWarning.APPLY_FAILED,
@@ -212,48 +198,5 @@ public final class TableWarnings {
                   + "; the log has a stack trace"
                   + REPAIR));
     }
-  }
-
-  private static void addSize(List<NodeWarning> all, List<Store.Size> own) {
-    Sized known = sized;
-    if (System.nanoTime() - known.untilNanos >= 0) {
-      List<TableWarnings> running = List.of(RUNNING.toArray(new TableWarnings[0]));
-      List<Store.Size> ofProcess =
-          running.stream()
-              .filter(it -> !it.isOnDisk.getAsBoolean())
-              .flatMap(it -> it.sizes.get().stream())
-              .toList();
-      long until = System.nanoTime() + Duration.ofMillis(running.size() - 1).toNanos();
-      known = new Sized(aboutSize(ofProcess, Runtime.getRuntime().maxMemory()), until);
-      sized = known;
-    }
-    if (!own.isEmpty()) {
-      known.warning.ifPresent(all::add);
-    }
-  }
-
-  /** Returns the warning for a process with these tables, if they are large for its heap. */
-  public static Optional<NodeWarning> aboutSize(List<Store.Size> tables, long heapBytes) {
-    long bytes = tables.stream().mapToLong(Store.Size::heapBytes).sum();
-    if (bytes < heapBytes / 100 * PERCENT_OF_HEAP) {
-      return Optional.empty();
-    }
-    String largest =
-        tables.stream()
-            .sorted(Comparator.comparingLong(Store.Size::heapBytes).reversed())
-            .limit(NAMED_TABLES)
-            .map(it -> it.place() + " (" + it.rows() + " rows, " + (it.heapBytes() >> 20) + " MiB)")
-            .collect(Collectors.joining(", "));
-    return Optional.of(
-        NodeWarning.of(
-            NodeWarning.LARGE_STATE,
-            "the tables of this process take about "
-                + (bytes >> 20)
-                + " MiB of a heap of "
-                + (heapBytes >> 20)
-                + " MiB, and may soon be full. The largest are "
-                + largest
-                + ". Remove rows, or raise -Xmx or set tables.store=disk on one member after the other"
-                + " (docs/use/tables-on-disk.md)"));
   }
 }

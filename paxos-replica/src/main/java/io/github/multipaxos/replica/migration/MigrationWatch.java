@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +76,7 @@ public final class MigrationWatch {
 
   private final Migrations migrations;
   private final Supplier<@Nullable Capacity> capacity;
+  private final LongSupplier clock;
   private final RareWarning failures = new RareWarning(Replica.class);
   private final Deque<Sample> samples = new ArrayDeque<>();
   private @Nullable Seen last;
@@ -83,15 +85,16 @@ public final class MigrationWatch {
   private long advancedNanos;
   private boolean isRunning;
 
-  public MigrationWatch(Migrations migrations, Supplier<@Nullable Capacity> capacity) {
+  public MigrationWatch(
+      Migrations migrations, Supplier<@Nullable Capacity> capacity, LongSupplier clock) {
+    this.clock = clock;
     this.migrations = migrations;
     this.capacity = capacity;
   }
 
-  /** Reads the node's clock. A copy of a machine has no node. */
-  private long nanos() {
-    Capacity node = capacity.get();
-    return node == null ? 0 : node.nanos();
+  /** Reads the node's clock. */
+  long nanos() {
+    return clock.getAsLong();
   }
 
   /** The copies of a machine that tests and simulations run are never running, and log nothing. */

@@ -3,24 +3,24 @@ package io.github.multipaxos.replica.migration;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.task.SteppedTask;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The leader task that proposes the steps of the migrations, one at a time (rule RL9). */
-public final class Migrator implements LeaderTask {
+public final class Migrator implements SteppedTask {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   public static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -47,7 +47,7 @@ public final class Migrator implements LeaderTask {
   private @Nullable MigrationName present;
   private StepSize size = new StepSize();
   private long retryNanos = POLL_NANOS;
-  private long waitedNanos;
+  private long progressNanos;
 
   /** Why the steps of this leader do not reach the log. */
   private volatile @Nullable String obstacle;
@@ -71,24 +71,31 @@ public final class Migrator implements LeaderTask {
   }
 
   @Override
-  public void run(Grant grant) throws InterruptedException {
-    try {
-      while (!grant.lost().isDone() && migrations.due(Integer.MAX_VALUE).isPresent()) {
-        TimeUnit.NANOSECONDS.sleep(migrateOnce());
-      }
-    } finally {
-      obstacle = null;
-      present = null;
-    }
+  public Next begin(Grant grant) {
+    return migrateOnce();
   }
 
-  /** Proposes a step if one is due, and returns for how many nanoseconds to rest. */
-  public long migrateOnce() throws InterruptedException {
+  @Override
+  public void end() {
+    obstacle = null;
+    present = null;
+  }
+
+  private Next rest(long nanos) {
+    return Next.after(nanos, this::migrateOnce);
+  }
+
+  /** Proposes a step of a migration if one is due. */
+  public Next migrateOnce() {
+    if (migrations.due(Integer.MAX_VALUE).isEmpty()) {
+      return Next.END;
+    }
     ClusterConfiguration members = node.status().members();
     int version = node.commandVersion();
     MigrationName due = migrations.due(version).orElse(null);
     if (due == null || !members.versions().hasReleaseChecks() || isPaused(due, version)) {
-      return POLL_NANOS;
+      present = null;
+      return rest(POLL_NANOS);
     } else if (!due.equals(present)) {
       present = due;
       size = new StepSize();
@@ -97,12 +104,17 @@ public final class Migrator implements LeaderTask {
     List<NodeId> lagging =
         node.details().laggingMembers().stream().filter(members.membership()::mayLead).toList();
     if (!lagging.isEmpty()) {
-      return waitFor("the members " + lagging + " are not up to date");
+      return rest(waitFor("the members " + lagging + " are not up to date"));
     }
-    MigrationStep step = new MigrationStep(due, version, size.rows());
+    CompletableFuture<?> outcome = propose.apply(new MigrationStep(due, version, size.rows()));
+    return Next.when(outcome, () -> rest(restAfter(due, outcome)));
+  }
+
+  /** Returns for how many nanoseconds to rest after a proposal that has ended. */
+  private long restAfter(MigrationName due, CompletableFuture<?> outcome) {
     try {
-      propose.apply(step).get();
-    } catch (ExecutionException e) {
+      outcome.join();
+    } catch (CompletionException e) {
       String code = e.getCause() instanceof Coded coded ? coded.code() : "";
       if (code.equals(ErrorCodes.STATE_FULL)) {
         size = new StepSize(); // The next row alone may not make the tables grow.
@@ -132,7 +144,7 @@ public final class Migrator implements LeaderTask {
   private void onProgress() {
     obstacle = null;
     retryNanos = POLL_NANOS;
-    waitedNanos = 0;
+    progressNanos = watch.nanos();
   }
 
   private long nextRetry() {
@@ -142,8 +154,7 @@ public final class Migrator implements LeaderTask {
   }
 
   private long waitFor(String why) {
-    waitedNanos += POLL_NANOS;
-    obstacle = waitedNanos >= PATIENCE_NANOS ? why : null;
+    obstacle = watch.nanos() - progressNanos >= PATIENCE_NANOS ? why : null;
     return POLL_NANOS;
   }
 

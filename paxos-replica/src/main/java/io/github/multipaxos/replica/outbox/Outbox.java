@@ -1,7 +1,6 @@
 package io.github.multipaxos.replica.outbox;
 
 import io.github.multipaxos.Grant;
-import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.RareWarning;
@@ -10,11 +9,14 @@ import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoredBytes;
+import io.github.multipaxos.task.SteppedTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the rows
  */
-public final class Outbox<V> implements LeaderTask {
+public final class Outbox<V> implements SteppedTask {
 
   /** A receiver that takes 1 MiB then has room for a format that is larger than ours. */
   private static final int BATCH_BYTES = 256 << 10;
@@ -37,8 +39,8 @@ public final class Outbox<V> implements LeaderTask {
   /** So many batches may be delivered during one removal. A successor would deliver them again. */
   private static final int MAX_AHEAD = 16;
 
-  private static final long POLL_MILLIS = 100;
-  private static final long RETRY_MILLIS = 1000;
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
   private static final String REMOVAL = "the command that removes its delivered rows";
   private static final String HANGING = " has not returned for a minute; give its calls a timeout";
@@ -63,242 +65,292 @@ public final class Outbox<V> implements LeaderTask {
   /** The rows of the table after a slot. */
   public record Version<V>(Table<Long, V> rows, long slot) {}
 
-  /** A local read is enough: it shows only chosen rows, and an old one only repeats some. */
-  public interface Reader<V> {
-    Future<Version<V>> read();
+  /**
+   * What the task needs of its node.
+   *
+   * @param liveRows returns the rows; only the thread that applies may call it
+   * @param reader reads the rows. A local read is enough: it shows only chosen rows, and an old one
+   *     only repeats some
+   * @param remove proposes the removal of the rows up to a key
+   */
+  public record Node<V>(
+      Supplier<Table<Long, V>> liveRows,
+      Supplier<CompletableFuture<Version<V>>> reader,
+      LongFunction<CompletableFuture<?>> remove,
+      LongSupplier nanos) {}
+
+  /** The work that follows a result. Any failure in it ends the turn. */
+  private interface Then<T> {
+    Next with(T result) throws Exception;
   }
 
-  private record Removing(long lastKey, Future<?> done) {}
+  private record Removing(long lastKey, CompletableFuture<?> done) {}
 
   /** A step that has not ended, and what to say if it takes too long. */
   private record Wait(long sinceNanos, String problem) {}
 
   private final Source source;
-  private final Supplier<Table<Long, V>> liveRows;
-  private final Reader<V> reader;
-  private final LongFunction<Future<?>> remove;
+  private final Node<V> node;
   private final Delivery<V> consumer;
   private final RareWarning log = new RareWarning(Replica.class);
-
   private final ComparedRows<V> versions = new ComparedRows<>();
+  private final LongConsumer onHashed;
   private final BatchSize size;
 
-  /** The last key that this term has delivered; null once its row is known to be removed. */
-  private @Nullable Long deliveredKey;
-
-  /** The batches that were delivered since the last removal began. */
-  private int ahead;
-
-  private @Nullable Removing removing;
-  private boolean hasRemovalFailed;
-
-  /** What the task is doing, for the message of a failure. */
-  private String step = "";
-
-  /** The oldest slot with rows that is not confirmed, and when it was read. */
-  private long awaitedSlot;
-
-  private long awaitedNanos;
   private volatile int waitingRows;
   private volatile @Nullable String problem;
   private volatile @Nullable Wait wait;
 
-  public Outbox(
-      Source source,
-      Supplier<Table<Long, V>> liveRows,
-      Reader<V> reader,
-      LongFunction<Future<?>> remove,
-      Delivery<V> consumer,
-      int maxRows) {
-    this.size = new BatchSize(maxRows, System.nanoTime());
+  public Outbox(Source source, Node<V> node, Delivery<V> consumer, int maxRows) {
+    this.size = new BatchSize(maxRows, node.nanos.getAsLong());
     this.source = source;
-    this.liveRows = liveRows;
-    this.reader = reader;
-    this.remove = remove;
+    this.node = node;
     this.consumer = consumer;
+    this.onHashed = slot -> versions.keep(slot, node.liveRows.get());
   }
 
   String name() {
     return source.name;
   }
 
-  @Override
-  public void run(Grant grant) throws InterruptedException {
-    // A grant can be invalid for a moment within its term, and the task would not be run again.
-    Future<Void> lost = grant.lost();
-    LongConsumer onHashed = slot -> versions.keep(slot, liveRows.get());
-    source.hashListeners.add(onHashed);
-    try {
-      while (!lost.isDone()) {
-        Thread.sleep(deliverOnce(grant, lost));
-      }
-    } finally {
-      problem = null; // the next leader has the rows now
-      wait = null;
-      awaitedSlot = 0;
-      deliveredKey = null;
-      removing = null;
-      ahead = 0;
-      hasRemovalFailed = false;
-      source.hashListeners.remove(onHashed);
-      versions.forgetThrough(Long.MAX_VALUE);
-    }
+  private long nanos() {
+    return node.nanos.getAsLong();
   }
 
-  /** Returns for how many milliseconds to wait before the next batch. */
-  private long deliverOnce(Grant grant, Future<Void> lost) throws InterruptedException {
-    try {
-      if (hasRemovalFailed) {
-        var unused = read(); // The warning counts the rows that go on arriving.
+  @Override
+  public Next begin(Grant grant) {
+    source.hashListeners.add(onHashed);
+    return new Term(grant).rest(0);
+  }
+
+  @Override
+  public void end() {
+    problem = null; // The next leader has the rows now.
+    wait = null;
+    source.hashListeners.remove(onHashed);
+    versions.forgetThrough(Long.MAX_VALUE);
+  }
+
+  /** The deliveries under one grant. Each turn delivers at most one batch, and ends in a rest. */
+  private final class Term {
+    private final Grant grant;
+    private final Future<Void> lost;
+
+    /** The last key that this term has delivered; null once its row is known to be removed. */
+    private @Nullable Long deliveredKey;
+
+    /** The batches that were delivered since the last removal began. */
+    private int ahead;
+
+    private @Nullable Removing removing;
+    private boolean hasRemovalFailed;
+
+    /** What the task is doing, for the message of a failure. */
+    private String step = "";
+
+    /** The oldest slot with rows that is not confirmed, and when it was read. */
+    private long awaitedSlot;
+
+    private long awaitedNanos;
+
+    Term(Grant grant) {
+      this.grant = grant;
+      this.lost = grant.lost();
+    }
+
+    Next rest(long nanos) {
+      return Next.after(nanos, () -> attempt(this::turn));
+    }
+
+    private <T> Next when(CompletableFuture<T> result, Then<T> then) {
+      return Next.when(result, () -> attempt(() -> then.with(result.get())));
+    }
+
+    private Next attempt(Callable<Next> work) {
+      try {
+        return work.call();
+      } catch (Exception | Error e) {
+        if (grant.isValid()) {
+          Thread.interrupted(); // The term goes on, so only the consumer can have interrupted.
+        } else if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt(); // This ends the rest, and with it the task.
+          return rest(RETRY_NANOS);
+        }
+        if (!lost.isDone()) {
+          report(e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e);
+        }
+        return rest(RETRY_NANOS);
       }
-      removeDelivered(hasRemovalFailed || ahead >= MAX_AHEAD, grant);
+    }
+
+    /**
+     * Only the log has the message of the exception, which may name a password or a user's data.
+     */
+    private void report(Throwable cause) {
+      String code = cause instanceof RejectedException it ? " (" + it.code() + ")" : "";
+      problem =
+          step + " fails with a " + cause.getClass().getName() + code + "; the log has the cause";
+      log.log(
+          "the outbox " + name() + " is tried again each second, since " + step + " fails", cause);
+    }
+
+    private Next turn() throws Exception {
+      // The read lets the warning count the rows that go on arriving.
+      return hasRemovalFailed
+          ? read(now -> removeDelivered(/* waits= */ true, this::findBatch))
+          : removeDelivered(ahead >= MAX_AHEAD, this::findBatch);
+    }
+
+    private Next findBatch() throws Exception {
       step = "reading it";
-      Table<Long, V> batch = nextBatch();
-      if (batch == null) {
-        removeDelivered(/* waits= */ true, grant);
-        problem = null;
-        return deliveredKey == null || !grant.isValid() ? POLL_MILLIS : 0;
+      // A read waits for the commands before it, so a backlog goes on without one.
+      Table<Long, V> backlog =
+          ahead > 0 || removing != null ? firstAt(source.confirmedSlot.getAsLong()) : null;
+      return backlog != null ? deliver(backlog) : read(this::deliverConfirmed);
+    }
+
+    private Next deliverConfirmed(Version<V> now) throws Exception {
+      long confirmedSlot = source.confirmedSlot.getAsLong();
+      if (now.rows.isEmpty()) {
+        versions.forgetThrough(now.slot);
+        awaitedSlot = 0;
+      } else if (awaitedSlot <= confirmedSlot) {
+        // A leader that nobody can contradict counts as confirmed at any slot.
+        versions.keep(now.slot, now.rows);
+        awaitedSlot = now.slot;
+        awaitedNanos = nanos();
       }
-      call(batch, grant);
+      wait = awaitedSlot <= confirmedSlot ? null : new Wait(awaitedNanos, UNCONFIRMED);
+      Table<Long, V> batch = firstAt(confirmedSlot);
+      return batch != null
+          ? deliver(batch)
+          : removeDelivered(
+              /* waits= */ true,
+              () -> succeed(deliveredKey == null || !grant.isValid() ? POLL_NANOS : 0));
+    }
+
+    private Next succeed(long restNanos) {
+      problem = null;
+      return rest(restNanos);
+    }
+
+    private Next deliver(Table<Long, V> batch) throws Exception {
+      call(batch);
       // A consumer may return early when the end of the term interrupts it.
       if (!grant.isValid()) {
-        return POLL_MILLIS;
+        return rest(POLL_NANOS);
       } else if (Thread.interrupted()) {
         throw new InterruptedException("the consumer has returned with its thread interrupted");
+      } else if (!source.isDeclared) {
+        return read(now -> removeUndeclared(batch, now));
       }
-      long lastKey = batch.lastKey();
-      if (source.isDeclared) {
-        deliveredKey = lastKey;
-        ahead++;
-      } else {
-        Version<V> now = read();
-        if (now.rows.headMap(lastKey, true).size() > batch.size()) {
-          versions.forgetThrough(
-              now.slot); // the command would remove a row that the consumer has not got
-          return POLL_MILLIS;
-        }
-        await(beginRemoval(lastKey));
+      deliveredKey = batch.lastKey();
+      ahead++;
+      return succeed(0);
+    }
+
+    private Next removeUndeclared(Table<Long, V> batch, Version<V> now) {
+      if (now.rows.headMap(batch.lastKey(), true).size() > batch.size()) {
+        // The command would remove a row that the consumer has not got.
+        versions.forgetThrough(now.slot);
+        return rest(POLL_NANOS);
       }
-      problem = null;
-      return 0;
-    } catch (Exception | Error e) {
-      if (grant.isValid()) {
-        Thread.interrupted(); // the term goes on, so only the consumer can have interrupted
-      } else if (e instanceof InterruptedException interrupt) {
-        throw interrupt;
+      return await(beginRemoval(batch.lastKey()), () -> succeed(0));
+    }
+
+    /** Keeps one removal under way while any delivered row is left. A failure repeats only that. */
+    private Next removeDelivered(boolean waits, Callable<Next> then) throws Exception {
+      hasRemovalFailed = true; // This stays if anything before goOn fails.
+      Removing begun = removing != null ? removing : nextRemoval();
+      removing = null;
+      if (begun == null || !(waits || begun.done.isDone())) {
+        return goOn(begun, then);
       }
-      Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
-      if (!lost.isDone()) {
-        // Only the log has the message of the exception, which may name a password or a user's
-        // data.
-        String code = cause instanceof RejectedException it ? " (" + it.code() + ")" : "";
-        problem =
-            step + " fails with a " + cause.getClass().getName() + code + "; the log has the cause";
-        log.log(
-            "the outbox " + name() + " is tried again each second, since " + step + " fails",
-            cause);
+      return await(
+          begun,
+          () -> {
+            deliveredKey = Objects.equals(deliveredKey, begun.lastKey) ? null : deliveredKey;
+            return goOn(nextRemoval(), then);
+          });
+    }
+
+    private Next goOn(@Nullable Removing underWay, Callable<Next> then) throws Exception {
+      removing = underWay;
+      hasRemovalFailed = false;
+      return then.call();
+    }
+
+    private @Nullable Removing nextRemoval() {
+      return deliveredKey != null && grant.isValid() ? beginRemoval(deliveredKey) : null;
+    }
+
+    private Removing beginRemoval(long lastKey) {
+      step = REMOVAL;
+      ahead = 0;
+      return new Removing(lastKey, node.remove.apply(lastKey));
+    }
+
+    private Next await(Removing removal, Callable<Next> then) {
+      step = REMOVAL;
+      return when(removal.done, any -> checkRemoved(removal.lastKey, then));
+    }
+
+    private Next checkRemoved(long lastKey, Callable<Next> then) {
+      step = "the check that the command has removed them";
+      return read(
+          now -> {
+            if (!now.rows.headMap(lastKey, true).isEmpty()) {
+              throw new IllegalStateException(
+                  "the outbox still has a key up to "
+                      + lastKey
+                      + "; let the command call headMap(key, true).clear()");
+            }
+            versions.onRemoved(lastKey);
+            return then.call();
+          });
+    }
+
+    /** Returns the first confirmed rows, or null if there are none. */
+    private @Nullable Table<Long, V> firstAt(long confirmedSlot) {
+      Table<Long, V> confirmed = versions.rowsAt(confirmedSlot);
+      if (confirmed != null && deliveredKey != null) {
+        confirmed = confirmed.tailMap(deliveredKey, false);
       }
-      return RETRY_MILLIS;
+      try {
+        return confirmed == null || confirmed.isEmpty()
+            ? null
+            : StoredBytes.head(confirmed, size.rows(), BATCH_BYTES);
+      } catch (EndedVersionException e) { // A later version has the same rows.
+        versions.forgetThrough(confirmedSlot);
+        return null;
+      }
     }
-  }
 
-  /** Keeps one removal under way while any delivered row is left. A failure repeats only that. */
-  private void removeDelivered(boolean waits, Grant grant)
-      throws InterruptedException, ExecutionException {
-    Removing begun = removing;
-    hasRemovalFailed = true; // This stays if anything below throws.
-    if (begun == null && deliveredKey != null && grant.isValid()) {
-      begun = beginRemoval(deliveredKey);
+    private Next read(Then<Version<V>> then) {
+      return when(
+          node.reader.get(),
+          now -> {
+            waitingRows = now.rows.size();
+            return then.with(now);
+          });
     }
-    removing = null;
-    if (begun != null && (waits || begun.done.isDone())) {
-      await(begun);
-      deliveredKey = Objects.equals(deliveredKey, begun.lastKey) ? null : deliveredKey;
-      begun = deliveredKey != null && grant.isValid() ? beginRemoval(deliveredKey) : null;
-    }
-    removing = begun;
-    hasRemovalFailed = false;
-  }
 
-  private Removing beginRemoval(long lastKey) {
-    step = REMOVAL;
-    ahead = 0;
-    return new Removing(lastKey, remove.apply(lastKey));
-  }
-
-  private void await(Removing removal) throws InterruptedException, ExecutionException {
-    step = REMOVAL;
-    removal.done.get();
-    step = "the check that the command has removed them";
-    if (!read().rows.headMap(removal.lastKey, true).isEmpty()) {
-      throw new IllegalStateException(
-          "the outbox still has a key up to "
-              + removal.lastKey
-              + "; let the command call headMap(key, true).clear()");
-    }
-    versions.onRemoved(removal.lastKey);
-  }
-
-  /** Returns the first confirmed rows, or null if there are none. */
-  private @Nullable Table<Long, V> nextBatch() throws InterruptedException, ExecutionException {
-    // A read waits for the commands before it, so a backlog goes on without one.
-    Table<Long, V> backlog =
-        ahead > 0 || removing != null ? firstAt(source.confirmedSlot.getAsLong()) : null;
-    if (backlog != null) {
-      return backlog;
-    }
-    Version<V> now = read();
-    long confirmedSlot = source.confirmedSlot.getAsLong();
-    if (now.rows.isEmpty()) {
-      versions.forgetThrough(now.slot);
-      awaitedSlot = 0;
-    } else if (awaitedSlot <= confirmedSlot) {
-      versions.keep(
-          now.slot,
-          now.rows); // a leader that nobody can contradict counts as confirmed at any slot
-      awaitedSlot = now.slot;
-      awaitedNanos = System.nanoTime();
-    }
-    wait = awaitedSlot <= confirmedSlot ? null : new Wait(awaitedNanos, UNCONFIRMED);
-    return firstAt(confirmedSlot);
-  }
-
-  private @Nullable Table<Long, V> firstAt(long confirmedSlot) {
-    Table<Long, V> confirmed = versions.rowsAt(confirmedSlot);
-    if (confirmed != null && deliveredKey != null) {
-      confirmed = confirmed.tailMap(deliveredKey, false);
-    }
-    try {
-      return confirmed == null || confirmed.isEmpty()
-          ? null
-          : StoredBytes.head(confirmed, size.rows(), BATCH_BYTES);
-    } catch (EndedVersionException e) { // A later version has the same rows.
-      versions.forgetThrough(confirmedSlot);
-      return null;
-    }
-  }
-
-  private Version<V> read() throws InterruptedException, ExecutionException {
-    Version<V> now = reader.read().get();
-    waitingRows = now.rows.size();
-    return now;
-  }
-
-  private void call(Table<Long, V> batch, Grant grant) throws Exception {
-    step =
-        "its consumer, at the "
-            + (batch.size() == 1 ? "key " : batch.size() + " rows from the key ")
-            + batch.firstKey()
-            + ",";
-    wait = new Wait(System.nanoTime(), step + HANGING);
-    try {
-      consumer.deliver(batch, grant);
-      size.onSuccess(System.nanoTime());
-    } catch (Exception | Error e) {
-      size.onFailure(batch.size(), System.nanoTime());
-      throw e;
-    } finally {
-      wait = null;
+    private void call(Table<Long, V> batch) throws Exception {
+      step =
+          "its consumer, at the "
+              + (batch.size() == 1 ? "key " : batch.size() + " rows from the key ")
+              + batch.firstKey()
+              + ",";
+      wait = new Wait(nanos(), step + HANGING);
+      try {
+        consumer.deliver(batch, grant);
+        size.onSuccess(nanos());
+      } catch (Exception | Error e) {
+        size.onFailure(batch.size(), nanos());
+        throw e;
+      } finally {
+        wait = null;
+      }
     }
   }
 
@@ -306,8 +358,7 @@ public final class Outbox<V> implements LeaderTask {
   List<NodeWarning> warnings() {
     List<NodeWarning> all = new ArrayList<>();
     Wait current = wait;
-    boolean hangs =
-        current != null && System.nanoTime() - current.sinceNanos > HANGS_AFTER.toNanos();
+    boolean hangs = current != null && nanos() - current.sinceNanos > HANGS_AFTER.toNanos();
     String why = current != null && hangs ? current.problem : problem;
     if (why != null) {
       all.add(

@@ -59,6 +59,11 @@ public final class TableParts<S, C> {
     return runner;
   }
 
+  /** Reads the node's clock. */
+  public long nanos() {
+    return runner.nanos();
+  }
+
   public Store<S> store() {
     return transactions.store();
   }

@@ -3,7 +3,9 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.PooledQuery;
+import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.logging.RareWarning;
 import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.replica.Replica;
@@ -27,6 +29,7 @@ public final class TableQueries<S> implements PooledQuery.Source {
   private final RareWarning failedQueries = new RareWarning(Replica.class);
   private volatile boolean isClosed;
   private volatile QueryPool pool = QueryPool.COMMON;
+  private volatile ClientClock clock = SystemClock.INSTANCE;
 
   @SuppressWarnings("UnusedVariable") // The status port refers to it only weakly.
   private @Nullable RowReads rowReads;
@@ -39,6 +42,17 @@ public final class TableQueries<S> implements PooledQuery.Source {
 
   void use(QueryPool pool) {
     this.pool = pool;
+  }
+
+  /** Replaces the threads and the clock, as a simulator does once the replica has started. */
+  public void use(QueryPool pool, ClientClock clock) {
+    this.pool = pool;
+    this.clock = clock;
+  }
+
+  @Override
+  public ClientClock clock() {
+    return clock;
   }
 
   void setRunning(boolean isRunning) {

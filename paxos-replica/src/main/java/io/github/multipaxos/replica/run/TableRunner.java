@@ -55,7 +55,8 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.timed = timed;
     this.machine = machine;
     this.transactions = Transactions.of(machine);
-    this.migrationWatch = new MigrationWatch(transactions.migrations(), this::capacity);
+    this.migrationWatch =
+        new MigrationWatch(transactions.migrations(), this::capacity, this::nanos);
     this.queries = queries;
     this.results = types.results();
     boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
@@ -74,6 +75,12 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
         .attach(new LoneCalls(/* mustTimersAdvance= */ true, /* mayTimersRepeat= */ true), false);
   }
 
+  /** Reads the node's clock. A copy of a machine has no node, and no time passes for it. */
+  long nanos() {
+    Capacity node = capacity;
+    return node == null ? 0 : node.nanos();
+  }
+
   MigrationWatch migrationWatch() {
     return migrationWatch;
   }
@@ -86,6 +93,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   @Override
   public void attach(Calls calls, Capacity capacity) {
     this.capacity = capacity;
+    transactions.warnings().useClock(capacity::wallMillis);
     queries.use(calls.queries());
     transactions.calls().attach(calls, interruptsRequests);
   }
@@ -137,7 +145,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
       return 0L;
     }
     AtomicBoolean wasRun = new AtomicBoolean();
-    long began = System.nanoTime();
+    long began = nanos();
     transactions.setMoment(at);
     Object reply =
         transactions
@@ -148,7 +156,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
                   wasRun.set(true);
                   return migrations.run(step, at);
                 });
-    long nanos = System.nanoTime() - began;
+    long nanos = nanos() - began;
     if (reply instanceof ApplyFailure undone) {
       migrationWatch.add(
           new MigrationWatch.Seen(step, 0, nanos, undone.cause(), null, wasRun.get()), at);

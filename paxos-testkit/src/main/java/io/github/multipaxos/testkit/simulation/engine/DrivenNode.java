@@ -424,7 +424,7 @@ public final class DrivenNode {
 
     @Override
     public Executor taskThreads() {
-      return driver.taskThreads();
+      return new DrivenTasks(driver.taskThreads(), DrivenNode.this::after);
     }
 
     @Override
