@@ -52,7 +52,7 @@ final class UrgentMarks {
     Set<CommandId> marked = new TreeSet<>(ORDER);
     for (CommandRun run : runs.subList(first, runs.size())) {
       for (int index = 0; index < run.size(); index++) {
-        if (!run.payload(index).hasRemaining()) {
+        if (run.command(index).payload().size() == 0) {
           marked.add(run.id(index));
         }
       }
