@@ -6,12 +6,14 @@ import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.state.ClusterNote;
 import io.github.multipaxos.node.state.Milestones;
 import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.ProtocolCore;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has a snapshot taken when a restart would repeat much work, or would need code that the next
@@ -36,6 +38,8 @@ final class WorkSnapshots {
   private long dueSlot = NOT_DUE;
   private long snapshotTick;
   private long noteTick;
+  private @Nullable MemberNames seenNames;
+  private boolean isMixed;
 
   /**
    * Creates the duty of a group that has not taken a step yet.
@@ -89,11 +93,20 @@ final class WorkSnapshots {
         milestones.last() > snapshots.newest().slot() && !milestones.isMigrating(used);
     // During a deployment, work alone is no reason to make a rollback harder.
     boolean hasWorked =
-        !state.isWitness()
-            && schedule.hasWorkedLong(snapshots.lastWriteNanos())
-            && !state.snapshots().isMixed(state.guards().names());
+        !state.isWitness() && schedule.hasWorkedLong(snapshots.lastWriteNanos()) && !isMixed();
     // SnapshotRetry repeats a snapshot that has failed.
     return (isPastMilestone || hasWorked) && snapshots.failure().isEmpty();
+  }
+
+  /** Comparing the names at each tick would take longer than the rest of the tick. */
+  @SuppressWarnings("ReferenceEquality") // the names are replaced when they change
+  private boolean isMixed() {
+    MemberNames names = state.guards().names();
+    if (names != seenNames) {
+      seenNames = names;
+      isMixed = state.snapshots().isMixed(names);
+    }
+    return isMixed;
   }
 
   /** A snapshot of a wrong state would outlast the return to the previous release (rule L10). */

@@ -30,6 +30,13 @@ public final class Stores {
     store.backing().open(factory, directory, 0, 0, () -> FileTrees.delete(directory));
   }
 
+  /** Moves empty tables to a store that has no files. */
+  public static void place(Store<?> store, TreeStore trees) throws IOException {
+    store
+        .backing()
+        .open((directory, memory, batch, failures) -> trees, Path.of(""), 0, 0, () -> {});
+  }
+
   /** Does what a store on disk does when a query cannot read its files. */
   public static void failARead(Store<?> store) throws ReflectiveOperationException {
     var field = Store.class.getDeclaredField("access");

@@ -46,10 +46,12 @@ public final class Driver implements Executor, TimeSource {
   private static final long MAX_WORK_AT_ONE_TIME = 5_000_000;
   private static final int ROUNDS_FOR_THREADS = 10_000;
 
+  private record Syncer(MemoryLog log, BooleanSupplier next) {}
+
   private final Timeline timeline;
   private final MemoryNetwork network = MemoryNetwork.stepped();
   private final Delays delays = new Delays();
-  private final List<BooleanSupplier> syncers = new ArrayList<>();
+  private final List<Syncer> syncers = new ArrayList<>();
   private final List<DrivenNode> nodes = new ArrayList<>();
   private final TaskThreads taskThreads = new TaskThreads();
   private final Queue<Runnable> fromOtherThreads = new ConcurrentLinkedQueue<>();
@@ -78,15 +80,20 @@ public final class Driver implements Executor, TimeSource {
   /** Returns a log that this driver syncs, unless the disk's syncs are stalled. */
   public MemoryLog newLog(MemoryDisk disk) {
     MemoryLog log = MemoryLog.stepped(disk);
-    syncers.add(log::syncNext);
+    syncers.add(new Syncer(log, log::syncNext));
     return log;
   }
 
   /** Returns a log whose syncs take as long as the {@link #delays} of a node say. */
   public MemoryLog newLog(int id, MemoryDisk disk) {
     MemoryLog log = MemoryLog.stepped(disk);
-    syncers.add(new TimedLog(this, id, log)::syncNext);
+    syncers.add(new Syncer(log, new TimedLog(this, id, log)::syncNext));
     return log;
+  }
+
+  /** Syncs the log of an ended process no more, so that a run with many restarts stays quick. */
+  public void forget(MemoryLog log) {
+    execute(() -> syncers.removeIf(it -> it.log.equals(log)));
   }
 
   /** Returns a transport on the {@link #network} that obeys the {@link #delays}. */
@@ -255,7 +262,7 @@ public final class Driver implements Executor, TimeSource {
   private boolean syncLogs() {
     boolean hasSynced = false;
     for (int i = 0; i < syncers.size(); i++) {
-      while (syncers.get(i).getAsBoolean()) {
+      while (syncers.get(i).next.getAsBoolean()) {
         hasSynced = true;
       }
     }

@@ -1,0 +1,226 @@
+package io.github.multipaxos.replica.simulation;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.replica.simulation.shop.Release;
+import io.github.multipaxos.replica.simulation.shop.Release.Mistake;
+import io.github.multipaxos.replica.simulation.shop.Release.Stage;
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The operator's procedures for releases, from docs/operate/upgrading.md, and invariant V2. */
+final class Deployments {
+
+  /** For so long the first upgraded member runs under the load before the next follows. */
+  private static final int CANARY_SECONDS = 12;
+
+  private final Cluster cluster;
+  private final Hands hands;
+  private final Mishaps mishaps;
+  private final Customers customers;
+  private final Callers callers;
+  private final RandomSource random;
+
+  Deployments(
+      Cluster cluster,
+      Hands hands,
+      Mishaps mishaps,
+      Customers customers,
+      Callers callers,
+      RandomSource random) {
+    this.cluster = cluster;
+    this.hands = hands;
+    this.mishaps = mishaps;
+    this.customers = customers;
+    this.callers = callers;
+    this.random = random;
+  }
+
+  Release present() {
+    return cluster.replicas().get(0).release;
+  }
+
+  /** Deploys the next release. Its first build often has a mistake. */
+  void deployNext() {
+    finish();
+    Stage next = present().stage().next();
+    if (random.chance(0.5)) {
+      tryMistake(
+          new Release(
+              next, random.pick(Stream.of(Mistake.values()).filter(it -> it.fits(next)).toList())));
+    }
+    Release before = present();
+    List<Node> order = leaderLast();
+    if (next != Stage.CLEAN && random.chance(0.2)) {
+      List<Node> upgraded = order.subList(0, 1 + random.below(order.size() - 1));
+      deploy(upgraded, Release.of(next));
+      cluster.story.tell("the operator rolls back", "to " + before);
+      deploy(upgraded, before);
+    }
+    deploy(leaderLast(), Release.of(next));
+    hands.auditAll("V2");
+  }
+
+  /** Waits until the command version of the present release is active, and its migrations end. */
+  void finish() {
+    Stage stage = present().stage();
+    int version = stage.has(Stage.MIGRATING) ? 3 : stage.has(Stage.FEES) ? 2 : 1;
+    BooleanSupplier isActive =
+        () ->
+            onAll(
+                it ->
+                    it.status().members().versions().commands() == version
+                        && it.status().members().versions().hasKeyRows());
+    if (cluster.plan.finalizesByHand() && !isActive.getAsBoolean()) {
+      cluster.story.tell("the operator finalizes", "version " + version);
+      hands.insist(
+          "the upgrade", it -> it.process.node().changeMembers(MembershipEdit::upgrade), isActive);
+    }
+    hands.await("command version " + version, isActive);
+    hands.await(
+        "the end of the migrations, and their snapshots",
+        () ->
+            onAll(
+                its ->
+                    its.statistics().migrations().stream()
+                        .allMatch(
+                            it ->
+                                it.finishedSlot() > 0
+                                    && (it.rowsDone() == 0
+                                        || it.finishedSlot() <= its.status().snapshotSlot()))));
+  }
+
+  private boolean onAll(Predicate<NodeDetails> condition) {
+    return cluster.replicas().stream()
+        .allMatch(it -> cluster.detailsOf(it).filter(condition).isPresent());
+  }
+
+  private List<Node> leaderLast() {
+    Optional<NodeId> leader = cluster.leader().map(it -> it.status().identity().node());
+    return cluster.replicas().stream()
+        .sorted(Comparator.comparing(it -> leader.equals(Optional.of(it.nodeId()))))
+        .toList();
+  }
+
+  private void deploy(List<Node> nodes, Release release) {
+    for (Node node : nodes) {
+      install(node, release);
+      hands.await(node + " to be ready", () -> cluster.isReady(node));
+      hands.pass(random.between(0, 6));
+    }
+  }
+
+  private void install(Node node, Release release) {
+    cluster.story.tell(
+        "the operator deploys " + (release.isCorrect() ? release.stage() : release.mistake()),
+        release + " on " + node);
+    hands.restart(node, () -> node.release = release);
+  }
+
+  /**
+   * The members with a wrong release are the minority, so no other fault occurs. If a majority gets
+   * the release, the run ends, because the model no longer says what later commands do.
+   */
+  private void tryMistake(Release wrong) {
+    mishaps.hold(true);
+    hands.awaitReady();
+    hands.pass(5);
+    Release before = present();
+    long acknowledgedSlot = cluster.answers.acknowledgedSlot();
+    var firstAnswers = cluster.answers.outcomesOf(customers.latestKeyed());
+    List<Node> upgraded = new ArrayList<>();
+    for (Node node : leaderLast()) {
+      upgraded.add(node);
+      boolean isMajority =
+          2 * upgraded.size() >= cluster.replicas().size() + (upgraded.size() == 1 ? 1 : 0);
+      cluster.story.setJudged(!isMajority);
+      install(node, wrong);
+      BooleanSupplier isRefused =
+          () ->
+              upgraded.stream().anyMatch(it -> it.failure != null)
+                  || cluster.warnings(NodeWarning.STATE_DISPUTED).findAny().isPresent();
+      hands.waitFor(120, () -> isRefused.getAsBoolean() || cluster.isReady(node));
+      if (hands.waitFor(CANARY_SECONDS, isRefused) || !cluster.isReady(node)) {
+        cluster.story.tell("a mistake is refused", wrong);
+        if (isMajority) {
+          throw new Hands.End();
+        }
+        rollBack(upgraded, before);
+        mishaps.hold(false);
+        return;
+      } else if (isMajority) {
+        judge(wrong, node, acknowledgedSlot, firstAnswers);
+        throw new Hands.End();
+      }
+    }
+  }
+
+  /** A release that a majority runs must have left alone what was acknowledged before it. */
+  private void judge(
+      Release wrong,
+      Node node,
+      long acknowledgedSlot,
+      Map<Callers.KeyedOrder, Object> firstAnswers) {
+    Optional<String> row = hands.audit(node, acknowledgedSlot);
+    Optional<String> key = Optional.empty();
+    for (var first : firstAnswers.entrySet()) {
+      if (node.isUp() && key.isEmpty()) {
+        var repeat = callers.call(node, first.getKey());
+        hands.waitFor(10, repeat::isDone);
+        key =
+            Optional.ofNullable(repeat.exceptionally(any -> null).getNow(null))
+                .filter(it -> !it.equals(first.getValue()))
+                .map(it -> first.getKey() + " got " + first.getValue() + ", and now gets " + it);
+      }
+    }
+    cluster.story.setJudged(true);
+    String what = "a majority runs " + wrong + ", and ";
+    if (row.isPresent()
+        && wrong.stage() == Stage.CLEAN
+        && wrong.mistake() == Mistake.WRONG_BRANCH) {
+      cluster.story.violate(Known.REMOVED_TABLE, what + row.get());
+    } else if (row.isPresent()) {
+      cluster.story.violate("V2", what + row.get());
+    } else if (key.isPresent()
+        && (wrong.stage() == Stage.WITHDRAWALS || wrong.stage() == Stage.CLEAN)) {
+      cluster.story.violate(
+          wrong.stage() == Stage.CLEAN ? Known.REMOVED_TABLE : Known.ADDED_COMMAND,
+          what + key.get());
+    } else if (key.isPresent()) {
+      cluster.story.violate("V1", what + key.get());
+    } else {
+      cluster.story.tell("a mistake affects only later commands", wrong);
+    }
+  }
+
+  /** Follows the messages: the previous release, and if that stops too, no snapshots. */
+  private void rollBack(List<Node> nodes, Release before) {
+    cluster.story.tell("the operator rolls back", "to " + before);
+    for (Node node : nodes) {
+      install(node, before);
+    }
+    for (Node node : nodes) {
+      hands.waitFor(60, () -> node.failure != null || cluster.isReady(node));
+      if (hands.waitFor(CANARY_SECONDS, () -> node.failure != null) || !cluster.isReady(node)) {
+        cluster.story.tell("the operator deletes snapshots", node);
+        hands.restart(
+            node, () -> node.disk.snapshots().list().forEach(node.disk.snapshots()::remove));
+        hands.await(node + " to be ready", () -> cluster.isReady(node));
+      }
+      hands
+          .audit(node, Long.MAX_VALUE)
+          .ifPresent(
+              it -> cluster.story.violate("V2", "after the rollback of " + node + ", " + it));
+      node.isSuspect = false;
+    }
+  }
+}

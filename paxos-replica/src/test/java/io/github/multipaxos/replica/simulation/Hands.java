@@ -1,0 +1,173 @@
+package io.github.multipaxos.replica.simulation;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.replica.simulation.shop.Release;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The single steps of the operator, who waits while the cluster runs. Each wait ends the run if an
+ * invariant is broken meanwhile.
+ */
+final class Hands {
+
+  /** Ends a run early. */
+  static final class End extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    End() {
+      super(null, null, false, false);
+    }
+  }
+
+  /** Longer than any fault lasts, with the time to catch up. */
+  private static final int PATIENCE_SECONDS = 600;
+
+  private final Cluster cluster;
+  private final Mishaps mishaps;
+
+  Hands(Cluster cluster, Mishaps mishaps) {
+    this.cluster = cluster;
+    this.mishaps = mishaps;
+  }
+
+  /** Returns false if so many seconds pass before the condition holds. */
+  boolean waitFor(long seconds, BooleanSupplier condition) {
+    for (long left = 4 * seconds; !condition.getAsBoolean(); left--) {
+      if (left == 0) {
+        return false;
+      }
+      cluster.driver.advance(Duration.ofMillis(250));
+      if (cluster.story.violation().isPresent()) {
+        throw new End();
+      }
+    }
+    return true;
+  }
+
+  void pass(long seconds) {
+    waitFor(seconds, () -> false);
+  }
+
+  /** Waits for something that must happen, at the latest when the faults have ended (V6). */
+  void await(String what, BooleanSupplier condition) {
+    if (waitFor(PATIENCE_SECONDS / 4, condition)) {
+      return;
+    }
+    boolean wasHeld = mishaps.isHeld();
+    mishaps.hold(true);
+    if (!waitFor(PATIENCE_SECONDS, condition)) {
+      List<String> reasons =
+          cluster.nodes().stream()
+              .map(it -> it + ": " + cluster.detailsOf(it).map(its -> its.health().reasons()))
+              .toList();
+      cluster.story.violate("V6", "the operator has waited in vain for " + what + "; " + reasons);
+      throw new End();
+    }
+    mishaps.hold(wasHeld);
+  }
+
+  void awaitReady() {
+    await("all members to be ready", () -> cluster.nodes().stream().allMatch(cluster::isReady));
+  }
+
+  /** Repeats an operation on members that serve, until it succeeds or is no longer needed. */
+  void insist(String what, Function<Node, CompletableFuture<?>> operation, BooleanSupplier isDone) {
+    CompletableFuture<?>[] attempt = {CompletableFuture.completedFuture(null)};
+    int[] attempts = {0};
+    await(
+        what,
+        () -> {
+          if (isDone.getAsBoolean()) {
+            return true;
+          }
+          List<Node> serving = cluster.serving();
+          if (attempt[0].isDone() && !serving.isEmpty()) {
+            attempt[0] = operation.apply(serving.get(attempts[0]++ % serving.size()));
+          }
+          return false;
+        });
+  }
+
+  /** Stops a member in good order, changes it, and starts it again. */
+  void restart(Node node, Runnable change) {
+    node.isInService = true;
+    node.onUnhealthy();
+    if (node.isUp()) {
+      node.process.close();
+    }
+    cluster.kill(node);
+    change.run();
+    pass(1);
+    node.isInService = false;
+    cluster.start(node);
+  }
+
+  /** Starts a member on a new machine. */
+  Node startNew(boolean isWitness, Release release) {
+    int id = cluster.nextId();
+    Node node = new Node(id, isWitness, new MemoryDisk(id), null, release);
+    cluster.add(node);
+    cluster.start(node);
+    mishaps.onNewMachine(node);
+    return node;
+  }
+
+  /** Changes the members, and returns when the voters are exactly the wanted ones. */
+  void changeMembers(List<Node> wanted, Consumer<MembershipEdit> edit) {
+    List<NodeId> ids = wanted.stream().map(Node::nodeId).sorted().toList();
+    Predicate<NodeDetails> isChanged =
+        it ->
+            !it.status().members().isChanging()
+                && List.copyOf(it.status().members().members().keySet()).equals(ids);
+    insist(
+        "the members " + ids,
+        node -> {
+          try {
+            return node.process.node().changeMembers(edit);
+          } catch (IllegalArgumentException e) { // This member has seen the change already.
+            return CompletableFuture.failedFuture(e);
+          }
+        },
+        () -> wanted.stream().allMatch(it -> cluster.detailsOf(it).filter(isChanged).isPresent()));
+    cluster.nodes().stream().filter(it -> !wanted.contains(it)).forEach(cluster::remove);
+  }
+
+  /** Returns the difference between the rows of a member and the model, if it can be read. */
+  Optional<String> audit(Node node, long throughSlot) {
+    for (int attempt = 0; attempt < 3 && node.isUp(); attempt++) {
+      var audit = Audit.of(node, cluster, throughSlot);
+      if (waitFor(10, audit::isDone) && !audit.isCompletedExceptionally()) {
+        cluster.story.count("an audit");
+        return audit.join();
+      }
+      audit.exceptionally(this::throwUnlessRejected).getNow(null);
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> throwUnlessRejected(Throwable failure) {
+    if (Answers.causeOf(failure) instanceof RejectedException) {
+      return Optional.empty();
+    }
+    throw new IllegalStateException(failure);
+  }
+
+  /** Checks that all replicas have the rows of the model. */
+  void auditAll(String invariant) {
+    for (Node node : cluster.replicas()) {
+      audit(node, Long.MAX_VALUE)
+          .ifPresent(it -> cluster.story.violate(invariant, "on " + node + ", " + it));
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.github.multipaxos.replica.simulation;
+
+import io.github.multipaxos.replica.simulation.shop.Release;
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.text.Settings;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a seed fixes for a whole run.
+ *
+ * @param size the number of voters
+ * @param rate commands a second, whether earlier ones have ended or not
+ * @param commandNanos what a command costs a healthy member besides its rows, on average
+ * @param rowNanos what each row costs that a call touches
+ * @param byteNanos what each byte costs over which a call computes
+ * @param hasLargeRows whether customers upload enough to fill the heap
+ * @param finalizesByHand whether the operator activates the command versions
+ * @param tickMillis is mostly above the default, because ticks take half of the time of a run
+ */
+record Plan(
+    int size,
+    boolean hasWitness,
+    Release.Stage firstStage,
+    int rate,
+    long commandNanos,
+    long rowNanos,
+    long byteNanos,
+    boolean hasLargeRows,
+    boolean finalizesByHand,
+    long snapshotBytes,
+    int tickMillis) {
+
+  /** The heap of each member. It is small, so that real rows can fill it quickly. */
+  static final long HEAP_BYTES = 12 << 20;
+
+  static Plan draw(RandomSource random) {
+    int size = random.pick(List.of(3, 3, 3, 3, 3, 3, 3, 3, 4, 5));
+    int rate = random.pick(List.of(8, 8, 12, 20));
+    long busyPercent = random.pick(List.of(3, 3, 10, 10, 25, 45));
+    return new Plan(
+        size,
+        size != 4 && random.chance(0.25),
+        Release.Stage.values()[random.pick(List.of(0, 1, 1, 2, 3, 3, 3, 4))],
+        rate,
+        busyPercent * 10_000_000 / rate,
+        random.pick(List.of(30_000L, 100_000L, 800_000L)),
+        random.pick(List.of(2L, 30L, 400L)),
+        random.chance(0.3),
+        random.chance(0.3),
+        random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),
+        random.chance(0.15) ? 20 : 50);
+  }
+
+  Settings settings() {
+    return Settings.of(
+        Map.of(
+            "tick",
+            tickMillis + "ms",
+            "upgrade-delay",
+            finalizesByHand ? "0s" : "15s",
+            "snapshot-bytes",
+            Long.toString(snapshotBytes)));
+  }
+}

@@ -1,0 +1,59 @@
+package io.github.multipaxos.replica.simulation;
+
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/**
+ * Runs real replicas of a shop through a chain of releases, with customers, faults and an operator,
+ * and judges the run by the invariants V1 to V6 of docs/contribute/simulation.md.
+ */
+public final class ServiceSimulation implements LongFunction<Optional<String>> {
+
+  /** What a run has left. */
+  record Outcome(long seed, Story story, long simulatedNanos) {}
+
+  /** Returns the violation that a seed finds, for the search for mutants. */
+  @Override
+  public Optional<String> apply(long seed) {
+    return run(seed, line -> {}).story.violation();
+  }
+
+  /** Runs a seed, and passes a line about each event to {@code trace}. */
+  static Outcome run(long seed, Consumer<String> trace) {
+    RandomSource random = new RandomSource(seed);
+    Cluster cluster = new Cluster(Plan.draw(random.fork()), trace);
+    cluster.story.tell("a run", cluster.plan);
+    cluster.driver.delays().seed(random.nextLong());
+    Waits waits = new Waits(cluster);
+    cluster.every(
+        Duration.ofSeconds(1),
+        () -> {
+          cluster.look();
+          cluster.rates.check();
+          waits.check();
+        });
+    try {
+      new Operator(cluster, random).run();
+    } catch (Hands.End e) {
+      // The story says why.
+    } catch (IOException | RuntimeException | AssertionError e) {
+      cluster.story.setJudged(true);
+      cluster.story.violate("V4", "the run has thrown " + stackOf(e));
+    }
+    cluster.story.setJudged(false);
+    cluster.abandon();
+    return new Outcome(seed, cluster.story, cluster.nanos());
+  }
+
+  private static String stackOf(Throwable thrown) {
+    StringWriter text = new StringWriter();
+    thrown.printStackTrace(new PrintWriter(text));
+    return text.toString();
+  }
+}

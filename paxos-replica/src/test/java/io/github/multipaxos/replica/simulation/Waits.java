@@ -1,0 +1,104 @@
+package io.github.multipaxos.replica.simulation;
+
+import io.github.multipaxos.MigrationProgress;
+import io.github.multipaxos.NodeDetails;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Invariant V5: whatever makes no progress for a minute has a warning. */
+final class Waits {
+
+  /** A minute, and the time that a member may need to notice. */
+  private static final long PATIENCE = 70 * Cluster.SECOND;
+
+  /** The best value of something that should rise, and since when it has been silent. */
+  private record Mark(long best, long sinceNanos) {}
+
+  private final Cluster cluster;
+  private Map<String, Mark> marks = new HashMap<>();
+  private Map<String, Mark> earlier = Map.of();
+
+  Waits(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Called each second. A cluster without a leader says so on every member. */
+  void check() {
+    earlier = marks;
+    marks = new HashMap<>();
+    cluster.leader().ifPresent(this::check);
+  }
+
+  private void check(NodeDetails leader) {
+    NodeDetails foremost = cluster.foremost().orElse(leader);
+    // A new leader begins to count anew.
+    String term = " under " + leader.status().ballot();
+    Consumer<String> violate = it -> cluster.story.violate("V5", it);
+    if (cluster.receiver.awaitsRows()) {
+      watch(
+          "the outbox" + term,
+          cluster.receiver.arrived(),
+          isShown(NodeWarning.DELIVERY_FAILED),
+          violate);
+    }
+    int version = foremost.status().members().versions().commands();
+    List<MigrationProgress> migrations = foremost.statistics().migrations();
+    if (migrations.stream().anyMatch(it -> it.version() <= version && it.finishedSlot() == 0)) {
+      long rows = migrations.stream().mapToLong(MigrationProgress::rowsDone).sum();
+      watch("a migration" + term, rows, isShown(NodeWarning.MIGRATION_STALLED), violate);
+    }
+    Set<NodeId> joining = leader.status().members().all(ConfiguredMember.Kind.JOINING);
+    for (Node node : cluster.nodes()) {
+      NodeDetails its = cluster.detailsOf(node).orElse(null);
+      if (its == null) {
+        continue; // Its own alert names a member that is down.
+      }
+      if (joining.contains(node.nodeId())) {
+        long behind = leader.status().appliedSlot() - its.status().appliedSlot();
+        watch(
+            "the joining " + node,
+            -behind,
+            isNamed(node),
+            it -> cluster.story.violate(Known.SILENT_JOINER, it));
+      }
+      if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
+        cluster.story.count("seconds of pacing");
+        watch(
+            "the pacing for " + node,
+            0,
+            isNamed(node),
+            it -> cluster.story.violate(Known.SILENT_PACING, it));
+      }
+      if (foremost.erasing().contains(node.nodeId())) {
+        boolean isExplained =
+            isNamed(node) || isShown(NodeWarning.NOT_ERASED) || !cluster.isReady(node);
+        watch("the erasure of " + node, its.status().snapshotSlot(), isExplained, violate);
+      }
+    }
+  }
+
+  private boolean isShown(String code) {
+    return cluster.warnings(code).findAny().isPresent();
+  }
+
+  private boolean isNamed(Node node) {
+    return cluster.warnings().anyMatch(it -> it.peer().equals(Optional.of(node.nodeId())));
+  }
+
+  private void watch(String what, long progress, boolean hasWarning, Consumer<String> violate) {
+    Mark mark = earlier.get(what);
+    if (mark == null || progress > mark.best || hasWarning) {
+      mark = new Mark(progress, cluster.nanos());
+    } else if (cluster.nanos() - mark.sinceNanos > PATIENCE) {
+      violate.accept(what + " has made no progress for a minute, and no warning says so");
+    }
+    marks.put(what, mark);
+  }
+}

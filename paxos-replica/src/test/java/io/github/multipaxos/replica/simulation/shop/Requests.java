@@ -1,0 +1,160 @@
+package io.github.multipaxos.replica.simulation.shop;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
+import io.github.multipaxos.table.index.Indexed;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands, queries and results of the shop. The releases share these classes. */
+public final class Requests {
+
+  public static final List<String> ARTICLES = List.of("tea", "milk");
+
+  private Requests() {}
+
+  /** The requests of the releases from {@link Release.Stage#WITHDRAWALS} on. */
+  public sealed interface Later permits Early, Withdraw {}
+
+  /** The requests that every release has. */
+  public sealed interface Early extends Later {}
+
+  /** A command. Its id tells it from all others, and a repeat with a key has the same id. */
+  public interface Order {
+    long id();
+  }
+
+  /** All that the shop has of a customer. Without a registration, the texts are empty. */
+  public record Statement(
+      long cents, String mail, String city, String note, List<Integer> held, long reminded) {}
+
+  /** A row of the outbox. */
+  public record Booking(String name, long amount) {}
+
+  /** The event for a new balance. */
+  public record Changed(String name, long cents) {}
+
+  /** Returns whether the customer is new. */
+  public record Register(long id, String name, String mail, String city, String note)
+      implements Early, Order, Command<Shop<?, ?>, Boolean> {
+    @Override
+    public Boolean applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.register(this);
+    }
+  }
+
+  /** Removes a registration and a balance. Returns whether there was a registration. */
+  public record Close(long id, String name) implements Early, Order, Command<Shop<?, ?>, Boolean> {
+    @Override
+    public Boolean applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.close(name);
+    }
+  }
+
+  /** Returns the new balance. */
+  public record Deposit(long id, String name, long amount, Optional<String> memo)
+      implements Early, Order, Command<Shop<?, ?>, Long> {
+    @Override
+    public Long applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.deposit(name, amount, at);
+    }
+  }
+
+  /** Returns the new balance. */
+  public record Withdraw(long id, String name, long amount)
+      implements Later, Order, Command<Shop<?, ?>, Long> {
+    @Override
+    public Long applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.debit(name, amount, at);
+    }
+  }
+
+  /** Returns the new balance of the sender. */
+  public record Transfer(long id, String from, String to, long amount)
+      implements Early, Order, Command<Shop<?, ?>, Long> {
+    @Override
+    public Long applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.transfer(this, at);
+    }
+  }
+
+  /** Makes those transfers that are not refused, and returns their number. */
+  public record Payroll(long id, List<Transfer> parts)
+      implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.payroll(parts, at);
+    }
+  }
+
+  /** Holds one more of an article, and all of them for so long. Returns how many are held. */
+  public record Hold(long id, String name, String article, long millis)
+      implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.hold(this, at);
+    }
+  }
+
+  /** Sets the period of a customer's reminders, or ends them. Returns how many there have been. */
+  public record Remind(long id, String name, Optional<Long> periodMillis)
+      implements Early, Order, Command<Shop<?, ?>, Long> {
+    @Override
+    public Long applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.remind(name, periodMillis, at);
+    }
+  }
+
+  /** Stores documents of one length under consecutive keys. Returns the number of all. */
+  public record Upload(long id, long firstKey, int count, int length)
+      implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.upload(this);
+    }
+  }
+
+  /** Removes the first documents, and is urgent. Returns how many are left. */
+  public record Discard(long id, int count) implements Early, Order, Command<Shop<?, ?>, Integer> {
+    @Override
+    public Integer applyTo(Shop<?, ?> shop, Moment at) {
+      return shop.discard(count);
+    }
+  }
+
+  /** Takes a seat until the session ends, which is then booked. Returns whether it is new. */
+  public record Claim(long id, String name) implements Early, Order, Command<Shop<?, ?>, Boolean> {
+    @Override
+    public Boolean applyTo(Shop<?, ?> shop, Moment at) {
+      throw new RefusedException("a seat needs a session").withCode("NO_SEAT");
+    }
+  }
+
+  /** Changes nothing, and is urgent. Returns its id. */
+  public record Ping(long id) implements Early, Order, Command<Shop<?, ?>, Long> {
+    @Override
+    public Long applyTo(Shop<?, ?> shop, Moment at) {
+      return id;
+    }
+  }
+
+  /** Reads a customer. */
+  public record Show(String name) implements Early, Query<Books, Statement> {
+    @Override
+    public Statement readFrom(Books books, Moment at) {
+      return books.statementOf(name);
+    }
+  }
+
+  /** Finds the customers whose city begins with a letter, in the order of their names. */
+  public record InRegion(String letter) implements Early, Query<Books, List<String>> {
+    @Override
+    public List<String> readFrom(Books books, Moment at) {
+      return books.customers().by(Books.REGION, letter).keySet().stream()
+          .map(Indexed::key)
+          .toList();
+    }
+  }
+}
