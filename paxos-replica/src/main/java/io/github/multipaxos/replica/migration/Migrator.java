@@ -3,11 +3,14 @@ package io.github.multipaxos.replica.migration;
 import io.github.multipaxos.Coded;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.task.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.List;
@@ -28,8 +31,9 @@ public final class Migrator implements SteppedTask {
   /** A rejected step does not reach the log, so it is cheap to try it again soon. */
   private static final long FULL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** An obstacle that usually passes, such as an overload, causes a warning after this time. */
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final String SLOW =
+      "no step has ended for a minute. The leader lags or is overloaded; see its status, and"
+          + " transfer the leadership if the others keep up";
 
   private static final String FULL = "it adds to tables that are full; see the warning STATE_FULL";
 
@@ -42,15 +46,18 @@ public final class Migrator implements SteppedTask {
   private final PaxosNode<?, ?> node;
   private final Function<MigrationStep, CompletableFuture<?>> propose;
   private final Predicate<MigrationStep> isSkipped;
+  private final Stall stall;
 
-  // Only the task uses these four.
+  // Only the task uses these three.
   private @Nullable MigrationName present;
   private StepSize size = new StepSize();
   private long retryNanos = POLL_NANOS;
-  private long progressNanos;
 
   /** Why the steps of this leader do not reach the log. */
   private volatile @Nullable String obstacle;
+
+  /** An obstacle that usually passes, such as an overload. It causes a warning only if it lasts. */
+  private volatile String delay = SLOW;
 
   /**
    * Creates the task of a replica.
@@ -68,6 +75,7 @@ public final class Migrator implements SteppedTask {
     this.node = node;
     this.propose = propose;
     this.isSkipped = isSkipped;
+    this.stall = new Stall(watch::nanos);
   }
 
   @Override
@@ -78,6 +86,7 @@ public final class Migrator implements SteppedTask {
   @Override
   public void end() {
     obstacle = null;
+    delay = SLOW;
     present = null;
   }
 
@@ -94,7 +103,6 @@ public final class Migrator implements SteppedTask {
     int version = node.commandVersion();
     MigrationName due = migrations.due(version).orElse(null);
     if (due == null || !members.versions().hasReleaseChecks() || isPaused(due, version)) {
-      present = null;
       return rest(POLL_NANOS);
     } else if (!due.equals(present)) {
       present = due;
@@ -144,7 +152,8 @@ public final class Migrator implements SteppedTask {
   private void onProgress() {
     obstacle = null;
     retryNanos = POLL_NANOS;
-    progressNanos = watch.nanos();
+    delay = SLOW;
+    stall.onProgress();
   }
 
   private long nextRetry() {
@@ -154,7 +163,8 @@ public final class Migrator implements SteppedTask {
   }
 
   private long waitFor(String why) {
-    obstacle = watch.nanos() - progressNanos >= PATIENCE_NANOS ? why : null;
+    obstacle = null;
+    delay = why;
     return POLL_NANOS;
   }
 
@@ -177,19 +187,22 @@ public final class Migrator implements SteppedTask {
   /** Returns why a migration does not get on. Called by any thread of any member. */
   public Optional<NodeWarning> warning() {
     int version = node.commandVersion();
-    boolean mayRun = node.status().members().versions().hasReleaseChecks();
+    NodeStatus status = node.status();
+    boolean mayRun = status.members().versions().hasReleaseChecks();
+    Optional<MigrationName> due = migrations.due(version);
+    boolean isLate = stall.hasLasted(mayRun && due.isPresent() && status.role() == Role.LEADER);
     String known = obstacle;
     String why = known == null && mayRun && watch.lacksRoom() ? FULL : known;
-    return migrations
-        .due(version)
-        .flatMap(
-            due -> {
-              if (isPaused(due, version)) {
-                return Optional.of(MigrationWatch.stalled(due, SKIPPED));
-              }
-              return why != null
-                  ? Optional.of(MigrationWatch.stalled(due, why))
-                  : watch.warningAbout(due);
-            });
+    return due.flatMap(
+        name -> {
+          if (isPaused(name, version)) {
+            return Optional.of(MigrationWatch.stalled(name, SKIPPED));
+          } else if (why != null) {
+            return Optional.of(MigrationWatch.stalled(name, why));
+          }
+          return watch
+              .warningAbout(name)
+              .or(() -> Optional.of(MigrationWatch.stalled(name, delay)).filter(it -> isLate));
+        });
   }
 }

@@ -9,6 +9,7 @@ import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.EndedVersionException;
 import io.github.multipaxos.table.store.StoredBytes;
+import io.github.multipaxos.task.Stall;
 import io.github.multipaxos.task.SteppedTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +49,10 @@ public final class Outbox<V> implements SteppedTask {
       "no majority of the replicas has confirmed them for a minute; look for members that lag."
           + " If the leader warns NOT_COMPARED, finish the deployment or transfer the leadership";
 
+  private static final String SLOW =
+      "none has been delivered for a minute. The leader or a majority lags or is overloaded; see"
+          + " their status, and transfer the leadership if it is the leader alone";
+
   /**
    * What the state machine knows about the table.
    *
@@ -86,7 +91,7 @@ public final class Outbox<V> implements SteppedTask {
 
   private record Removing(long lastKey, CompletableFuture<?> done) {}
 
-  /** A step that has not ended, and what to say if it takes too long. */
+  /** A call of the consumer that has not ended, and what to say if it takes too long. */
   private record Wait(long sinceNanos, String problem) {}
 
   private final Source source;
@@ -96,13 +101,16 @@ public final class Outbox<V> implements SteppedTask {
   private final ComparedRows<V> versions = new ComparedRows<>();
   private final LongConsumer onHashed;
   private final BatchSize size;
+  private final Stall stall;
 
   private volatile int waitingRows;
   private volatile @Nullable String problem;
-  private volatile @Nullable Wait wait;
+  private volatile @Nullable Wait call;
+  private volatile boolean isUnconfirmed;
 
   public Outbox(Source source, Node<V> node, Delivery<V> consumer, int maxRows) {
     this.size = new BatchSize(maxRows, node.nanos.getAsLong());
+    this.stall = new Stall(node.nanos);
     this.source = source;
     this.node = node;
     this.consumer = consumer;
@@ -126,7 +134,8 @@ public final class Outbox<V> implements SteppedTask {
   @Override
   public void end() {
     problem = null; // The next leader has the rows now.
-    wait = null;
+    isUnconfirmed = false;
+    waitingRows = 0;
     source.hashListeners.remove(onHashed);
     versions.forgetThrough(Long.MAX_VALUE);
   }
@@ -148,10 +157,8 @@ public final class Outbox<V> implements SteppedTask {
     /** What the task is doing, for the message of a failure. */
     private String step = "";
 
-    /** The oldest slot with rows that is not confirmed, and when it was read. */
+    /** The oldest slot with rows that is not confirmed. */
     private long awaitedSlot;
-
-    private long awaitedNanos;
 
     Term(Grant grant) {
       this.grant = grant;
@@ -218,9 +225,8 @@ public final class Outbox<V> implements SteppedTask {
         // A leader that nobody can contradict counts as confirmed at any slot.
         versions.keep(now.slot, now.rows);
         awaitedSlot = now.slot;
-        awaitedNanos = nanos();
       }
-      wait = awaitedSlot <= confirmedSlot ? null : new Wait(awaitedNanos, UNCONFIRMED);
+      isUnconfirmed = awaitedSlot > confirmedSlot;
       Table<Long, V> batch = firstAt(confirmedSlot);
       return batch != null
           ? deliver(batch)
@@ -341,30 +347,43 @@ public final class Outbox<V> implements SteppedTask {
               + (batch.size() == 1 ? "key " : batch.size() + " rows from the key ")
               + batch.firstKey()
               + ",";
-      wait = new Wait(nanos(), step + HANGING);
+      call = new Wait(nanos(), step + HANGING);
       try {
         consumer.deliver(batch, grant);
         size.onSuccess(nanos());
+        stall.onProgress();
       } catch (Exception | Error e) {
         size.onFailure(batch.size(), nanos());
         throw e;
       } finally {
-        wait = null;
+        call = null;
       }
     }
   }
 
-  /** Returns why rows wait or could be lost. Called by any thread. */
-  List<NodeWarning> warnings() {
+  /**
+   * Returns why rows wait or could be lost. Called by any thread.
+   *
+   * @param isDue whether this replica leads, and the table has rows
+   */
+  List<NodeWarning> warnings(boolean isDue) {
     List<NodeWarning> all = new ArrayList<>();
-    Wait current = wait;
+    Wait current = call;
     boolean hangs = current != null && nanos() - current.sinceNanos > HANGS_AFTER.toNanos();
     String why = current != null && hangs ? current.problem : problem;
+    if (stall.hasLasted(isDue) && why == null) {
+      why = isUnconfirmed ? UNCONFIRMED : SLOW;
+    }
     if (why != null) {
       all.add(
           NodeWarning.of(
               NodeWarning.DELIVERY_FAILED,
-              "the outbox " + name() + " keeps " + waitingRows + " rows, because " + why));
+              "the outbox "
+                  + name()
+                  + " keeps "
+                  + (waitingRows > 0 ? waitingRows : "its")
+                  + " rows, because "
+                  + why));
     }
     if (!source.isDeclared) {
       all.add(

@@ -23,7 +23,7 @@ public final class Outboxes {
               + " consumer a table of its own");
     }
     // The node leaves UNSAFE_STATE to the code that finds it.
-    outbox.warnings().forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
+    outbox.warnings(/* isDue= */ false).forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
     Registration task = node.whileLeading(outbox);
     return () -> {
       task.close();
@@ -38,7 +38,7 @@ public final class Outboxes {
    */
   public List<NodeWarning> warnings(List<String> due) {
     return Stream.concat(
-            byName.values().stream().flatMap(it -> it.warnings().stream()),
+            byName.values().stream().flatMap(it -> it.warnings(due.contains(it.name())).stream()),
             due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
         .toList();
   }

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,7 +35,7 @@ final class Cluster {
   private final SortedMap<Integer, Node> nodes = new TreeMap<>();
   private final SortedMap<Integer, NodeDetails> details = new TreeMap<>();
   private final List<Consumer<Node>> startListeners = new ArrayList<>();
-  private final Set<String> shownWarnings = new TreeSet<>();
+  private final Map<String, Long> shownNanos = new HashMap<>();
   private final Set<Integer> ready = new TreeSet<>();
   private int restores;
   private int lastId;
@@ -153,7 +155,6 @@ final class Cluster {
 
   /** Reads the status of every running member. */
   void look() {
-    Set<String> shown = new TreeSet<>();
     ready.clear();
     for (Node node : nodes()) {
       if (node.isUp()) {
@@ -165,13 +166,13 @@ final class Cluster {
         }
         for (NodeWarning warning : its.warnings()) {
           String key = node.id + warning.code();
-          if (shown.add(key) && shownWarnings.add(key)) {
+          Long last = shownNanos.put(key, nanos());
+          if (last == null || nanos() - last > 20 * SECOND) {
             story.tell("warning " + warning.code(), node + ": " + warning.message());
           }
         }
       }
     }
-    shownWarnings.retainAll(shown);
   }
 
   /** Returns the status of a member at the last {@link #look}, if it has run since. */

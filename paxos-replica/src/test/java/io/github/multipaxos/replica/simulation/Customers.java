@@ -193,11 +193,11 @@ final class Customers {
 
   /** A customer uploads many documents of one length, so large rows come in runs. */
   private void upload(Node node) {
-    if (uploads.isEmpty() && random.chance(0.03)) {
-      boolean isLarge = cluster.plan.hasLargeRows() && random.chance(0.4);
+    if (uploads.isEmpty() && random.chance(nextDocument < 600 ? 0.2 : 0.02)) {
+      boolean isLarge = cluster.plan.hasLargeRows() && nextDocument > 200 && random.chance(0.5);
       int length =
           isLarge
-              ? random.pick(List.of(8 << 10, 16 << 10, 64 << 10))
+              ? random.pick(List.of(4 << 10, 16 << 10, 64 << 10))
               : random.pick(List.of(0, 20, 200));
       int count = isLarge ? UPLOAD_BYTES / length : 1 + random.below(100);
       for (long left = random.between(1, isLarge ? 30 : 6); left > 0; left--) {

@@ -53,7 +53,7 @@ final class Deployments {
   void deployNext() {
     finish();
     Stage next = present().stage().next();
-    if (random.chance(0.5)) {
+    if (random.chance(0.6)) {
       tryMistake(
           new Release(
               next, random.pick(Stream.of(Mistake.values()).filter(it -> it.fits(next)).toList())));

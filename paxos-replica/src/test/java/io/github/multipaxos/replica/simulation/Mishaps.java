@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /** The faults of a run. Most strike a minority, and a few strike all members or the receiver. */
 final class Mishaps {
 
+  /** No fault begins later, or a deployment that waits for slow members could last very long. */
+  private static final long LAST_BEGINNING = 240 * Cluster.SECOND;
+
   enum Kind {
     SLOW,
     HUNG_APPLY,
@@ -51,7 +54,10 @@ final class Mishaps {
     cluster.every(
         Duration.ofSeconds(1),
         () -> {
-          if (!isHeld && !kinds.isEmpty() && random.chance(endings.isEmpty() ? 0.08 : 0.02)) {
+          if (!isHeld
+              && !kinds.isEmpty()
+              && cluster.nanos() < LAST_BEGINNING
+              && random.chance(endings.isEmpty() ? 0.08 : 0.02)) {
             strike(random.pick(kinds), random.pick(cluster.nodes()));
           }
         });

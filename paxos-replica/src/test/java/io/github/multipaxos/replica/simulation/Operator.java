@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Founds the cluster, and then does a few of the manual's procedures, one after the other. */
 final class Operator {
 
+  /** No procedure begins later than this, because many short runs find more than few long ones. */
+  private static final long LAST_BEGINNING = 150 * Cluster.SECOND;
+
   /** A backup, with the release that can read it. */
   private record Saved(byte[] bytes, long slot, Release release) {}
 
@@ -51,7 +54,7 @@ final class Operator {
     mishaps.start();
     erasures.start();
     new Remedies(cluster, callers, random.fork()).start();
-    for (long left = random.between(1, 3); left > 0; left--) {
+    for (long left = random.between(1, 3); left > 0 && cluster.nanos() < LAST_BEGINNING; left--) {
       hands.pass(random.between(5, 40));
       switch (random.below(10)) {
         case 0, 1 -> replace();

@@ -41,11 +41,11 @@ record Plan(
     return new Plan(
         size,
         size != 4 && random.chance(0.25),
-        Release.Stage.values()[random.pick(List.of(0, 1, 1, 2, 3, 3, 3, 4))],
+        Release.Stage.values()[random.pick(List.of(0, 1, 1, 1, 2, 3, 3, 3, 3, 4))],
         rate,
         busyPercent * 10_000_000 / rate,
         random.pick(List.of(30_000L, 100_000L, 800_000L)),
-        random.pick(List.of(2L, 30L, 400L)),
+        random.pick(List.of(2L, 100L, 1000L)),
         random.chance(0.3),
         random.chance(0.3),
         random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),

@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ final class Waits {
 
   /** A minute, and the time that a member may need to notice. */
   private static final long PATIENCE = 70 * Cluster.SECOND;
+
+  /** A leader that lags has handed over by then. */
+  private static final long LEADER_PATIENCE = 15 * Cluster.SECOND;
 
   /** The best value of something that should rise, and since when it has been silent. */
   private record Mark(long best, long sinceNanos) {}
@@ -60,6 +64,23 @@ final class Waits {
       if (its == null) {
         continue; // Its own alert names a member that is down.
       }
+      boolean leadsIdly =
+          its.status().role() == Role.LEADER && node.process.driven().leaderToken() == 0;
+      if (leadsIdly
+          && its.status().ballot().equals(leader.status().ballot())
+          && !node.isHealthySince(cluster.nanos())
+          && couldLead(node)) {
+        watch(
+            "the term of " + node + term,
+            0,
+            false,
+            LEADER_PATIENCE,
+            it ->
+                cluster.story.violate(
+                    "V5",
+                    node
+                        + " leads, but is still replaying its log, so the outbox and the migrations wait although the others keep up"));
+      }
       if (joining.contains(node.nodeId())) {
         long behind = leader.status().appliedSlot() - its.status().appliedSlot();
         watch(
@@ -84,6 +105,16 @@ final class Waits {
     }
   }
 
+  /** Returns whether a healthy majority has had a member that could lead in place of this one. */
+  private boolean couldLead(Node instead) {
+    long since = cluster.nanos() - LEADER_PATIENCE;
+    return cluster.hasMajoritySince(since)
+        && !cluster.rates.hasRestlessTimers()
+        && !isShown(NodeWarning.STATE_DISPUTED)
+        && cluster.serving().stream()
+            .anyMatch(it -> it.id != instead.id && it.isHealthySince(since));
+  }
+
   private boolean isShown(String code) {
     return cluster.warnings(code).findAny().isPresent();
   }
@@ -93,10 +124,15 @@ final class Waits {
   }
 
   private void watch(String what, long progress, boolean hasWarning, Consumer<String> violate) {
+    watch(what, progress, hasWarning, PATIENCE, violate);
+  }
+
+  private void watch(
+      String what, long progress, boolean hasWarning, long patience, Consumer<String> violate) {
     Mark mark = earlier.get(what);
     if (mark == null || progress > mark.best || hasWarning) {
       mark = new Mark(progress, cluster.nanos());
-    } else if (cluster.nanos() - mark.sinceNanos > PATIENCE) {
+    } else if (cluster.nanos() - mark.sinceNanos > patience) {
       violate.accept(what + " has made no progress for a minute, and no warning says so");
     }
     marks.put(what, mark);
