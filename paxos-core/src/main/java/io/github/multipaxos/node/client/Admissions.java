@@ -106,6 +106,11 @@ public final class Admissions {
     all.forEach(it -> it.window().onCrowded());
   }
 
+  /** Reports that a member paces the writers (rule C11). Called at each tick while it does. */
+  public void onPaced() {
+    commands.window().onPaced();
+  }
+
   /** Tells the windows which of their probes now wait for the state machine. */
   public void onDue(Effects effects) {
     PendingOperation<?> command = commands.window().delay().probe();

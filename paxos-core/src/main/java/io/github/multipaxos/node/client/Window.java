@@ -47,6 +47,7 @@ final class Window {
   private int probeBacklog; // the unfinished operations up to it, when it became due
   private int probeTraffic; // the commands of all nodes that were chosen until then
   private boolean isProbeCrowded;
+  private boolean isProbePaced;
   private boolean hasHeadroom; // the last probe was quick, and has not filled the window
   private long costNanos = SHORT_WAIT_NANOS; // of one operation in the state machine
   private long queryNanos = -1; // a moving mean; negative for commands
@@ -106,6 +107,7 @@ final class Window {
     probeDueNanos = -1;
     probeTraffic = 0;
     isProbeCrowded = false;
+    isProbePaced = false;
     boolean isAlone = load == 1 && nowNanos == operation.beganNanos(); // it has not waited
     if (isAlone && delay.silenceNanos(nowNanos) > SHORT_WAIT_NANOS) { // the load has ended
       delay.onIdle();
@@ -149,6 +151,11 @@ final class Window {
         isProbeCrowded = true;
       }
     }
+  }
+
+  /** Reports that a member paces, so that commands wait at the leader however few they are. */
+  synchronized void onPaced() {
+    isProbePaced = true;
   }
 
   long nanos() {
@@ -196,8 +203,9 @@ final class Window {
     if (waited > 0 || costNanos == SHORT_WAIT_NANOS) {
       costNanos = Math.max(1, queryNanos < 0 ? waited / Math.max(1, probeBacklog) : queryNanos);
     }
-    // The groups of a host must not take each other's load for a long line.
-    long unexplained = Math.min(took - waited, isProbeCrowded ? delay.baseNanos() : took);
+    // The groups of a host must not take each other's load for a long line, nor any node the pace.
+    boolean isExplained = isProbeCrowded || isProbePaced;
+    long unexplained = Math.min(took - waited, isExplained ? delay.baseNanos() : took);
     boolean isTest = delay.isTesting();
     // Several nodes may fill the queue of one leader, so the commands of all count as load. But a
     // node must accept a delay that it cannot shorten: if its share of them is tiny, or if the

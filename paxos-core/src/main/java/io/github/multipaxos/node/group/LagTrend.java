@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.group;
 
+import io.github.multipaxos.node.peers.Lag;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -16,6 +17,9 @@ final class LagTrend {
   /** A member also paces for a moment whenever another one stumbles, which does not help it. */
   private static final int STEADY_PACING_UNITS = 3;
 
+  /** A member that restarts or pauses is not seen to lag for a moment, which ends no trend. */
+  private static final int UNSEEN_UNITS = 10;
+
   private record Gain(long atNanos, double commands) {}
 
   private final long unitNanos;
@@ -23,6 +27,11 @@ final class LagTrend {
   private final Deque<Gain> oldestFirst = new ArrayDeque<>();
   private long latestNanos;
   private long unpacedNanos;
+  private long laggedNanos;
+  private Lag cause = Lag.UNKNOWN;
+  private long bootId;
+  private int processes; // that were seen to lag
+  private long processNanos; // when the latest of them was first seen
 
   /** Creates the trend of a member that has begun to lag now. */
   LagTrend(long unitNanos, long now) {
@@ -30,6 +39,33 @@ final class LagTrend {
     this.beganNanos = now;
     this.latestNanos = now;
     this.unpacedNanos = now;
+    this.laggedNanos = now;
+  }
+
+  /** Records that a process of the member says why it lags. */
+  void onLags(long now, Lag why, long itsBootId) {
+    laggedNanos = now;
+    cause = why;
+    if (processes == 0 || itsBootId != bootId) {
+      bootId = itsBootId;
+      processes++;
+      processNanos = now;
+    }
+  }
+
+  /** Returns why the member lagged when it last said so. */
+  Lag cause() {
+    return cause;
+  }
+
+  /** Returns whether the member has not been seen to lag for long, as if it is down. */
+  boolean isOutdated(long now) {
+    return now - laggedNanos > UNSEEN_UNITS * unitNanos;
+  }
+
+  /** Returns whether the member restarts again and again, which undoes what it has gained. */
+  boolean keepsRestarting() {
+    return processes > 2 && latestNanos - processNanos < WINDOW_UNITS * unitNanos;
   }
 
   /**
@@ -50,8 +86,8 @@ final class LagTrend {
 
   /** Returns whether the member has lagged for long, and neither paces steadily nor gains. */
   boolean isStuck() {
-    return latestNanos - beganNanos >= WARNING_UNITS * unitNanos
+    return laggedNanos - beganNanos >= WARNING_UNITS * unitNanos
         && latestNanos - unpacedNanos < STEADY_PACING_UNITS * unitNanos
-        && oldestFirst.stream().mapToDouble(Gain::commands).sum() <= 0;
+        && (keepsRestarting() || oldestFirst.stream().mapToDouble(Gain::commands).sum() <= 0);
   }
 }

@@ -119,26 +119,50 @@ final class PacingRule {
   }
 
   private void warnOfStuckVoters(long now) {
-    List<NodeId> lagging =
-        core.membership().leaders().stream()
-            .filter(it -> !it.equals(self) && seen.isUnfit(it) && seen.lagOf(it) != Lag.NONE)
-            .toList();
-    trends.keySet().retainAll(lagging);
-    List<NodeWarning> due = new ArrayList<>();
-    for (NodeId voter : lagging) {
-      LagTrend trend = trends.computeIfAbsent(voter, any -> new LagTrend(meter.unitNanos(), now));
-      trend.add(now, pacer.surplus(voter), voter.equals(pacing));
-      if (trend.isStuck()) {
-        due.add(NodeWarning.of(NodeWarning.LAGGING_PEER, describe(voter, now)).about(voter));
+    trends.keySet().retainAll(core.membership().leaders());
+    for (NodeId voter : core.membership().leaders()) {
+      if (!voter.equals(self)) {
+        followTrend(voter, now);
       }
     }
+    List<NodeWarning> due = new ArrayList<>();
+    trends.forEach(
+        (voter, trend) -> {
+          trend.add(now, pacer.surplus(voter), voter.equals(pacing));
+          if (trend.isStuck()) {
+            String message = describe(voter, trend, now);
+            due.add(NodeWarning.of(NodeWarning.LAGGING_PEER, message).about(voter));
+          }
+        });
     warnings = due;
   }
 
-  private String describe(NodeId voter, long now) {
+  /** Begins the trend of a voter that lags, and ends it when the voter is up to date or gone. */
+  private void followTrend(NodeId voter, long now) {
     Lag lag = seen.lagOf(voter);
+    Progress.Report report = seen.progress().get(voter);
+    LagTrend trend = trends.get(voter);
+    if (seen.isUnfit(voter) && lag != Lag.NONE) {
+      trends
+          .computeIfAbsent(voter, any -> new LagTrend(meter.unitNanos(), now))
+          .onLags(now, lag, report == null ? 0 : report.bootId());
+    } else if (trend != null) {
+      // A new process does not know yet that it lags.
+      boolean knows = report == null ? lag != Lag.SILENT : report.progress().hasCaughtUp();
+      if ((knows && seen.linked().contains(voter)) || trend.isOutdated(now)) {
+        trends.remove(voter);
+      }
+    }
+  }
+
+  private String describe(NodeId voter, LagTrend trend, long now) {
+    Lag lag = trend.cause();
     String cause =
-        "node " + voter + " is not catching up, and is no spare voter: it " + lag.words();
+        "node "
+            + voter
+            + " is not catching up, and is no spare voter: it "
+            + (trend.keepsRestarting() ? "keeps restarting (its log says why), and " : "")
+            + lag.words();
     if ((lag != Lag.REPLAYING && lag != Lag.FETCHING_LOG) || voter.equals(pacing)) {
       return cause;
     }

@@ -132,6 +132,21 @@ class PacingTest {
   }
 
   @Test
+  void aSlowPaceIsNotTakenForALongLineSoCommandsDoNotTimeOut() {
+    members.start(30, 30, 30);
+    List<OpenLoad> loads = List.of(members.write(1, 25), members.write(2, 25));
+    members.pass(20);
+    members.restart(3, 15);
+    members.pass(10);
+    loads.forEach(OpenLoad::take);
+
+    assertThat(pacersDuring(40)).containsExactly(3);
+
+    assertThat(loads)
+        .allSatisfy(it -> assertThat(it.take().failures()).containsOnlyKeys("OVERLOADED"));
+  }
+
+  @Test
   void theProtocolHearsNothingOfPacingWhileNoMemberLags() {
     saturate(1);
     List<Event> paces = new ArrayList<>();
@@ -234,6 +249,39 @@ class PacingTest {
     members.restart(3, SPEED);
 
     assertSlowsNobodyAndIsReported(load, 3, "an earlier start of it within the hour");
+  }
+
+  private void assertIsReportedSteadily(Runnable eachSecond, String cause) {
+    for (int second = 0; second < 30; second++) {
+      eachSecond.run();
+      members.pass(1);
+      if (second >= 15) {
+        assertThat(lagWarnings())
+            .as("the warnings at second %d", second)
+            .singleElement()
+            .satisfies(it -> assertThat(it.message()).contains("node 3", cause));
+      }
+    }
+  }
+
+  @Test
+  void aMemberThatRestartsBeforeItHasCaughtUpIsReportedAlthoughEachProcessGains() {
+    saturate(1).finish();
+    members.write(1, 10);
+
+    assertIsReportedSteadily(() -> members.restart(3, SPEED), "keeps restarting");
+
+    members.await("the end of the warning", ofSeconds(20), () -> lagWarnings().isEmpty());
+  }
+
+  @Test
+  void aLaggingMemberIsReportedAlthoughItIsOftenSilent() {
+    members.start(SPEED, SPEED, 10);
+    members.write(1, 40);
+
+    cluster.process(3).throttle(ofMillis(800), ofSeconds(1));
+
+    assertIsReportedSteadily(() -> {}, "is not catching up");
   }
 
   /** Lets node 3 pause for six seconds under a saturating load, which leaves it behind. */
