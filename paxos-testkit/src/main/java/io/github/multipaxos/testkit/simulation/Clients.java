@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Clients<C, R> {
 
+  /**
+   * From this seed on, some commands are urgent. The seeds that {@code Simulate} takes from the
+   * clock are above it, and the recorded ones below, so that those keep their runs.
+   */
+  static final long FIRST_URGENT_SEED = 179_900_000_000_000L;
+
+  private static final int URGENT_ONE_IN = 5;
   private static final long MILLIS = 1_000_000;
   private static final double READS = 0.25;
   private static final int BURST = 40;
@@ -109,8 +116,13 @@ final class Clients<C, R> {
     OperationTracker.TrackedOperation operation = begin(client, command);
     world.reference().onProposed(operation.number(), command);
     SteppedNode<NumberedCommand<C>, PlacedResult<R>> node = process.node();
+    boolean isUrgent =
+        world.plan().line().seed() >= FIRST_URGENT_SEED && operation.number() % URGENT_ONE_IN == 0;
+    if (isUrgent) {
+      world.coverage().mark("urgent command");
+    }
     CompletableFuture<PlacedResult<R>> outcome =
-        node.propose(new NumberedCommand<>(operation.number(), command), timeout, false)
+        node.propose(new NumberedCommand<>(operation.number(), command), timeout, isUrgent)
             .whenComplete(
                 completing(
                     operation,
