@@ -4,6 +4,7 @@ import io.github.multipaxos.testkit.simulation.Finding;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
+import io.github.multipaxos.testkit.simulation.minority.MinoritySearch;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,15 +25,16 @@ import java.util.function.LongFunction;
  * at least one seed.
  *
  * <p>Settings are system properties: {@code minutes} (1), {@code threads} (one per core), {@code
- * profile} (one of {@link Suite#PROFILES}, {@code identity} or {@code sessions}; {@code busy}),
- * {@code first}, the first seed (by default taken from the clock, and printed), and {@code keep},
- * the file to which failed runs are added ({@code regressions.txt} in the working directory). Exits
- * with status 1 if any run failed.
+ * profile} (one of {@link Suite#PROFILES}, {@code identity}, {@code minority} or {@code sessions};
+ * {@code busy}), {@code first}, the first seed (by default taken from the clock, and printed), and
+ * {@code keep}, the file to which failed runs are added ({@code regressions.txt} in the working
+ * directory). Exits with status 1 if any run failed.
  */
 public final class Simulate {
 
   private static final long PROGRESS_MILLIS = 10_000;
   private static final int MOST_FINDINGS = 10;
+  private static final int MINORITY_ONE_IN = 5;
   private static final long MINUTE_NANOS = 60_000_000_000L;
 
   private final RunTotals totals = new RunTotals();
@@ -87,8 +89,16 @@ public final class Simulate {
     if (name.equals("identity")) {
       return Simulate::runTwoClusters;
     }
+    if (name.equals("minority")) {
+      return Simulate::runMinority;
+    }
     LongFunction<Trial> trials = trials(name);
-    return (seed, totals) -> runTrial(seed, trials.apply(seed), totals);
+    return (seed, totals) -> {
+      runTrial(seed, trials.apply(seed), totals);
+      if (name.equals("busy") && seed % MINORITY_ONE_IN == 0) {
+        runMinority(seed, totals);
+      }
+    };
   }
 
   private static LongFunction<Trial> trials(String name) {
@@ -99,7 +109,7 @@ public final class Simulate {
     if (profile == null) {
       String known = String.join(", ", new TreeSet<>(Suite.PROFILES.keySet()));
       System.err.println(
-          "no profile '" + name + "'; there are " + known + ", sessions and identity");
+          "no profile '" + name + "'; there are " + known + ", sessions, identity and minority");
       System.exit(64);
     }
     return seed -> {
@@ -137,6 +147,12 @@ public final class Simulate {
     IdentitySearch.Outcome outcome = IdentitySearch.run(seed);
     totals.add(outcome.report(), Map.of(), outcome.failure().isEmpty());
     outcome.violation().ifPresent(what -> report(seed, what));
+  }
+
+  private static void runMinority(long seed, RunTotals totals) {
+    MinoritySearch.Outcome outcome = MinoritySearch.run(seed);
+    totals.add(outcome.report(), Map.of(), outcome.failure().isEmpty());
+    outcome.violation().ifPresent(what -> report(seed, "-Dprofile=minority " + what));
   }
 
   private static void runTrial(long seed, Trial trial, RunTotals totals) {

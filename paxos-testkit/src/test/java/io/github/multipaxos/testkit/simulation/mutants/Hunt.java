@@ -5,6 +5,7 @@ import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
 import io.github.multipaxos.testkit.simulation.dispute.DisputeSearch;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
+import io.github.multipaxos.testkit.simulation.minority.MinoritySearch;
 import io.github.multipaxos.testkit.simulation.store.StoreSearch;
 import io.github.multipaxos.testkit.simulation.suite.SessionSearch;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
@@ -69,6 +70,7 @@ final class Hunt {
     return switch (profile) {
       case IDENTITY -> IdentitySearch.run(seed).failure().map(Throwable::getMessage);
       case STORE -> StoreSearch.run(seed).failure().map(Throwable::getMessage);
+      case "minority" -> MinoritySearch.run(seed).failure().map(Throwable::getMessage);
       case "sessions" -> SessionSearch.run(seed);
       case "dispute" -> DisputeSearch.run(seed);
       case COORDINATION -> coordination().apply(seed);
