@@ -26,7 +26,7 @@ notes_of() {
 subject_changed() {
   local subject
   case $1 in
-    mutants) subject=('paxos-testkit/src/*/simulation/*' paxos-testkit/src/test/mutants) ;;
+    mutants) subject=('paxos-testkit/src/*/simulation/*' 'paxos-replica/src/test/*/simulation/*' paxos-testkit/src/test/mutants) ;;
     models) subject=('docs/spec/*.tla' 'docs/spec/*.cfg' 'paxos-testkit/src/test/*/spec/*Model*Test.java') ;;
     site) subject=('*.md' docs/site 'docs/*.svg' 'docs/*.webp' .ci/site) ;;
     benchmarks) subject=(paxos-benchmarks docs/benchmarks.md) ;;

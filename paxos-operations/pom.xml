@@ -268,7 +268,7 @@
                   <inheritIo>true</inheritIo>
                   <commandlineArgs>-Dmutants=${mutants} -Dseeds=${seeds}
                     -Dseconds=${seconds} -Dfirst=${first} -DcompileOthers=${compileOthers}
-                    -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes${path.separator}${project.basedir}/../paxos-coordination/target/test-classes${path.separator}${project.basedir}/../paxos-host/target/test-classes"
+                    -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes${path.separator}${project.basedir}/../paxos-coordination/target/test-classes${path.separator}${project.basedir}/../paxos-host/target/test-classes${path.separator}${project.basedir}/../paxos-replica/target/test-classes"
                     io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>
                 </configuration>
               </execution>

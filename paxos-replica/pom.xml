@@ -50,4 +50,51 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- mvn -Psimulate -Dprofile=service: the search is among the tests, which do not run. -->
+      <id>simulate-service</id>
+      <activation>
+        <property>
+          <name>profile</name>
+          <value>service</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <skipTests>true</skipTests>
+        <minutes>1</minutes>
+        <threads />
+        <first />
+        <seed />
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>simulate</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <inheritIo>true</inheritIo>
+                  <commandlineArgs>-ea -XX:+UseParallelGC -Dslf4j.internal.verbosity=ERROR
+                    -Dprofile=service -Dminutes=${minutes} -Dthreads=${threads} -Dfirst=${first}
+                    -Dseed=${seed} -classpath %classpath
+                    io.github.multipaxos.replica.simulation.ServiceSearch</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

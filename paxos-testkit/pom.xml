@@ -175,6 +175,20 @@
     </profile>
 
     <profile>
+      <!-- The search of the profile "service" is in paxos-replica. -->
+      <id>simulate-service</id>
+      <activation>
+        <property>
+          <name>profile</name>
+          <value>service</value>
+        </property>
+      </activation>
+      <properties>
+        <exec.skip>true</exec.skip>
+      </properties>
+    </profile>
+
+    <profile>
       <!-- mvn -Pspec verify: model-checks docs/spec, and checks runs of replicas against it. -->
       <id>spec</id>
       <properties>

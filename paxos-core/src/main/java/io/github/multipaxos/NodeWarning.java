@@ -145,7 +145,8 @@ public final class NodeWarning {
 
   /**
    * This node leads, but the rows of an outbox wait. Their consumer fails, does not return or is
-   * missing on this node; or no majority confirms the rows; or their removal fails.
+   * missing on this node; or no majority confirms the rows; or their removal fails; or none has
+   * been delivered for a minute.
    *
    * @since 0.1.0
    */

@@ -50,6 +50,15 @@ final class Answers {
     long slot;
   }
 
+  /** The numbers of slots with a call, and of commands. */
+  static final class Totals {
+    long slots;
+    long sent;
+    long answered;
+    long rejected;
+  }
+
+  private final Totals totals = new Totals();
   private final Story story;
   private final List<Call> calls = new ArrayList<>();
   private final Map<Long, Fate> fates = new HashMap<>();
@@ -61,6 +70,10 @@ final class Answers {
 
   Answers(Story story) {
     this.story = story;
+  }
+
+  Totals totals() {
+    return totals;
   }
 
   Model model() {
@@ -111,6 +124,7 @@ final class Answers {
 
   private boolean isNew(Position position) {
     boolean isNew = position.isAfter(last);
+    totals.slots += position.slot > last.slot ? 1 : 0;
     last = isNew ? position : last;
     return isNew;
   }
@@ -150,6 +164,7 @@ final class Answers {
 
   Sent onSent(Order order) {
     Fate fate = fates.computeIfAbsent(order.id(), any -> new Fate());
+    totals.sent++;
     fate.mayRun++;
     if (order instanceof Requests.Register it) {
       notesUnderWay.add(it.note());
@@ -182,6 +197,7 @@ final class Answers {
     Fate fate = fates.get(sent.order.id());
     Object outcome = outcomeOf(result, failure);
     if (causeOf(failure) instanceof RejectedException) {
+      totals.rejected++;
       fate.mayRun--;
       checkCount(sent.order, fate);
     }
@@ -191,6 +207,7 @@ final class Answers {
     if (sent.order instanceof Requests.Register it) {
       notesUnderWay.remove(it.note());
     }
+    totals.answered++;
     List<Object> possible = fate.outcomes.subList(sent.earlierCalls, fate.outcomes.size());
     if (fate.mayRun == 1) {
       acknowledgedSlot = Math.max(acknowledgedSlot, fate.slot);

@@ -158,7 +158,8 @@ final class Deployments {
         mishaps.hold(false);
         return;
       } else if (isMajority) {
-        judge(wrong, node, acknowledgedSlot, firstAnswers);
+        upgraded.forEach(it -> judge(wrong, it, acknowledgedSlot, firstAnswers));
+        cluster.story.tell("a majority runs a mistake", wrong);
         throw new Hands.End();
       }
     }
@@ -170,6 +171,7 @@ final class Deployments {
       Node node,
       long acknowledgedSlot,
       Map<Callers.KeyedOrder, Object> firstAnswers) {
+    cluster.story.setJudged(false);
     Optional<String> row = hands.audit(node, acknowledgedSlot);
     Optional<String> key = Optional.empty();
     for (var first : firstAnswers.entrySet()) {
@@ -197,8 +199,6 @@ final class Deployments {
           what + key.get());
     } else if (key.isPresent()) {
       cluster.story.violate("V1", what + key.get());
-    } else {
-      cluster.story.tell("a mistake affects only later commands", wrong);
     }
   }
 

@@ -35,6 +35,10 @@ final class Hands {
 
   private final Cluster cluster;
   private final Mishaps mishaps;
+  private CompletableFuture<?> attempt;
+  private NodeProcess attempted;
+  private long nextAttemptNanos;
+  private int attempts;
 
   Hands(Cluster cluster, Mishaps mishaps) {
     this.cluster = cluster;
@@ -81,22 +85,26 @@ final class Hands {
     await("all members to be ready", () -> cluster.nodes().stream().allMatch(cluster::isReady));
   }
 
-  /** Repeats an operation on members that serve, until it succeeds or is no longer needed. */
+  /**
+   * Repeats an operation on the members that serve, every five seconds, until it has its effect.
+   */
   void insist(String what, Function<Node, CompletableFuture<?>> operation, BooleanSupplier isDone) {
-    CompletableFuture<?>[] attempt = {CompletableFuture.completedFuture(null)};
-    int[] attempts = {0};
-    await(
-        what,
-        () -> {
-          if (isDone.getAsBoolean()) {
-            return true;
-          }
-          List<Node> serving = cluster.serving();
-          if (attempt[0].isDone() && !serving.isEmpty()) {
-            attempt[0] = operation.apply(serving.get(attempts[0]++ % serving.size()));
-          }
-          return false;
-        });
+    attempt = CompletableFuture.completedFuture(null);
+    nextAttemptNanos = 0;
+    await(what, () -> isDone.getAsBoolean() || attempt(operation, isDone));
+  }
+
+  private boolean attempt(Function<Node, CompletableFuture<?>> operation, BooleanSupplier isDone) {
+    List<Node> serving = cluster.serving();
+    if (cluster.nanos() >= nextAttemptNanos
+        && (attempt.isDone() || !attempted.isAlive())
+        && !serving.isEmpty()) {
+      Node node = serving.get(attempts++ % serving.size());
+      nextAttemptNanos = cluster.nanos() + 5 * Cluster.SECOND;
+      attempted = node.process;
+      attempt = operation.apply(node);
+    }
+    return isDone.getAsBoolean();
   }
 
   /** Stops a member in good order, changes it, and starts it again. */

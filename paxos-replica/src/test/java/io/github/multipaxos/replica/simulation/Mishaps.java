@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Mishaps {
 
   /** No fault begins later, or a deployment that waits for slow members could last very long. */
-  private static final long LAST_BEGINNING = 240 * Cluster.SECOND;
+  private static final long LAST_BEGINNING = 180 * Cluster.SECOND;
 
   enum Kind {
     SLOW,

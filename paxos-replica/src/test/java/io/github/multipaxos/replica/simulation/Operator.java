@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Operator {
 
   /** No procedure begins later than this, because many short runs find more than few long ones. */
-  private static final long LAST_BEGINNING = 150 * Cluster.SECOND;
+  private static final long LAST_BEGINNING = 100 * Cluster.SECOND;
 
   /** A backup, with the release that can read it. */
   private record Saved(byte[] bytes, long slot, Release release) {}
@@ -55,7 +55,7 @@ final class Operator {
     erasures.start();
     new Remedies(cluster, callers, random.fork()).start();
     for (long left = random.between(1, 3); left > 0 && cluster.nanos() < LAST_BEGINNING; left--) {
-      hands.pass(random.between(5, 40));
+      hands.pass(random.between(5, 30));
       switch (random.below(10)) {
         case 0, 1 -> replace();
         case 2 -> switchStore();
@@ -182,7 +182,7 @@ final class Operator {
 
   /** Invariant V6. */
   private void end() {
-    hands.pass(random.between(0, 20));
+    hands.pass(random.between(0, 10));
     cluster.story.tell("the faults end", "");
     mishaps.hold(true);
     erasures.stop();

@@ -45,8 +45,8 @@ record Plan(
         rate,
         busyPercent * 10_000_000 / rate,
         random.pick(List.of(30_000L, 100_000L, 800_000L)),
-        random.pick(List.of(2L, 100L, 1000L)),
-        random.chance(0.3),
+        random.pick(List.of(2L, 200L, 2000L)),
+        random.chance(0.35),
         random.chance(0.3),
         random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),
         random.chance(0.15) ? 20 : 50);

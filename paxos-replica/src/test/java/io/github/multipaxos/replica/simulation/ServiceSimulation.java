@@ -1,6 +1,8 @@
 package io.github.multipaxos.replica.simulation;
 
+import io.github.multipaxos.testkit.simulation.Coverage;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,7 +18,21 @@ import java.util.function.LongFunction;
 public final class ServiceSimulation implements LongFunction<Optional<String>> {
 
   /** What a run has left. */
-  record Outcome(long seed, Story story, long simulatedNanos) {}
+  record Outcome(Story story, Report report) {
+
+    /** Returns the violation with the events before it, and the command that repeats the run. */
+    Optional<String> failure() {
+      return story
+          .violation()
+          .map(
+              it ->
+                  "%s%n%s%nrepeat it with: mvn -Psimulate -Dprofile=service -Dseed=%d"
+                      .formatted(
+                          it,
+                          String.join(System.lineSeparator(), story.lastLines()),
+                          report.seed()));
+    }
+  }
 
   /** Returns the violation that a seed finds, for the search for mutants. */
   @Override
@@ -48,7 +64,28 @@ public final class ServiceSimulation implements LongFunction<Optional<String>> {
     }
     cluster.story.setJudged(false);
     cluster.abandon();
-    return new Outcome(seed, cluster.story, cluster.nanos());
+    return new Outcome(cluster.story, reportOf(seed, cluster));
+  }
+
+  private static Report reportOf(long seed, Cluster cluster) {
+    Coverage coverage = new Coverage();
+    cluster.story.counts().forEach(coverage::mark);
+    Duration time = Duration.ofNanos(cluster.nanos());
+    Answers.Totals totals = cluster.answers.totals();
+    return new Report(
+        seed,
+        cluster.plan.size(),
+        "",
+        time,
+        time,
+        cluster.driver.timeline().done(),
+        totals.slots,
+        totals.sent,
+        totals.answered,
+        totals.rejected,
+        totals.sent - totals.answered - totals.rejected,
+        cluster.story.hash(),
+        coverage);
   }
 
   private static String stackOf(Throwable thrown) {

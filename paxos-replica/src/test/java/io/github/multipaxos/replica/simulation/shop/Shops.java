@@ -299,7 +299,8 @@ final class Shops {
     private void fillChecksum(long key, byte[] content) {
       meter.touch(1);
       meter.replace(content.length);
-      state().documents().put(key, new Books.Document(content, Optional.of(checksumOf(content))));
+      meter.compute(content.length);
+      state().documents().put(key, new Books.Document(content, Optional.of(content.length)));
     }
 
     /** Throws for an address without a domain, which the operator has to repair. */

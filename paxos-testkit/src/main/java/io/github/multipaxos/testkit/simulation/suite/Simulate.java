@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation.suite;
 
 import io.github.multipaxos.testkit.simulation.Finding;
+import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,8 +56,26 @@ public final class Simulate {
     this.endNanos = System.nanoTime() + (long) (minutes * MINUTE_NANOS);
   }
 
+  /** A run of a profile that another module has, and what it has found. */
+  public record Run(Report report, Optional<String> violation) {}
+
   /** Runs as the system properties say. */
   public static void main(String[] arguments) throws InterruptedException {
+    searchWith(Simulate::profile);
+  }
+
+  /** Does the same with the runs of another module, whatever the setting {@code profile} is. */
+  public static void search(LongFunction<Run> runs) throws InterruptedException {
+    searchWith(
+        name ->
+            (seed, totals) -> {
+              Run run = runs.apply(seed);
+              totals.add(run.report, Map.of(), run.violation.isEmpty());
+              run.violation.ifPresent(what -> report(seed, what));
+            });
+  }
+
+  private static void searchWith(Function<String, Profile> profiles) throws InterruptedException {
     double minutes = setting("minutes", "1", Values::decimal);
     String cores = String.valueOf(Runtime.getRuntime().availableProcessors());
     int threads = setting("threads", cores, it -> (int) Values.number(it, 1, 4096));
@@ -64,7 +84,7 @@ public final class Simulate {
     String name = setting("profile", "busy").strip().toLowerCase(Locale.ROOT).replace('_', '-');
     System.out.printf(
         "profile %s, %s minutes, %s threads, first seed %s%n", name, minutes, threads, first);
-    Simulate simulate = new Simulate(first, profile(name), minutes);
+    Simulate simulate = new Simulate(first, profiles.apply(name), minutes);
     System.exit(simulate.run(threads) ? 0 : 1);
   }
 
@@ -109,7 +129,11 @@ public final class Simulate {
     if (profile == null) {
       String known = String.join(", ", new TreeSet<>(Suite.PROFILES.keySet()));
       System.err.println(
-          "no profile '" + name + "'; there are " + known + ", sessions, identity and minority");
+          "no profile '"
+              + name
+              + "'; there are "
+              + known
+              + ", sessions, identity, minority and service");
       System.exit(64);
     }
     return seed -> {

@@ -56,9 +56,10 @@ final class Hunt {
     print("nothing", seeds, System.nanoTime() - began, "");
   }
 
-  @SuppressWarnings("unchecked") // that module is built after this one
-  private static LongFunction<Optional<String>> coordination() throws ReflectiveOperationException {
-    return Class.forName("io.github.multipaxos.coordination.CoordinationSimulation")
+  @SuppressWarnings("unchecked") // those modules are built after this one
+  private static LongFunction<Optional<String>> search(String name)
+      throws ReflectiveOperationException {
+    return Class.forName("io.github.multipaxos." + name)
         .asSubclass(LongFunction.class)
         .getConstructor()
         .newInstance();
@@ -73,7 +74,8 @@ final class Hunt {
       case "minority" -> MinoritySearch.run(seed).failure().map(Throwable::getMessage);
       case "sessions" -> SessionSearch.run(seed);
       case "dispute" -> DisputeSearch.run(seed);
-      case COORDINATION -> coordination().apply(seed);
+      case COORDINATION -> search("coordination.CoordinationSimulation").apply(seed);
+      case "service" -> search("replica.simulation.ServiceSimulation").apply(seed);
       case HostTests.PROFILE -> HostTests.run(expected);
       case "" -> expected.equals("I25") ? countWork(seed) : run(simulation(expected, tier, seed));
       default -> run(Suite.of(Suite.PROFILES.get(profile).apply(seed)));

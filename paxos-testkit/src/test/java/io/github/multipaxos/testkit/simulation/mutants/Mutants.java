@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
  * those to run, with commas between, or {@code required} for those that must be caught (all);
  * {@code seeds}, how many each may take (2000); {@code seconds}, how long (60), unless it must be
  * caught; {@code first}, the first seed (1); {@code compileOthers}, whether the mutants that do not
- * run must still compile (false). The class path needs the tests of paxos-coordination, paxos-host
- * and paxos-operations.
+ * run must still compile (false). The class path needs the tests of paxos-coordination,
+ * paxos-replica, paxos-host and paxos-operations.
  */
 final class Mutants {
 
