@@ -204,8 +204,8 @@ public final class NodeWarning {
 
   /**
    * A migration of a {@code TableMachine} does not get on: its function throws for a row, a step
-   * was skipped, the tables are full, or a voter has lagged for a minute. The cluster serves as
-   * usual, and no row is lost.
+   * was skipped, the tables are full, or a lagging member or an overload has held it up for a
+   * minute. The cluster serves as usual, and no row is lost.
    *
    * @since 0.1.0
    */
