@@ -26,7 +26,7 @@ final class Erasures {
   Erasures(Cluster cluster, RandomSource random) {
     this.cluster = cluster;
     this.random = random;
-    this.chance = random.pick(List.of(0.0, 0.0, 0.005, 0.03));
+    this.chance = random.pick(List.of(0.0, 0.005, 0.03));
   }
 
   /** A list of customers is often erased one after the other, without waiting for the answers. */

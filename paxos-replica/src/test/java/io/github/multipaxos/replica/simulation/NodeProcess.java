@@ -70,6 +70,7 @@ final class NodeProcess implements ClientClock {
     log = driver.newLog(member.id, member.disk);
     builder.log(log).transport(driver.newTransport());
     driven = driver.place(builder);
+    driven.snapshotsCost(cluster.plan::snapshotNanos);
     driven.stopOn(SafetyViolation.class);
     driven.onFailure(why -> driver.execute(() -> cluster.onFailure(member, this, why)));
   }

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param byteNanos what each byte costs over which a call computes
  * @param hasLargeRows whether customers upload enough to fill the heap
  * @param finalizesByHand whether the operator activates the command versions
+ * @param snapshotNanos how long it takes to write, read back or delete a snapshot
  * @param tickMillis is mostly above the default, because ticks take half of the time of a run
  */
 record Plan(
@@ -29,6 +30,7 @@ record Plan(
     boolean hasLargeRows,
     boolean finalizesByHand,
     long snapshotBytes,
+    long snapshotNanos,
     int tickMillis) {
 
   /** The heap of each member. It is small, so that real rows can fill it quickly. */
@@ -49,6 +51,7 @@ record Plan(
         random.chance(0.35),
         random.chance(0.3),
         random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),
+        random.pick(List.of(0L, 100_000_000L, 1_500_000_000L)),
         random.chance(0.15) ? 20 : 50);
   }
 

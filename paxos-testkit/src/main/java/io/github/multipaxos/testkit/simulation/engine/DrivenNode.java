@@ -32,6 +32,7 @@ public final class DrivenNode {
 
   private final Driver driver;
   private final TaskQueue background = new TaskQueue(this::work);
+  private TaskQueue snapshots = background;
   private final TaskQueue listeners = new TaskQueue(Runnable::run); // they may wait for the node
   private final AtomicBoolean isAwake = new AtomicBoolean();
   private final List<Runnable> postponed = new ArrayList<>();
@@ -126,6 +127,12 @@ public final class DrivenNode {
   public void costs(LongSupplier stepNanos, LongSupplier backgroundNanos) {
     this.stepNanos = stepNanos;
     background.nanos = backgroundNanos;
+  }
+
+  /** Gives each task on the snapshots a time of its own, which holds up no other. Call it first. */
+  public void snapshotsCost(LongSupplier nanos) {
+    snapshots = new TaskQueue(this::work);
+    snapshots.nanos = nanos;
   }
 
   /**
@@ -397,7 +404,7 @@ public final class DrivenNode {
 
     @Override
     public Executor background(Lane lane) {
-      return background;
+      return lane == Lane.SNAPSHOTS ? snapshots : background;
     }
 
     @Override
@@ -429,7 +436,7 @@ public final class DrivenNode {
 
     @Override
     public void drain() {
-      while (background.runNext() || listeners.runNext()) {
+      while (background.runNext() || snapshots.runNext() || listeners.runNext()) {
         // A task may queue another.
       }
     }
