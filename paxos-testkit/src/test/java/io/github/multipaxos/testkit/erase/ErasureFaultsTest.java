@@ -8,6 +8,7 @@ import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +52,29 @@ class ErasureFaultsTest {
       assertThat(cluster.snapshotsOf(1)).as(when).hasSize(2);
     }
     assertThat(crashes).isGreaterThan(30 / ONE_IN);
+  }
+
+  /** The member's snapshot is from the first erasure, and its last report is on the second. */
+  @Test
+  void endsAnErasureAfterAReplayHasBegunAnEarlierOneAgain() throws IOException {
+    var cluster = new NotesCluster(3, 1).found().writeAndForget();
+    cluster.node(1).erase().join();
+    cluster.write("ann", SECRET.repeat(3));
+    cluster.write("ann", "");
+    var unused = cluster.node(1).erase();
+    cluster.driver.await("the request", () -> !cluster.node(3).details().erasing().isEmpty());
+    cluster.driver.advance(Duration.ofMillis(50)); // Member 3 reports that it has begun.
+    cluster.crash(3, /* isPowerLost= */ false);
+    cluster.disk(3).delete("fact-agreed"); // The erasure would wait until the replay is there.
+
+    cluster.start(3);
+    cluster.nodes.process(3).holdStateMachine(true);
+    cluster.pass(1);
+    cluster.nodes.process(3).holdStateMachine(false);
+    cluster.pass(10);
+
+    assertThat(cluster.node(1).details().erasing()).isEmpty();
+    assertThat(cluster.filesWith(SECRET, 3)).isEmpty();
   }
 
   static LongStream seeds() {
