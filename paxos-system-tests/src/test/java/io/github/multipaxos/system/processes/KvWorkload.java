@@ -166,11 +166,6 @@ final class KvWorkload implements AutoCloseable {
     return acknowledged.get();
   }
 
-  /** Begins to measure the longest gap between acknowledged writes again. */
-  void forgetLongestGap() {
-    longestGapNanos.set(0);
-  }
-
   long longestGapMillis() {
     return longestGapNanos.get() / 1_000_000;
   }
