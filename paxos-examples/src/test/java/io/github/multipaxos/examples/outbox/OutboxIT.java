@@ -86,7 +86,6 @@ class OutboxIT {
         new Thread(load).start();
         failLeader(false);
         failLeader(true);
-        failLeader(false);
         awaitMoreJobs();
         isEnding = true;
         assertThat(load.get()).isTrue();

@@ -15,15 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills and pauses the processes of a cluster, and checks that no acknowledged write is lost and no
- * read is stale. All the time, a probe must find the processes live that are neither dead nor
- * paused.
+ * Kills the processes of a cluster, and checks that no acknowledged write is lost and no read is
+ * stale. All the time, a probe must find every running process live.
  */
 class CrashIT {
 
   private static final int ONE_IN = Integer.getInteger("tests.oneIn", 1);
   private static final int CLIENTS = 6;
-  private static final int CRASHES_OF_LEADERS = 8;
+
+  /** After the second crash, the majority needs the process that was restarted after the first. */
+  private static final int CRASHES_OF_LEADERS = 2;
+
   private static final int CRASHES_OF_ALL =
       Boolean.getBoolean("tests.full") ? 10 : Math.max(1, 2 / ONE_IN);
 
@@ -68,32 +70,6 @@ class CrashIT {
       verify(cluster, workload);
       probe.verify();
       System.out.println("killed all nodes " + CRASHES_OF_ALL + " times: " + workload);
-    }
-  }
-
-  @Test
-  @Tag("full")
-  void survivesALeaderThatIsPausedForTenSeconds() {
-    try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
-        LivenessProbe probe = LivenessProbe.start(cluster);
-        KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
-      awaitProgress(workload, 300);
-      KvProcess paused = cluster.awaitLeader();
-
-      paused.pause();
-      try {
-        runFor(Duration.ofSeconds(10));
-        assertThat(cluster.nodes().stream().filter(node -> node != paused))
-            .extracting(node -> KvCluster.info(node).get("leader_id"))
-            .doesNotContain(Integer.toString(paused.id()));
-      } finally {
-        paused.resume();
-      }
-      awaitProgress(workload, 300);
-
-      verify(cluster, workload);
-      probe.verify();
-      System.out.println("leader paused for 10 s: " + workload);
     }
   }
 

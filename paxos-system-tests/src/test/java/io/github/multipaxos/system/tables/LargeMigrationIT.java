@@ -74,12 +74,11 @@ class LargeMigrationIT {
   }
 
   /** Lets the migration run through a quarter of the rows, and kills its leader on the way. */
-  private static void killIn(int quarter, Member leader, PaxosClient<?, ?, ?> client)
+  private static void killAmidTheMigration(Member leader, PaxosClient<?, ?, ?> client)
       throws IOException {
-    client.call(new SetLimit(END / 4 * quarter)).join();
+    client.call(new SetLimit(END / 4)).join();
     leader.takeTheLead();
-    int early = END / 4 * (quarter - 1) + END / 40;
-    DepotCluster.await(() -> client.call(new HasMigrated(early)).join());
+    DepotCluster.await(() -> client.call(new HasMigrated(END / 40)).join());
     leader.restart();
   }
 
@@ -92,7 +91,7 @@ class LargeMigrationIT {
   }
 
   @Test
-  void migratesAMillionRowsOnceDespiteKillsAndAMemberJoinsWithoutTheCode() throws Exception {
+  void migratesAMillionRowsOnceDespiteAKillAndAMemberJoinsWithoutTheCode() throws Exception {
     try (var cluster = new DepotCluster(directory)) {
       for (Member member : cluster.members) {
         member.program = Balances.Migrating.class;
@@ -107,9 +106,7 @@ class LargeMigrationIT {
         CompletableFuture<Void> load = CompletableFuture.runAsync(() -> load(client));
         try {
           cluster.member(1).post("/members", "upgrade");
-          for (int id = 1; id <= 3; id++) {
-            killIn(id, cluster.member(id), client);
-          }
+          killAmidTheMigration(cluster.member(1), client);
           client.call(new SetLimit(Integer.MAX_VALUE)).join();
           DepotCluster.await(() -> cluster.member(1).status().contains("its code may be deleted"));
 

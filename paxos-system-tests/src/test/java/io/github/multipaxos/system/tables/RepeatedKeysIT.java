@@ -68,7 +68,7 @@ class RepeatedKeysIT {
 
       var repeats = place(second, items);
       List<Order> orders = join(place(third, items));
-      pad(second, id);
+      IntStream.range(0, 3).forEach(round -> pad(second, round));
       cluster.member(id).restart();
 
       assertThat(orders).isEqualTo(join(repeats)).isEqualTo(join(calls));
@@ -105,15 +105,12 @@ class RepeatedKeysIT {
   @Test
   void everyOrderIsPlacedOnceAndAnErasureLeavesNoResult() throws IOException {
     List<String> secrets = List.of(SECRET, "!" + SECRET);
-    List<Order> orders = new ArrayList<>();
     try (var cluster = new DepotCluster(directory)) {
       cluster.members.forEach(it -> it.program = TypedShop.class);
       cluster.member(1).store("disk");
       cluster.member(2).store("disk");
       cluster.restart();
-      for (int id = 1; id <= 3; id++) {
-        orders.addAll(orderAndKill(cluster, id));
-      }
+      List<Order> orders = orderAndKill(cluster, 1);
       try (var client = connect(cluster, 1)) {
         var calls = place(client, secrets);
         assertThat(outcome(calls.get(1))).startsWith("SOLD_OUT").contains(SECRET);

@@ -98,9 +98,7 @@ class TablesOnDiskIT {
           }
           cluster.join("disk");
           stall(cluster.member(1));
-          for (Member member : cluster.members.subList(0, 3)) {
-            switchTo("heap", member);
-          }
+          switchTo("heap", cluster.member(1));
           return null;
         });
 

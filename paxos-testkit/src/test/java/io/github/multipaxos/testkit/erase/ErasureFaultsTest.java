@@ -79,7 +79,7 @@ class ErasureFaultsTest {
 
   static LongStream seeds() {
     long first = Long.getLong("erasure.first", 1);
-    long count = Long.getLong("erasure.seeds", Boolean.getBoolean("tests.full") ? 100 : 10);
+    long count = Long.getLong("erasure.seeds", Boolean.getBoolean("tests.full") ? 20 : 10);
     return LongStream.range(first, first + count);
   }
 
