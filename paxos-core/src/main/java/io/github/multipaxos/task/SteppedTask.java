@@ -79,5 +79,8 @@ public interface SteppedTask extends LeaderTask {
       // The next step looks at the outcome.
     }
     TimeUnit.NANOSECONDS.sleep(next.pauseNanos);
+    if (Thread.interrupted()) { // A future that is done and a pause of zero do not look at this.
+      throw new InterruptedException();
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.protocol.step.SafetyViolation;
@@ -139,6 +141,14 @@ final class DrivenReplicas implements AutoCloseable {
   /** Lets so much time pass that a leader is elected, and the replicas compare their states. */
   void rest() {
     driver.advance(Duration.ofSeconds(8));
+  }
+
+  /** Lets time pass without a warning, and asks for it each second as a node on threads does. */
+  void assertQuietFor(int seconds, Supplier<String> warning) {
+    for (int second = 0; second < seconds; second++) {
+      assertThat(warning.get()).as("the warning at second %d", second).isEmpty();
+      driver.advance(Duration.ofSeconds(1));
+    }
   }
 
   /** Returns why a member has not started, or has stopped by itself. */

@@ -23,13 +23,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations among crashes, full tables and bad rows, in virtual time (rule RL9). */
 class MigrationFaultsTest {
@@ -167,6 +170,46 @@ class MigrationFaultsTest {
 
   private static String stall(DrivenReplicas cluster, int id) {
     return String.join("\n", cluster.warnings(id, NodeWarning.MIGRATION_STALLED));
+  }
+
+  @Test
+  void theLeaderWarnsAfterAMinuteIfItsTaskHasNotBegun() {
+    try (var cluster = filled(MigratedJobs::new)) {
+      cluster.assertQuietFor(55, () -> stall(cluster, 1) + stall(cluster, 2));
+
+      cluster.rest();
+      assertThat(stall(cluster, 1)).contains("'jobs'", "no step has ended for a minute");
+      assertThat(stall(cluster, 2)).isEmpty();
+
+      migrateOnce(cluster, 1);
+      assertThat(stall(cluster, 1)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void theLeaderWarnsAfterAMinuteIfItsStepsTimeOut(int secondsWithoutTask) {
+    try (var cluster = filled(MigratedJobs::new)) {
+      Migrator own = cluster.replica(1).migrator().orElseThrow();
+      Migrator task =
+          new Migrator(
+              own.migrations(), own.watch(), cluster.node(1), it -> timeOut(cluster), it -> false);
+      Supplier<String> warning = () -> task.warning().map(NodeWarning::message).orElse("");
+      cluster.assertQuietFor(secondsWithoutTask, warning);
+      var unused = cluster.node(1).whileLeading(task);
+      cluster.assertQuietFor(55 - secondsWithoutTask, warning);
+
+      cluster.rest();
+
+      assertThat(warning.get()).contains("'jobs'", "its steps fail", "TimeoutException");
+    }
+  }
+
+  private static CompletableFuture<?> timeOut(DrivenReplicas cluster) {
+    CompletableFuture<?> outcome = new CompletableFuture<>();
+    cluster.driver.after(
+        Duration.ofSeconds(10), () -> outcome.completeExceptionally(new TimeoutException()));
+    return outcome;
   }
 
   @Test

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule TB12: {@link Replica#deliver}. */
 class OutboxTest {
@@ -352,6 +354,84 @@ class OutboxTest {
     assertThat(receiver.batches.get(1).values()).containsExactly(-1, 0);
     assertThat(cluster.warnings(1)).singleElement().asString().contains("declareOutbox");
     delivery.close();
+  }
+
+  /** A sole member cannot hand the leadership over. */
+  @Test
+  void aLeaderWhoseTermHasNotBegunWarnsAfterAMinute() {
+    try (var driven = new DrivenReplicas(1, () -> new Office(true, NEVER))) {
+      driven.propose(1, new Add(0, 3));
+      driven.node(1).snapshot().join();
+      driven.start(1, () -> new Office(true, NEVER));
+      driven.process(1).holdStateMachine(true);
+      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+
+      assertWarnsAfterAMinute(driven, "none has been delivered for a minute");
+
+      driven.process(1).holdStateMachine(false);
+      driven.rest();
+      assertThat(warningsAboutMails(driven)).isEmpty();
+      receiver.assertHasStored(numbers(0, 3));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rowsThatNoMajorityConfirmsCauseAWarningAfterAMinute(boolean isDeclared) {
+    try (var driven = new DrivenReplicas(3, () -> new Office(isDeclared, NEVER))) {
+      driven.rest();
+      List.of(2, 3).forEach(id -> driven.process(id).holdStateMachine(true));
+      driven.propose(1, new Add(0, 3));
+      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, receiver);
+
+      assertWarnsAfterAMinute(driven, "keeps 3 rows, because no majority");
+
+      List.of(2, 3).forEach(id -> driven.process(id).holdStateMachine(false));
+      driven.rest();
+      assertThat(warningsAboutMails(driven)).isEmpty();
+      receiver.assertHasStored(numbers(0, 3));
+    }
+  }
+
+  private void assertWarnsAfterAMinute(DrivenReplicas driven, String cause) {
+    driven.assertQuietFor(59, () -> String.join("\n", warningsAboutMails(driven)));
+    driven.rest();
+    assertThat(receiver.batches).isEmpty();
+    assertThat(warningsAboutMails(driven)).singleElement().asString().contains(cause);
+  }
+
+  private static List<String> warningsAboutMails(DrivenReplicas driven) {
+    return driven.warnings(1, NodeWarning.DELIVERY_FAILED).stream()
+        .filter(it -> it.contains("mails"))
+        .toList();
+  }
+
+  /** The end of a term interrupts the task before it completes {@link Grant#lost}. */
+  @Test
+  void anInterruptEndsATaskWhoseStepsNeedNotWait() {
+    Office office = new Office(true, NEVER);
+    office.apply(new Add(0, 3), new Moment(1, 0));
+    Table<Long, Integer> all = Transactions.of(office).store().version().mails();
+    var outbox =
+        new Outbox<Integer>(
+            new Outbox.Source("State.mails", "mails", true, () -> 1, new HashSet<>()),
+            new Outbox.Node<>(
+                () -> all,
+                () -> {
+                  Thread.currentThread().interrupt();
+                  return CompletableFuture.completedFuture(new Outbox.Version<>(all, 1));
+                },
+                key -> new CompletableFuture<>(),
+                System::nanoTime),
+            (batch, grant) -> {
+              receiver.deliver(batch, grant);
+              grant.close();
+            },
+            100);
+
+    assertThatThrownBy(() -> outbox.run(new Term(new CompletableFuture<>())))
+        .isInstanceOf(InterruptedException.class);
+    assertThat(receiver.batches).isEmpty();
   }
 
   @Test

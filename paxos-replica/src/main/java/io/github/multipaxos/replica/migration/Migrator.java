@@ -88,6 +88,7 @@ public final class Migrator implements SteppedTask {
     obstacle = null;
     delay = SLOW;
     present = null;
+    retryNanos = POLL_NANOS;
   }
 
   private Next rest(long nanos) {
@@ -105,9 +106,11 @@ public final class Migrator implements SteppedTask {
     if (due == null || !members.versions().hasReleaseChecks() || isPaused(due, version)) {
       return rest(POLL_NANOS);
     } else if (!due.equals(present)) {
+      if (present != null) {
+        onProgress(); // A migration has ended. The beginning of a term is no progress.
+      }
       present = due;
       size = new StepSize();
-      onProgress();
     }
     List<NodeId> lagging =
         node.details().laggingMembers().stream().filter(members.membership()::mayLead).toList();

@@ -364,14 +364,16 @@ public final class Outbox<V> implements SteppedTask {
   /**
    * Returns why rows wait or could be lost. Called by any thread.
    *
-   * @param isDue whether this replica leads, and the table has rows
+   * @param isDue whether this replica leads, and the table is a declared outbox with rows
    */
   List<NodeWarning> warnings(boolean isDue) {
     List<NodeWarning> all = new ArrayList<>();
     Wait current = call;
     boolean hangs = current != null && nanos() - current.sinceNanos > HANGS_AFTER.toNanos();
     String why = current != null && hangs ? current.problem : problem;
-    if (stall.hasLasted(isDue) && why == null) {
+    // Only the task sees the rows of a table that is not declared.
+    boolean hasRows = source.isDeclared ? isDue : waitingRows > 0;
+    if (stall.hasLasted(hasRows) && why == null) {
       why = isUnconfirmed ? UNCONFIRMED : SLOW;
     }
     if (why != null) {
