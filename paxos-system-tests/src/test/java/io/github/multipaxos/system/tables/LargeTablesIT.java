@@ -80,7 +80,7 @@ class LargeTablesIT {
   }
 
   @Test
-  void anIndexIsAddedAndRemovedUnderFullLoadAndTheLeaderMayThenDie() throws Exception {
+  void anIndexIsAddedAndRemovedUnderFullLoadAndAnyMemberMayThenDie() throws Exception {
     try (var cluster = new DepotCluster(directory)) {
       cluster.members.forEach(it -> it.program = Churn.class);
       cluster.members.forEach(it -> it.options.add("-Xmx800m"));
@@ -91,11 +91,10 @@ class LargeTablesIT {
       deploy(cluster, WithIndex.class);
       assertThat(cluster.member(1).status()).containsPattern("rows.value +1,000,000");
 
-      // The majority then needs member 3, which was the last to catch up.
-      var leader = cluster.member(1);
-      leader.takeTheLead();
-      assertThat(pauseAtTheDeathOf(leader, cluster)).isLessThan(Duration.ofSeconds(2));
-      leader.restart();
+      for (var member : cluster.members) {
+        assertThat(pauseAtTheDeathOf(member, cluster)).isLessThan(Duration.ofSeconds(2));
+        member.restart();
+      }
 
       deploy(cluster, Churn.class);
       assertThat(cluster.member(1).status()).doesNotContain("rows.value");
