@@ -147,15 +147,16 @@ public final class Replica<S, C, R> implements AutoCloseable {
     Runner<S, C> runner = served.runner();
     Supplier<List<NodeWarning>> warnings =
         () -> {
+          boolean isLeader = leads.getAsBoolean();
           List<String> due =
               served
                   .tables()
-                  .filter(it -> leads.getAsBoolean())
+                  .filter(it -> isLeader)
                   .map(it -> it.outboxes().withRows())
                   .orElse(List.of());
           return Stream.of(
                   runner.warnings().stream(),
-                  outboxes.warnings(due).stream(),
+                  outboxes.warnings(isLeader, due).stream(),
                   migrator.flatMap(Migrator::warning).stream())
               .flatMap(it -> it)
               .toList();

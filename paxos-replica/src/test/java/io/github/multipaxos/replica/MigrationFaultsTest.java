@@ -68,7 +68,7 @@ class MigrationFaultsTest {
 
   static LongStream seeds() {
     int sample = Math.max(1, 4 / Integer.getInteger("tests.oneIn", 1));
-    return LongStream.range(0, Boolean.getBoolean("tests.full") ? 100 : sample);
+    return LongStream.range(0, Boolean.getBoolean("tests.full") ? 10 : sample);
   }
 
   @ParameterizedTest

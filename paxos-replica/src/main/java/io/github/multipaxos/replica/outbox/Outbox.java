@@ -107,6 +107,7 @@ public final class Outbox<V> implements SteppedTask {
   private volatile @Nullable String problem;
   private volatile @Nullable Wait call;
   private volatile boolean isUnconfirmed;
+  private volatile boolean isInTerm;
 
   public Outbox(Source source, Node<V> node, Delivery<V> consumer, int maxRows) {
     this.size = new BatchSize(maxRows, node.nanos.getAsLong());
@@ -127,6 +128,7 @@ public final class Outbox<V> implements SteppedTask {
 
   @Override
   public Next begin(Grant grant) {
+    isInTerm = true;
     source.hashListeners.add(onHashed);
     return new Term(grant).rest(0);
   }
@@ -135,6 +137,7 @@ public final class Outbox<V> implements SteppedTask {
   public void end() {
     problem = null; // The next leader has the rows now.
     isUnconfirmed = false;
+    isInTerm = false;
     waitingRows = 0;
     source.hashListeners.remove(onHashed);
     versions.forgetThrough(Long.MAX_VALUE);
@@ -366,14 +369,16 @@ public final class Outbox<V> implements SteppedTask {
    *
    * @param isDue whether this replica leads, and the table is a declared outbox with rows
    */
-  List<NodeWarning> warnings(boolean isDue) {
+  List<NodeWarning> warnings(boolean leads, boolean isDue) {
     List<NodeWarning> all = new ArrayList<>();
     Wait current = call;
     boolean hangs = current != null && nanos() - current.sinceNanos > HANGS_AFTER.toNanos();
     String why = current != null && hangs ? current.problem : problem;
     // Only the task sees the rows of a table that is not declared.
     boolean hasRows = source.isDeclared ? isDue : waitingRows > 0;
-    if (stall.hasLasted(hasRows) && why == null) {
+    // A leader that replays its log passes old removals, which empty the table and are no progress.
+    boolean mayHaveRows = leads && !isInTerm && stall.isWaiting();
+    if (stall.hasLasted(hasRows || mayHaveRows) && why == null) {
       why = isUnconfirmed ? UNCONFIRMED : SLOW;
     }
     if (why != null) {

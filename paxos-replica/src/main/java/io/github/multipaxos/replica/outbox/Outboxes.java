@@ -23,7 +23,9 @@ public final class Outboxes {
               + " consumer a table of its own");
     }
     // The node leaves UNSAFE_STATE to the code that finds it.
-    outbox.warnings(/* isDue= */ false).forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
+    outbox
+        .warnings(/* leads= */ false, /* isDue= */ false)
+        .forEach(it -> AsyncLogger.of(Replica.class).warn("{}", it));
     Registration task = node.whileLeading(outbox);
     return () -> {
       task.close();
@@ -36,9 +38,10 @@ public final class Outboxes {
    *
    * @param due the outboxes whose rows this replica should be delivering
    */
-  public List<NodeWarning> warnings(List<String> due) {
+  public List<NodeWarning> warnings(boolean leads, List<String> due) {
     return Stream.concat(
-            byName.values().stream().flatMap(it -> it.warnings(due.contains(it.name())).stream()),
+            byName.values().stream()
+                .flatMap(it -> it.warnings(leads, due.contains(it.name())).stream()),
             due.stream().filter(it -> !byName.containsKey(it)).map(Outboxes::withoutConsumer))
         .toList();
   }

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -48,6 +50,7 @@ final class Answers {
     final List<Object> outcomes = new ArrayList<>();
     int mayRun;
     long slot;
+    long sentNanos;
   }
 
   /** The numbers of slots with a call, and of commands. */
@@ -66,9 +69,12 @@ final class Answers {
   private Model model = new Model();
   private Position last = new Position(0, 0);
   private long acknowledgedSlot;
-  private boolean mayLoseResults;
+  private int erasures;
+  private long erasedNanos = Long.MIN_VALUE;
+  private final LongSupplier nanos;
 
-  Answers(Story story) {
+  Answers(Story story, LongSupplier nanos) {
+    this.nanos = nanos;
     this.story = story;
   }
 
@@ -109,8 +115,20 @@ final class Answers {
     return outcomes;
   }
 
-  void onErasure() {
-    mayLoseResults = true;
+  /**
+   * Notes an erasure, which drops stored results. Its request may be chosen after its call fails.
+   */
+  void onErasure(CompletableFuture<?> erasure) {
+    erasures++;
+    var unused =
+        erasure.whenComplete(
+            (answer, failure) -> {
+              erasures--;
+              erasedNanos =
+                  Math.max(
+                      erasedNanos,
+                      nanos.getAsLong() + (failure == null ? 0 : 150 * Cluster.SECOND));
+            });
   }
 
   /** Forgets the calls that a restored backup lacks. */
@@ -164,6 +182,8 @@ final class Answers {
 
   Sent onSent(Order order) {
     Fate fate = fates.computeIfAbsent(order.id(), any -> new Fate());
+    fate.sentNanos =
+        fate.outcomes.isEmpty() && fate.mayRun == 0 ? nanos.getAsLong() : fate.sentNanos;
     totals.sent++;
     fate.mayRun++;
     if (order instanceof Requests.Register it) {
@@ -216,11 +236,16 @@ final class Answers {
     String what = sent.order + " got " + outcome + ", and the model has " + possible;
     if (possible.contains(outcome)) {
       return;
-    } else if (possible.contains(Model.OTHER_COMMAND) && outcome instanceof Model.Failure) {
+    } else if (possible.contains(Model.OTHER_COMMAND) && isCodeOfARun(outcome)) {
       story.violate(Known.REUSED_KEY, what);
-    } else if (!isLost || !mayLoseResults || possible.isEmpty()) {
+    } else if (!isLost || (erasures == 0 && erasedNanos < fate.sentNanos) || possible.isEmpty()) {
       story.violate("V1", what);
     }
+  }
+
+  private static boolean isCodeOfARun(Object outcome) {
+    return outcome instanceof Model.Failure it
+        && Set.of("RESULT_LOST", "BAD_AMOUNT", "APPLY_FAILED").contains(it.code());
   }
 
   /** Checks the answer to a query, which must have seen a slot. */

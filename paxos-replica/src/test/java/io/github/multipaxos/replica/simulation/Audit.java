@@ -23,7 +23,11 @@ final class Audit {
     var served = node.process.shop().served();
     return node.process
         .node()
-        .read(Consistency.LINEARIZABLE, at -> new Version(served.read(it -> it), at.slot()))
+        .read(
+            node.isSuspect && throughSlot < Long.MAX_VALUE
+                ? Consistency.LOCAL
+                : Consistency.LINEARIZABLE,
+            at -> new Version(served.read(it -> it), at.slot()))
         .thenApplyAsync(
             it -> differenceOf(it, cluster.answers.model(), throughSlot), cluster.driver);
   }
@@ -47,7 +51,10 @@ final class Audit {
     if (books.documents() != null) {
       for (var row : books.documents().entrySet()) {
         lengths.put(row.getKey(), row.getValue().content().length);
-        if (row.getValue().checksum().isPresent() != books.needsChecksum(row.getKey())) {
+        var checksum =
+            Optional.of(row.getValue().content().length + 1)
+                .filter(it -> books.needsChecksum(row.getKey()));
+        if (!row.getValue().checksum().equals(checksum)) {
           return Optional.of("the document " + row.getKey() + " has the wrong form");
         }
       }

@@ -40,6 +40,7 @@ final class Callers {
   private final RandomSource random;
   private final Map<Integer, Clients> clients = new HashMap<>();
   private final Set<Integer> urgentCalls = new TreeSet<>();
+  private final Map<Integer, Long> watchedSlots = new HashMap<>();
   private long lastId;
 
   Callers(Cluster cluster, RandomSource random) {
@@ -155,6 +156,7 @@ final class Callers {
         .query(query)
         .whenComplete(
             (answer, failure) -> {
+              cluster.rates.onQuery(node, failure == null);
               if (node.isSuspect) {
                 return;
               } else if (failure == null) {
@@ -164,6 +166,13 @@ final class Callers {
                 cluster.story.violate("V1", query + " fails with " + failure);
               }
             });
+  }
+
+  /** Returns whether the watch of each replica has got the last event. */
+  boolean haveWatchedAll() {
+    var events = cluster.answers.model().events();
+    return cluster.replicas().stream()
+        .allMatch(it -> events.higherKey(watchedSlots.getOrDefault(it.id, 0L)) == null);
   }
 
   /** Follows the balances as the manual says, and begins again after a gap. */
@@ -192,6 +201,7 @@ final class Callers {
       this.node = node;
       this.slot = slot;
       this.again = again;
+      watchedSlots.put(node.id, slot);
     }
 
     @Override
@@ -206,6 +216,7 @@ final class Callers {
         cluster.answers.onUpdate(slot, update);
       }
       slot = update.slot();
+      watchedSlots.put(node.id, slot);
     }
 
     @Override

@@ -43,8 +43,8 @@ final class Cluster {
   Cluster(Plan plan, Consumer<String> trace) {
     this.plan = plan;
     this.story = new Story(driver, trace);
-    this.answers = new Answers(story);
-    this.receiver = new Receiver(story, answers);
+    this.answers = new Answers(story, driver::nanos);
+    this.receiver = new Receiver(story, answers, plan.receiverRows());
   }
 
   long nanos() {
@@ -190,6 +190,10 @@ final class Cluster {
 
   Stream<NodeWarning> warnings(String code) {
     return warnings().filter(it -> it.code().equals(code));
+  }
+
+  boolean shows(String code) {
+    return warnings(code).findAny().isPresent();
   }
 
   /** Returns the status of the member that leads with the highest ballot. */

@@ -63,7 +63,7 @@ final class Customers {
     isOpen = false;
   }
 
-  /** Returns the latest deposits with a key that the cluster must still know. */
+  /** Returns the latest commands with a key that the cluster must still know. */
   List<KeyedOrder> latestKeyed() {
     List<KeyedOrder> kept = keyed.stream().filter(it -> it.retention().toHours() > 0).toList();
     return kept.subList(Math.max(0, kept.size() - 20), kept.size());
@@ -114,7 +114,7 @@ final class Customers {
             });
   }
 
-  /** Returns a new deposit, the repeat of one, or another one with a used key. */
+  /** Returns a new command, the repeat of one, or another one with a used key. */
   private KeyedOrder keyedOrder() {
     if (!keyed.isEmpty() && random.chance(0.3)) {
       KeyedOrder used =
@@ -123,7 +123,8 @@ final class Customers {
     }
     Duration retention =
         random.pick(List.of(Duration.ofMillis(1), Duration.ofSeconds(20), Duration.ofDays(30)));
-    keyed.add(new KeyedOrder("key " + keyed.size(), retention, deposit()));
+    Order order = random.chance(0.1) ? new Requests.Close(callers.nextId(), name()) : deposit();
+    keyed.add(new KeyedOrder("key " + keyed.size(), retention, order));
     return keyed.get(keyed.size() - 1);
   }
 
@@ -141,8 +142,9 @@ final class Customers {
     int kind = random.below(100);
     if (kind < 25) {
       String mail = "m" + random.below(5 * NAMES) + (isOdd() ? "" : "@example.org");
+      String name = random.chance(0.1) ? "once " + id : name();
       return new Requests.Register(
-          id, name(), mail, isOdd() ? "" : random.pick(CITIES), SECRET + id + ";");
+          id, name, mail, isOdd() ? "" : random.pick(CITIES), SECRET + id + ";");
     } else if (kind < 30) {
       return new Requests.Close(id, name());
     } else if (kind < 45) {

@@ -67,6 +67,10 @@ final class Deployments {
       deploy(upgraded, before);
     }
     deploy(leaderLast(), Release.of(next));
+    if (next == Stage.MIGRATING && random.chance(0.2)) {
+      hands.pass(random.between(0, 15));
+      tryMistake(new Release(next, Mistake.EARLY_CLEAN_UP));
+    }
     hands.auditAll("V2");
   }
 
@@ -120,9 +124,7 @@ final class Deployments {
   }
 
   private void install(Node node, Release release) {
-    cluster.story.tell(
-        "the operator deploys " + (release.isCorrect() ? release.stage() : release.mistake()),
-        release + " on " + node);
+    cluster.story.tell("the operator deploys " + release.stage(), release + " on " + node);
     hands.restart(node, () -> node.release = release);
   }
 
@@ -137,19 +139,17 @@ final class Deployments {
     Release before = present();
     long acknowledgedSlot = cluster.answers.acknowledgedSlot();
     var firstAnswers = cluster.answers.outcomesOf(customers.latestKeyed());
+    // Only the check of a replay can notice a release that all get at once. It covers no results.
+    boolean isAtOnce = wrong.mistake() != Mistake.CHANGED_RESULT && random.chance(0.15);
+    hands.pass(isAtOnce ? 4 : 0);
+    List<List<Node>> waves =
+        isAtOnce ? List.of(leaderLast()) : leaderLast().stream().map(List::of).toList();
     List<Node> upgraded = new ArrayList<>();
-    for (Node node : leaderLast()) {
-      upgraded.add(node);
-      boolean isMajority =
-          2 * upgraded.size() >= cluster.replicas().size() + (upgraded.size() == 1 ? 1 : 0);
+    for (List<Node> wave : waves) {
+      upgraded.addAll(wave);
+      boolean isMajority = upgraded.size() > 1 && 2 * upgraded.size() >= cluster.replicas().size();
       cluster.story.setJudged(!isMajority);
-      install(node, wrong);
-      BooleanSupplier isRefused =
-          () ->
-              upgraded.stream().anyMatch(it -> it.failure != null)
-                  || cluster.warnings(NodeWarning.STATE_DISPUTED).findAny().isPresent();
-      hands.waitFor(120, () -> isRefused.getAsBoolean() || cluster.isReady(node));
-      if (hands.waitFor(CANARY_SECONDS, isRefused) || !cluster.isReady(node)) {
+      if (isRefusedOn(wave, upgraded, wrong)) {
         cluster.story.tell("a mistake is refused", wrong);
         if (isMajority) {
           throw new Hands.End();
@@ -165,6 +165,26 @@ final class Deployments {
     }
   }
 
+  /** Deploys a release on further members, and returns whether the cluster objects to it soon. */
+  private boolean isRefusedOn(List<Node> wave, List<Node> upgraded, Release wrong) {
+    cluster.story.tell("the operator deploys " + wrong.mistake(), wrong + " on " + wave);
+    hands.restartTogether(wave, it -> it.release = wrong);
+    BooleanSupplier isRefused =
+        () ->
+            upgraded.stream().anyMatch(it -> it.failure != null)
+                || cluster.shows(NodeWarning.STATE_DISPUTED);
+    hands.waitFor(120, () -> isRefused.getAsBoolean() || wave.stream().allMatch(cluster::isReady));
+    if (random.chance(0.4)) { // A member with a wrong state must deliver no rows as the leader.
+      cluster.replicas().stream()
+          .filter(it -> it.isUp() && it.process.driven().leaderToken() != 0)
+          .forEach(
+              it -> {
+                var unused = it.process.node().transferLeadership(wave.get(0).nodeId());
+              });
+    }
+    return hands.waitFor(CANARY_SECONDS, isRefused);
+  }
+
   /** A release that a majority runs must have left alone what was acknowledged before it. */
   private void judge(
       Release wrong,
@@ -173,33 +193,34 @@ final class Deployments {
       Map<Callers.KeyedOrder, Object> firstAnswers) {
     cluster.story.setJudged(false);
     Optional<String> row = hands.audit(node, acknowledgedSlot);
-    Optional<String> key = Optional.empty();
-    for (var first : firstAnswers.entrySet()) {
-      if (node.isUp() && key.isEmpty()) {
-        var repeat = callers.call(node, first.getKey());
-        hands.waitFor(10, repeat::isDone);
-        key =
-            Optional.ofNullable(repeat.exceptionally(any -> null).getNow(null))
-                .filter(it -> !it.equals(first.getValue()))
-                .map(it -> first.getKey() + " got " + first.getValue() + ", and now gets " + it);
-      }
-    }
+    Optional<String> changedKey = findChangedKey(node, firstAnswers);
     cluster.story.setJudged(true);
     String what = "a majority runs " + wrong + ", and ";
-    if (row.isPresent()
-        && wrong.stage() == Stage.CLEAN
-        && wrong.mistake() == Mistake.WRONG_BRANCH) {
-      cluster.story.violate(Known.REMOVED_TABLE, what + row.get());
+    boolean isCleanUp = wrong.stage() == Stage.CLEAN && wrong.mistake() != Mistake.LOST_ROWS;
+    if (row.or(() -> changedKey).isPresent() && isCleanUp) {
+      cluster.story.violate(Known.REMOVED_TABLE, what + row.or(() -> changedKey).get());
     } else if (row.isPresent()) {
       cluster.story.violate("V2", what + row.get());
-    } else if (key.isPresent()
-        && (wrong.stage() == Stage.WITHDRAWALS || wrong.stage() == Stage.CLEAN)) {
-      cluster.story.violate(
-          wrong.stage() == Stage.CLEAN ? Known.REMOVED_TABLE : Known.ADDED_COMMAND,
-          what + key.get());
-    } else if (key.isPresent()) {
-      cluster.story.violate("V1", what + key.get());
+    } else if (changedKey.isPresent()
+        && wrong.equals(new Release(Stage.WITHDRAWALS, Mistake.CHANGED_RESULT))) {
+      cluster.story.violate(Known.ADDED_COMMAND, what + changedKey.get());
+    } else if (changedKey.isPresent()) {
+      cluster.story.violate("V1", what + changedKey.get());
     }
+  }
+
+  private Optional<String> findChangedKey(Node node, Map<Callers.KeyedOrder, Object> firstAnswers) {
+    for (var first : firstAnswers.entrySet()) {
+      if (node.isUp() && cluster.isReady(node)) {
+        var repeat = callers.call(node, first.getKey());
+        hands.waitFor(10, repeat::isDone);
+        Object now = repeat.exceptionally(any -> null).getNow(null);
+        if (now != null && !now.equals(first.getValue())) {
+          return Optional.of(first.getKey() + " got " + first.getValue() + ", and now gets " + now);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Follows the messages: the previous release, and if that stops too, no snapshots. */

@@ -55,21 +55,20 @@ final class Erasures {
 
   CompletableFuture<Erasure> erase(Node node) {
     cluster.story.tell("the operator erases", node);
-    cluster.answers.onErasure();
+
     long began = cluster.nanos();
     Set<String> deleted = cluster.answers.deletedNotes();
     deleted.removeAll(cluster.answers.notesUnderWay());
     NodeProcess process = node.process;
-    return process
-        .node()
-        .erase()
-        .whenCompleteAsync(
-            (answer, failure) -> {
-              if (failure == null && process.isAlive()) {
-                check(answer, deleted, began);
-              }
-            },
-            cluster.driver);
+    CompletableFuture<Erasure> erasure = process.node().erase();
+    cluster.answers.onErasure(erasure);
+    return erasure.whenCompleteAsync(
+        (answer, failure) -> {
+          if (failure == null && process.isAlive()) {
+            check(answer, deleted, began);
+          }
+        },
+        cluster.driver);
   }
 
   private void check(Erasure answer, Set<String> deleted, long beganNanos) {
@@ -77,7 +76,11 @@ final class Erasures {
         answer.isComplete() ? "a complete erasure" : "an incomplete erasure", answer);
     for (Node node : cluster.nodes()) {
       if (answer.erased().contains(node.nodeId())) {
-        contentOf(node.disk)
+        Stream.concat(
+                contentOf(node.disk),
+                node.isUp() && !node.isWitness
+                    ? node.process.shop().oldValuesOnDisk()
+                    : Stream.empty())
             .flatMap(it -> SECRETS.matcher(new String(it, StandardCharsets.ISO_8859_1)).results())
             .map(it -> it.group())
             .filter(deleted::contains)

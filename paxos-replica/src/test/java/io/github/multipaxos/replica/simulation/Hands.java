@@ -109,16 +109,25 @@ final class Hands {
 
   /** Stops a member in good order, changes it, and starts it again. */
   void restart(Node node, Runnable change) {
-    node.isInService = true;
-    node.onUnhealthy();
-    if (node.isUp()) {
-      node.process.close();
+    restartTogether(List.of(node), it -> change.run());
+  }
+
+  /** Does the same with several members at once. */
+  void restartTogether(List<Node> nodes, Consumer<Node> change) {
+    nodes.forEach(it -> it.isInService = true);
+    for (Node node : nodes) {
+      node.onUnhealthy();
+      if (node.isUp()) {
+        node.process.close();
+      }
+      cluster.kill(node);
+      change.accept(node);
     }
-    cluster.kill(node);
-    change.run();
     pass(1);
-    node.isInService = false;
-    cluster.start(node);
+    for (Node node : nodes) {
+      node.isInService = false;
+      cluster.start(node);
+    }
   }
 
   /** Starts a member on a new machine. */
@@ -153,15 +162,18 @@ final class Hands {
 
   /** Returns the difference between the rows of a member and the model, if it can be read. */
   Optional<String> audit(Node node, long throughSlot) {
-    for (int attempt = 0; attempt < 3 && node.isUp(); attempt++) {
+    long began = cluster.nanos();
+    for (int left = 3; left > 0 && node.isUp(); left--) {
       var audit = Audit.of(node, cluster, throughSlot);
       if (waitFor(10, audit::isDone) && !audit.isCompletedExceptionally()) {
         cluster.story.count("an audit");
         return audit.join();
       }
-      audit.exceptionally(this::throwUnlessRejected).getNow(null);
+      var unused = audit.exceptionally(this::throwUnlessRejected).getNow(null);
     }
-    return Optional.empty();
+    boolean mustRead = cluster.rates.isOwedSince(node, began);
+    return Optional.of("no read succeeds")
+        .filter(it -> mustRead && !cluster.rates.hasRestlessTimers());
   }
 
   private Optional<String> throwUnlessRejected(Throwable failure) {

@@ -2,7 +2,6 @@ package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.Keyed;
-import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
@@ -17,6 +16,7 @@ import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * The shop in one process. Its calls cost virtual time and heap, and the model learns their order.
@@ -26,10 +26,14 @@ final class MeteredShop implements Meter {
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
+  private static final long LARGE_STEP_BYTES = 256 << 10;
+
   private final Node member;
   private final Cluster cluster;
   private final NodeProcess process;
   private final ModelHeap heap;
+  private final ModelTrees trees = new ModelTrees();
+  private final Store<Books> store;
   private final ServedMachine<Books, Object, Object> served;
   private Answers.Position position = new Answers.Position(0, 0);
 
@@ -37,6 +41,8 @@ final class MeteredShop implements Meter {
   private long callNanos;
 
   private long undoBytes;
+  private long computedBytes;
+  private int longSteps;
 
   @SuppressWarnings("unchecked") // the requests of all releases are sent as objects
   MeteredShop(Node member, Cluster cluster, NodeProcess process) throws IOException {
@@ -45,13 +51,13 @@ final class MeteredShop implements Meter {
     this.process = process;
     var shop = (Shop<Books, Object>) member.release.create(this);
     Transactions<Books> transactions = Transactions.of(shop);
-    Store<Books> store = transactions.store();
+    store = transactions.store();
     heap =
         new ModelHeap(
             () -> store.backing().isOnDisk() ? 0 : store.heapBytes(), () -> member.hasCache);
     transactions.warnings().useHeap(new ProcessHeap(heap, process::nanos));
     if (member.hasTablesOnDisk) {
-      Stores.place(store, new ModelTrees());
+      Stores.place(store, trees);
     }
     served = new Served(shop);
   }
@@ -60,9 +66,39 @@ final class MeteredShop implements Meter {
     return served;
   }
 
-  /** Returns whether the tables themselves take a large part of the heap. */
+  /** Returns whether the tables themselves take a large part of the heap, or of their limit. */
   boolean hasLargeTables() {
-    return heap.tableBytes() >= heap.maxBytes() / 4;
+    return (cluster.plan.limitsTables() ? store.heapBytes() : heap.tableBytes())
+        >= Plan.LARGE_BYTES;
+  }
+
+  Stream<byte[]> oldValuesOnDisk() {
+    return trees.oldValues();
+  }
+
+  /** A few commands cost many times the mean, as in a Pareto distribution. */
+  private long costOf(Requests.Order order) {
+    double factor = 0.5 / Math.sqrt(1 - new RandomSource(order.id()).fraction());
+    return Math.min(LONGEST_NANOS / 4, (long) (factor * cluster.plan.commandNanos()));
+  }
+
+  /** Checks a command of the library. */
+  private void checkStep(Object step) {
+    cluster.rates.onStep(member, callNanos);
+    if (callNanos <= LONGEST_NANOS && !heap.isExhaustedBy(undoBytes)) {
+      longSteps = 0;
+      return;
+    }
+    String what =
+        "%s takes %d ms, and %d KiB to undo"
+            .formatted(step, callNanos / 1_000_000, undoBytes >> 10);
+    if (computedBytes >= LARGE_STEP_BYTES
+        && ++longSteps <= 2) { // The size of a step follows the earlier ones.
+      cluster.rates.onLargeStep();
+      cluster.story.violate(Known.LARGE_STEP, what);
+    } else {
+      cluster.story.violate("V4", what);
+    }
   }
 
   private Answers.Position next(Moment at) {
@@ -83,6 +119,7 @@ final class MeteredShop implements Meter {
 
   @Override
   public void compute(long bytes) {
+    computedBytes += bytes;
     spend(bytes * cluster.plan.byteNanos());
   }
 
@@ -108,19 +145,12 @@ final class MeteredShop implements Meter {
       cluster.answers.onCommand(next(at), command, session, at);
       callNanos = 0;
       undoBytes = 0;
+      computedBytes = 0;
       Object reply = super.run(command, session, at);
       if (Keyed.inner(command) instanceof Requests.Order order) {
-        spend(new RandomSource(order.id()).tailed(0, cluster.plan.commandNanos()));
-      } else if (callNanos > LONGEST_NANOS || heap.isExhaustedBy(undoBytes)) {
-        cluster.rates.onLargeStep();
-        String what =
-            "%s takes %d ms, and %d KiB to undo"
-                .formatted(command, callNanos / 1_000_000, undoBytes >> 10);
-        if (command instanceof MigrationStep) {
-          cluster.story.violate(Known.LARGE_STEP, what);
-        } else {
-          cluster.story.violate("V4", what);
-        }
+        spend(costOf(order));
+      } else {
+        checkStep(command);
       }
       if (heap.isExhaustedBy(0) && !cluster.hasBeenFullUnheard(member)) {
         cluster.story.violate("V4", "the tables exhaust the heap of " + member);

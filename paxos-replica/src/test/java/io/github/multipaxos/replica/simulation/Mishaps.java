@@ -29,6 +29,7 @@ final class Mishaps {
     SLOW_DISK,
     STALLED_DISK,
     FULL_OF_OWN_DATA,
+    WRONG_CLOCK,
     RECEIVER_DOWN,
     BLACKOUT,
     CLOCKS_JUMP
@@ -160,6 +161,10 @@ final class Mishaps {
       case FULL_OF_OWN_DATA -> {
         node.hasCache = true;
         yield () -> node.hasCache = false;
+      }
+      case WRONG_CLOCK -> {
+        node.clockErrorMillis = random.pick(List.of(-3_600_000L, -20_000L, 20_000L, 600_000L));
+        yield () -> node.clockErrorMillis = 0;
       }
       case RECEIVER_DOWN -> {
         cluster.receiver.setDown(true);

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The shop on plain maps. It takes the calls in the order of the log, knows neither releases nor
@@ -83,6 +84,17 @@ final class Model {
     return lengths;
   }
 
+  /** Returns whether a timer has yet to fire that was due by a time. */
+  boolean hasTimerDueBy(long millis) {
+    return Stream.concat(
+            holdDeadlines.values().stream(), periods.values().stream().map(Period::dueMillis))
+        .anyMatch(it -> it <= millis);
+  }
+
+  int seats() {
+    return seats.size();
+  }
+
   List<String> remindedNames() {
     return periods.keySet().stream().sorted().toList();
   }
@@ -126,7 +138,8 @@ final class Model {
     } else if (order instanceof Requests.Close it) {
       Statement was = touch(it.name(), at);
       put(it.name(), new Statement(0, "", "", "", was.held(), was.reminded()), at);
-      return owners.remove(was.mail()) != null;
+      owners.remove(was.mail());
+      return was.note();
     } else if (order instanceof Requests.Hold it) {
       holdDeadlines.put(it.name() + "/" + it.article(), sum(at.timeMillis(), it.millis()));
       return changeHeld(it.name(), it.article(), count -> count + 1, at);

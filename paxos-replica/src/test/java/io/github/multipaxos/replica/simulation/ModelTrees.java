@@ -7,8 +7,10 @@ import io.github.multipaxos.table.tree.KeyCodec;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.table.tree.TreeStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Stands in for RocksDB, whose threads would make runs differ. Its trees are in the heap, but say
@@ -16,9 +18,18 @@ import java.util.function.Function;
  */
 final class ModelTrees implements TreeStore {
 
+  /** The replaced and removed values that a purge has yet to reach. Long ones have no secret. */
+  private final List<byte[]> oldValues = new ArrayList<>();
+
+  private int purgedValues;
+
+  Stream<byte[]> oldValues() {
+    return oldValues.stream();
+  }
+
   @Override
   public Tree create(Keys order, KeyCodec codec) {
-    return new OnDisk(new HeapTree(order), order, codec);
+    return new OnDisk(new HeapTree(order), order, codec, oldValues);
   }
 
   @Override
@@ -36,10 +47,14 @@ final class ModelTrees implements TreeStore {
   public void check(List<Tree> live) {}
 
   @Override
-  public void beginPurge() {}
+  public void beginPurge() {
+    purgedValues = oldValues.size();
+  }
 
   @Override
   public boolean purge() {
+    oldValues.subList(0, purgedValues).clear();
+    purgedValues = 0;
     return true;
   }
 
@@ -61,7 +76,8 @@ final class ModelTrees implements TreeStore {
   @Override
   public void close() {}
 
-  private record OnDisk(Tree rows, Keys order, KeyCodec codec) implements Tree {
+  private record OnDisk(Tree rows, Keys order, KeyCodec codec, List<byte[]> oldValues)
+      implements Tree {
     @Override
     public boolean isOnDisk() {
       return true;
@@ -74,6 +90,9 @@ final class ModelTrees implements TreeStore {
 
     @Override
     public void set(Position at, byte[] value) {
+      if (at.found() != null && at.found().length < 200) {
+        oldValues.add(at.found());
+      }
       rows.set(at, value);
     }
 
@@ -84,7 +103,7 @@ final class ModelTrees implements TreeStore {
 
     @Override
     public Tree fork(KeyRange range) {
-      return new OnDisk(rows.fork(range), order, codec);
+      return new OnDisk(rows.fork(range), order, codec, oldValues);
     }
 
     @Override
@@ -115,7 +134,7 @@ final class ModelTrees implements TreeStore {
 
     @Override
     public Tree empty() {
-      return new OnDisk(rows.empty(), order, codec);
+      return new OnDisk(rows.empty(), order, codec, oldValues);
     }
 
     @Override
@@ -129,7 +148,7 @@ final class ModelTrees implements TreeStore {
 
         @Override
         public Tree finish(Function<Object, RuntimeException> twice) {
-          return new OnDisk(loader.finish(twice), order, codec);
+          return new OnDisk(loader.finish(twice), order, codec, oldValues);
         }
       };
     }

@@ -21,6 +21,7 @@ final class Node {
   Release release;
   boolean hasTablesOnDisk;
   boolean hasCache;
+  long clockErrorMillis;
 
   /** How many times as long its work takes as that of a healthy member. */
   double slowness = 1;

@@ -17,6 +17,7 @@ import io.github.multipaxos.testkit.simulation.engine.Driver;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +63,7 @@ final class NodeProcess implements ClientClock {
 
   private void place(PaxosNode.Builder<?, ?> builder, Node member, Cluster cluster) {
     builder.settings(cluster.plan.settings()).cluster(cluster.name());
+    builder.wallClock(() -> Instant.ofEpochMilli(driver.wallMillis() + member.clockErrorMillis));
     if (member.founders == null) {
       builder.joinsAs(member.id, "memory:" + member.id);
     } else {

@@ -156,7 +156,10 @@ final class Operator {
     }
   }
 
-  /** Takes a backup, loses the cluster later, and restores it on machines with other clocks. */
+  /**
+   * Takes a backup, loses the cluster later, and restores it with other clocks, perhaps in a later
+   * release.
+   */
   private void restore() throws IOException {
     backUp();
     hands.pass(random.between(1, 30));
@@ -170,13 +173,16 @@ final class Operator {
     Instant now = Instant.ofEpochMilli(cluster.driver.wallMillis());
     Backups.Restored first = Backups.restore(saved.bytes, cluster.name(), now, random.fork());
     Members alone = Members.parse(first.id() + "=memory:" + first.id());
-    Node node = new Node(first.id(), false, first.disk(), alone, saved.release);
+    Release.Stage next = saved.release.stage().next();
+    Release release =
+        next != Release.Stage.CLEAN && random.chance(0.3) ? Release.of(next) : saved.release;
+    Node node = new Node(first.id(), false, first.disk(), alone, release);
     cluster.add(node);
     cluster.start(node);
     hands.awaitReady();
     customers.endAllReminders();
     mishaps.hold(false);
-    grow(saved.release);
+    grow(release);
     hands.auditAll("V2");
   }
 
@@ -192,6 +198,12 @@ final class Operator {
     hands.pass(6);
     customers.endAllReminders();
     hands.await("the rows of the outbox", () -> !cluster.receiver.awaitsRows());
+    hands.await("the events of the watches", callers::haveWatchedAll);
+    long nowMillis = cluster.driver.wallMillis();
+    hands.await("the timers", () -> !cluster.answers.model().hasTimerDueBy(nowMillis));
+    hands.await(
+        "the seats of ended sessions",
+        () -> cluster.answers.model().seats() <= cluster.replicas().size());
     AtomicBoolean isErased = new AtomicBoolean();
     hands.insist(
         "a complete erasure",

@@ -5,6 +5,7 @@ import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What a seed fixes for a whole run.
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param rowNanos what each row costs that a call touches
  * @param byteNanos what each byte costs over which a call computes
  * @param hasLargeRows whether customers upload enough to fill the heap
+ * @param limitsTables whether the members have the setting {@code tables.max-bytes}
+ * @param receiverRows the most rows that the receiver takes in a batch
  * @param finalizesByHand whether the operator activates the command versions
  * @param snapshotNanos how long it takes to write, read back or delete a snapshot
  * @param tickMillis is mostly above the default, because ticks take half of the time of a run
@@ -28,6 +31,8 @@ record Plan(
     long rowNanos,
     long byteNanos,
     boolean hasLargeRows,
+    boolean limitsTables,
+    int receiverRows,
     boolean finalizesByHand,
     long snapshotBytes,
     long snapshotNanos,
@@ -35,6 +40,9 @@ record Plan(
 
   /** The heap of each member. It is small, so that real rows can fill it quickly. */
   static final long HEAP_BYTES = 12 << 20;
+
+  /** Only tables of this size may count as full. */
+  static final long LARGE_BYTES = HEAP_BYTES / 4;
 
   static Plan draw(RandomSource random) {
     int size = random.pick(List.of(3, 3, 3, 3, 3, 3, 3, 3, 4, 5));
@@ -49,6 +57,8 @@ record Plan(
         random.pick(List.of(30_000L, 100_000L, 800_000L)),
         random.pick(List.of(2L, 200L, 2000L)),
         random.chance(0.35),
+        random.chance(0.2),
+        random.pick(List.of(3, 1000, 1000, 1000)),
         random.chance(0.3),
         random.pick(List.of(64L << 10, 512L << 10, 256L << 20)),
         random.pick(List.of(0L, 100_000_000L, 1_500_000_000L)),
@@ -56,13 +66,13 @@ record Plan(
   }
 
   Settings settings() {
-    return Settings.of(
-        Map.of(
-            "tick",
-            tickMillis + "ms",
-            "upgrade-delay",
-            finalizesByHand ? "0s" : "15s",
-            "snapshot-bytes",
-            Long.toString(snapshotBytes)));
+    Map<String, String> all = new TreeMap<>();
+    all.put("tick", tickMillis + "ms");
+    all.put("upgrade-delay", finalizesByHand ? "0s" : "15s");
+    all.put("snapshot-bytes", Long.toString(snapshotBytes));
+    if (limitsTables) {
+      all.put("tables.max-bytes", Long.toString(HEAP_BYTES / 3));
+    }
+    return Settings.of(all);
   }
 }

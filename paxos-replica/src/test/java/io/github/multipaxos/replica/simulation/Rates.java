@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.session.SessionId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Invariants V3 and V4, as far as they concern the callers of healthy members. The same numbers
@@ -25,7 +25,12 @@ final class Rates {
   /** A limit of exactly a third must pass, although requests end in bursts. */
   private static final double LEAST_SHARE = 0.3;
 
+  /** More elections than these within a minute are no excuse. */
+  private static final int MOST_ELECTIONS = 6;
+
   private record Request(long nanos, Node member) {}
+
+  private record Step(long nanos, Node member, long costNanos) {}
 
   private record Owner(Node member, NodeProcess process) {}
 
@@ -34,7 +39,12 @@ final class Rates {
   private final Deque<Request> answered = new ArrayDeque<>();
   private final Map<SessionId, Owner> sessions = new HashMap<>();
   private final Map<Integer, Long> timerNanos = new TreeMap<>();
-  private Object ballot = "";
+  private final Deque<Request> failedQueries = new ArrayDeque<>();
+  private final Deque<Request> answeredQueries = new ArrayDeque<>();
+  private final Deque<Step> steps = new ArrayDeque<>();
+  private final Deque<Long> electionNanos = new ArrayDeque<>();
+  private long cacheNanos = -AFTERMATH;
+  private Ballot ballot = Ballot.NONE;
   private long excusedNanos;
   private long largeTablesNanos = -AFTERMATH;
   private long restlessNanos = -AFTERMATH;
@@ -56,6 +66,14 @@ final class Rates {
     timerNanos.merge(member.id, nanos, Long::sum);
   }
 
+  void onQuery(Node member, boolean isAnswered) {
+    (isAnswered ? answeredQueries : failedQueries).add(new Request(cluster.nanos(), member));
+  }
+
+  void onStep(Node member, long nanos) {
+    steps.add(new Step(cluster.nanos(), member, nanos));
+  }
+
   void onLargeStep() {
     largeStepNanos = cluster.nanos();
   }
@@ -71,7 +89,7 @@ final class Rates {
   }
 
   /** Returns whether the callers of a member have had a right to its service since a time. */
-  private boolean isOwedSince(Node member, long nanos) {
+  boolean isOwedSince(Node member, long nanos) {
     return excusedNanos < nanos && member.isHealthySince(nanos) && cluster.hasMajoritySince(nanos);
   }
 
@@ -96,9 +114,17 @@ final class Rates {
   }
 
   void onStateFull(Throwable failure) {
-    if (cluster.nanos() - largeTablesNanos > AFTERMATH && !hasLargeTables()) {
+    if (cluster.nanos() - largeTablesNanos <= AFTERMATH || hasLargeTables()) {
+      return;
+    } else if (cluster.nanos() - cacheNanos <= AFTERMATH || hasCache()) {
       cluster.story.violate(Known.FOREIGN_HEAP, failure.getMessage());
+    } else {
+      cluster.story.violate("V3", "no tables are large, and a command fails with " + failure);
     }
+  }
+
+  private boolean hasCache() {
+    return cluster.replicas().stream().anyMatch(it -> it.hasCache);
   }
 
   private boolean hasLargeTables() {
@@ -110,13 +136,15 @@ final class Rates {
   void check() {
     long now = cluster.nanos();
     noteCauses(now);
-    for (Deque<Request> requests : List.of(sent, answered)) {
+    for (Deque<Request> requests : List.of(sent, answered, failedQueries, answeredQueries)) {
       while (!requests.isEmpty() && requests.element().nanos < now - WINDOW) {
         requests.remove();
       }
     }
     List<Node> owed =
         cluster.replicas().stream().filter(it -> isOwedSince(it, now - WINDOW)).toList();
+    checkQueries(owed);
+    checkSteps(owed);
     long wanted = sent.stream().filter(it -> owed.contains(it.member)).count();
     long served = answered.stream().filter(it -> owed.contains(it.member)).count();
     if (wanted >= 35) {
@@ -134,18 +162,55 @@ final class Rates {
     }
   }
 
-  private void noteCauses(long now) {
-    Object present = cluster.leader().<Object>map(it -> it.status().ballot()).orElse(ballot);
-    if (!present.equals(ballot)) {
-      cluster.story.tell("a new ballot", present);
-      ballot = present;
-      excuse();
+  private void checkQueries(List<Node> owed) {
+    long failed = failedQueries.stream().filter(it -> owed.contains(it.member)).count();
+    if (failed >= 6 && answeredQueries.stream().noneMatch(it -> owed.contains(it.member))) {
+      violate(
+          "in ten seconds, the healthy " + owed + " have answered none of " + failed + " queries");
     }
-    if (Stream.of(NodeWarning.STATE_DISPUTED, NodeWarning.STATE_FULL)
-        .flatMap(cluster::warnings)
-        .findAny()
-        .isPresent()) {
-      excuse(); // onStateFull checks that the tables are really full.
+  }
+
+  /** The load is below what a member can apply, so it would not show steps without a rest. */
+  private void checkSteps(List<Node> owed) {
+    steps.removeIf(it -> it.nanos < cluster.nanos() - WINDOW);
+    for (Node member : owed) {
+      long nanos =
+          steps.stream().filter(it -> it.member.equals(member)).mapToLong(Step::costNanos).sum();
+      if (nanos > WINDOW / 3 * 2) {
+        violate(
+            "in ten seconds, the steps of migrations have taken "
+                + nanos / 1_000_000
+                + " ms of "
+                + member);
+      }
+    }
+  }
+
+  private void noteElection(long now) {
+    Ballot present = cluster.leader().map(it -> it.status().ballot()).orElse(ballot);
+    if (present.equals(ballot)) {
+      return;
+    }
+    cluster.story.tell("a new ballot", present);
+    if (present.epoch() == ballot.epoch()) {
+      electionNanos.add(now);
+    }
+    ballot = present;
+    excuse();
+    long since = now - 60 * Cluster.SECOND;
+    electionNanos.removeIf(it -> it < since);
+    if (electionNanos.size() > MOST_ELECTIONS && cluster.hasMajoritySince(since)) {
+      violate("a healthy majority has had " + electionNanos.size() + " leaders within a minute");
+    }
+  }
+
+  private void noteCauses(long now) {
+    noteElection(now);
+    cacheNanos = hasCache() ? now : cacheNanos;
+    boolean mayBeFull = now - Math.max(largeTablesNanos, cacheNanos) <= AFTERMATH;
+    if (cluster.shows(NodeWarning.STATE_DISPUTED)
+        || (mayBeFull && cluster.shows(NodeWarning.STATE_FULL))) {
+      excuse();
     }
     largeTablesNanos = hasLargeTables() ? now : largeTablesNanos;
     if (timerNanos.values().stream().anyMatch(it -> it > Cluster.SECOND / 2)) {

@@ -11,6 +11,7 @@ final class Receiver {
 
   private final Story story;
   private final Answers answers;
+  private final int maxRows;
   private final NavigableMap<Long, Booking> stored = new TreeMap<>();
 
   /** How many of the model's bookings have arrived. */
@@ -19,7 +20,8 @@ final class Receiver {
   private boolean isDown;
   private boolean isChecked = true;
 
-  Receiver(Story story, Answers answers) {
+  Receiver(Story story, Answers answers, int maxRows) {
+    this.maxRows = maxRows;
     this.story = story;
     this.answers = answers;
   }
@@ -47,8 +49,8 @@ final class Receiver {
   }
 
   void deliver(NavigableMap<Long, Booking> batch) throws IOException {
-    if (isDown) {
-      throw new IOException("the receiver is down");
+    if (isDown || batch.size() > maxRows) {
+      throw new IOException("the receiver is down, or the batch too large");
     }
     story.count("a batch of the outbox");
     if (isChecked) {

@@ -64,6 +64,17 @@ class ServiceSimulationTest {
           NodeWarning.TIMERS_PARKED,
           NodeWarning.UNSAFE_STATE);
 
+  private static final List<String> CODES =
+      List.of(
+          "APPLY_FAILED",
+          "DEADLINE",
+          "DUPLICATE",
+          "KEY_REUSED",
+          "OVERLOADED",
+          "RESULT_LOST",
+          "STATE_FULL",
+          "UNREADABLE_COMMAND");
+
   @Test
   @Timeout(value = 85, unit = TimeUnit.MINUTES)
   void findsNoViolationAndLeavesOutNothing() {
@@ -101,6 +112,7 @@ class ServiceSimulationTest {
             ACTIONS.stream().map(it -> "the operator " + it),
             releases.map(it -> "the operator deploys " + it),
             Stream.of(Mishaps.Kind.values()).map(it -> "fault " + it),
+            CODES.stream().map(it -> "code " + it),
             WARNINGS.stream().map(it -> "warning " + it),
             Stream.of(Known.values()).map(it -> "known " + it))
         .flatMap(it -> it)

@@ -49,14 +49,15 @@ final class Waits {
       watch(
           "the outbox" + term,
           cluster.receiver.arrived(),
-          isShown(NodeWarning.DELIVERY_FAILED),
+          cluster.shows(NodeWarning.DELIVERY_FAILED),
           violate);
     }
+
     int version = foremost.status().members().versions().commands();
     List<MigrationProgress> migrations = foremost.statistics().migrations();
     if (migrations.stream().anyMatch(it -> it.version() <= version && it.finishedSlot() == 0)) {
       long rows = migrations.stream().mapToLong(MigrationProgress::rowsDone).sum();
-      watch("a migration" + term, rows, isShown(NodeWarning.MIGRATION_STALLED), violate);
+      watch("a migration" + term, rows, cluster.shows(NodeWarning.MIGRATION_STALLED), violate);
     }
     Set<NodeId> joining = leader.status().members().all(ConfiguredMember.Kind.JOINING);
     for (Node node : cluster.nodes()) {
@@ -99,7 +100,7 @@ final class Waits {
       }
       if (foremost.erasing().contains(node.nodeId())) {
         boolean isExplained =
-            isNamed(node) || isShown(NodeWarning.NOT_ERASED) || !cluster.isReady(node);
+            isNamed(node) || cluster.shows(NodeWarning.NOT_ERASED) || !cluster.isReady(node);
         watch("the erasure of " + node, its.status().snapshotSlot(), isExplained, violate);
       }
     }
@@ -110,13 +111,9 @@ final class Waits {
     long since = cluster.nanos() - LEADER_PATIENCE;
     return cluster.hasMajoritySince(since)
         && !cluster.rates.hasRestlessTimers()
-        && !isShown(NodeWarning.STATE_DISPUTED)
+        && !cluster.shows(NodeWarning.STATE_DISPUTED)
         && cluster.serving().stream()
             .anyMatch(it -> it.id != instead.id && it.isHealthySince(since));
-  }
-
-  private boolean isShown(String code) {
-    return cluster.warnings(code).findAny().isPresent();
   }
 
   private boolean isNamed(Node node) {

@@ -30,7 +30,10 @@ public interface Books {
     }
   }
 
-  /** A migration fills the checksum. The length stands in for a sum that would take real time. */
+  /**
+   * A migration fills the checksum. The length plus one stands in for a sum that would take real
+   * time.
+   */
   record Document(byte[] content, Optional<Integer> checksum) {}
 
   /** The reminders of a customer come at a fixed rate, so each follows the last deadline. */

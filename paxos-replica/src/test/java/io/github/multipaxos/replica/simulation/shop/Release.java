@@ -39,7 +39,7 @@ public record Release(Stage stage, Mistake mistake) {
     LOST_ROWS,
     /** The documents are listed as removed, although the table has rows. */
     DROPPED_TABLE,
-    /** The clean-up is deployed in place of the release with the migrations. */
+    /** The clean-up is deployed before the migrations have ended. */
     EARLY_CLEAN_UP;
 
     public boolean fits(Stage stage) {

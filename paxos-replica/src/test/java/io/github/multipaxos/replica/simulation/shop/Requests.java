@@ -45,10 +45,10 @@ public final class Requests {
     }
   }
 
-  /** Removes a registration and a balance. Returns whether there was a registration. */
-  public record Close(long id, String name) implements Early, Order, Command<Shop<?, ?>, Boolean> {
+  /** Removes a registration and a balance. Returns the note, or else an empty text. */
+  public record Close(long id, String name) implements Early, Order, Command<Shop<?, ?>, String> {
     @Override
-    public Boolean applyTo(Shop<?, ?> shop, Moment at) {
+    public String applyTo(Shop<?, ?> shop, Moment at) {
       return shop.close(name);
     }
   }

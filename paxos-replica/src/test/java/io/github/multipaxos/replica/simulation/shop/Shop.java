@@ -76,10 +76,10 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
     return state().putCustomer(name, order.mail(), order.city(), order.note(), domain);
   }
 
-  boolean close(String name) {
+  String close(String name) {
     meter.touch(4);
     state().setCents(name, 0);
-    return state().customers().remove(name) != null;
+    return Optional.ofNullable(state().customers().remove(name)).map(Books.Person::note).orElse("");
   }
 
   long deposit(String name, long amount, Moment at) {
@@ -168,7 +168,7 @@ public abstract class Shop<S extends Books, C> extends TableMachine<S, C, Object
       Optional<Integer> checksum = Optional.empty();
       byte[] content = new byte[order.length()];
       if (state().needsChecksum(key)) {
-        checksum = Optional.of(content.length);
+        checksum = Optional.of(content.length + 1);
       }
       state().documents().put(key, new Document(content, checksum));
     }

@@ -290,17 +290,20 @@ final class Shops {
       super(release, meter);
       onDue(State::expiries, (key, at) -> state().expire(key, meter, at));
       onDue(State::itemExpiries, (item, at) -> state().expireItem(item, meter, at));
-      declareMigration(3, State::documents, (key, row, at) -> fillChecksum(key, row.content()));
+      declareMigration(3, State::documents, (key, row, at) -> fillChecksum(key, row));
       declareMigration(3, State::customers, (name, row, at) -> fillDomain(name, row));
       declareMigration(3, State::cents, (name, amount, at) -> moveBalance(name, amount));
       declareMigration(3, State::holds, (key, count, at) -> moveHold(key, count));
     }
 
-    private void fillChecksum(long key, byte[] content) {
+    /** A second pass over a row would give it a wrong sum. */
+    private void fillChecksum(long key, Books.Document row) {
+      byte[] content = row.content();
+      int checksum = row.checksum().orElse(0) + content.length + 1;
       meter.touch(1);
       meter.replace(content.length);
       meter.compute(content.length);
-      state().documents().put(key, new Books.Document(content, Optional.of(content.length)));
+      state().documents().put(key, new Books.Document(content, Optional.of(checksum)));
     }
 
     /** Throws for an address without a domain, which the operator has to repair. */
