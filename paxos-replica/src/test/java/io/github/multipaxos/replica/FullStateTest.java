@@ -17,6 +17,7 @@ import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.cluster.ClusterFixture;
+import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,31 @@ class FullStateTest {
       assertThat(cluster.warnings(1)).isEmpty();
       cluster.propose("c").join();
       assertThat(cluster.events(1)).containsExactly("a", "b", "a", "-b", "c");
+    }
+  }
+
+  @Test
+  void aReplayPastFullTablesMakesNobodyRefuse() {
+    AtomicReference<DrivenNode> slow = new AtomicReference<>();
+    Scripted.Script script =
+        (it, step, at) -> {
+          if (step.equals("wait") && slow.get() != null) {
+            slow.get().spend(Duration.ofSeconds(2).toNanos());
+          } else if (!step.equals("wait")) {
+            SCRIPT.run(it, step, at);
+          }
+        };
+    try (var cluster = new ScriptedCluster(3, script)) {
+      Stream.of("a", "b", "wait", "wait", "wait", "wait", "-a", "-b")
+          .forEach(it -> cluster.propose(it).join());
+      cluster.start(3, LIMIT);
+      slow.set(cluster.process(3));
+
+      for (int second = 0; second < 12; second++) {
+        cluster.rest(1);
+        assertThat(cluster.warnings(1)).doesNotContain(NodeWarning.STATE_FULL);
+      }
+      assertThat(cluster.state(3).rows()).isEmpty();
     }
   }
 

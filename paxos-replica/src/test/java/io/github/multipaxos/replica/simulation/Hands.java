@@ -52,7 +52,7 @@ final class Hands {
         return false;
       }
       cluster.driver.advance(Duration.ofMillis(250));
-      if (cluster.story.violation().isPresent()) {
+      if (cluster.story.isOver()) {
         throw new End();
       }
     }

@@ -48,6 +48,7 @@ final class Rates {
   private long excusedNanos;
   private long largeTablesNanos = -AFTERMATH;
   private long restlessNanos = -AFTERMATH;
+  private long restlessSinceNanos;
   private long largeStepNanos = -AFTERMATH;
 
   Rates(Cluster cluster) {
@@ -214,7 +215,11 @@ final class Rates {
     }
     largeTablesNanos = hasLargeTables() ? now : largeTablesNanos;
     if (timerNanos.values().stream().anyMatch(it -> it > Cluster.SECOND / 2)) {
+      restlessSinceNanos = hasRestlessTimers() ? restlessSinceNanos : now;
       restlessNanos = now;
+      if (now - restlessSinceNanos > 2 * AFTERMATH) { // Not even the command that ends them passes.
+        cluster.story.giveUp(Known.RESTLESS_TIMER, "timers have taken most of the time for 50 s");
+      }
     }
     timerNanos.clear();
   }

@@ -21,6 +21,7 @@ final class Story {
   private final Deque<String> lines = new ArrayDeque<>();
   private long hash;
   private String violation;
+  private boolean isGivenUp;
   private boolean isJudged = true;
 
   /** Creates a story that also passes each of its lines to {@code trace}. */
@@ -61,6 +62,16 @@ final class Story {
     if (isJudged && !counts.containsKey("known " + cause)) {
       tell("known " + cause, what);
     }
+  }
+
+  /** Ends the run, because a known defect leaves nothing more to judge. */
+  void giveUp(Known cause, String what) {
+    violate(cause, what);
+    isGivenUp = true;
+  }
+
+  boolean isOver() {
+    return isGivenUp || violation != null;
   }
 
   /** Says whether violations count. They do not while a majority runs a release with a mistake. */
