@@ -138,6 +138,7 @@
         <profile>busy</profile>
         <threads />
         <first />
+        <seed />
       </properties>
       <build>
         <plugins>
@@ -161,6 +162,7 @@
                     <argument>-Dprofile=${profile}</argument>
                     <argument>-Dthreads=${threads}</argument>
                     <argument>-Dfirst=${first}</argument>
+                    <argument>-Dseed=${seed}</argument>
                     <argument>-Dkeep=${project.basedir}/src/main/resources/io/github/multipaxos/testkit/simulation/suite/regressions.txt</argument>
                     <argument>-classpath</argument>
                     <classpath />

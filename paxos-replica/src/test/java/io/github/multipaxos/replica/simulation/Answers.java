@@ -250,10 +250,7 @@ final class Answers {
 
   /** Checks the answer to a query, which must have seen a slot. */
   void onAnswer(Object query, Answer<?> answer, long leastSlot) {
-    Object expected =
-        query instanceof Requests.Show show
-            ? model.statementOf(show.name(), answer.slot())
-            : model.inRegion(((Requests.InRegion) query).letter(), answer.slot());
+    Object expected = model.answer(query, answer.slot());
     if (answer.slot() < leastSlot) {
       story.violate(
           "V1", query + " got " + answer + " after slot " + leastSlot + " was acknowledged");

@@ -135,8 +135,7 @@ final class Callers {
   }
 
   private void onAnswer(Answers.Sent sent, Object result, Throwable failure) {
-    String code =
-        Answers.outcomeOf(result, failure) instanceof Model.Failure it ? it.code() : "none";
+    String code = Answers.outcomeOf(result, failure) instanceof Model.Failure it ? it.code() : "OK";
     cluster.story.count("code " + code);
     if (code.equals(ErrorCodes.STATE_FULL)) {
       cluster.rates.onStateFull(failure);

@@ -54,7 +54,7 @@ final class Erasures {
   }
 
   CompletableFuture<Erasure> erase(Node node) {
-    cluster.story.tell("the operator erases", node);
+    cluster.story.tell("the operator erases", "all old data, through " + node);
 
     long began = cluster.nanos();
     Set<String> deleted = cluster.answers.deletedNotes();

@@ -2,7 +2,8 @@ package io.github.multipaxos.replica.simulation;
 
 /**
  * The defects that the search finds, and that are not repaired yet. It counts each, and goes on
- * where it can. A release has none.
+ * where it can. To demand a repair, delete its constant, and report a plain violation where it was
+ * used.
  */
 enum Known {
   LARGE_STEP("V4", "a step of a migration exhausts the heap, or holds up the commands"),

@@ -100,7 +100,7 @@ final class Mishaps {
                 : random.between(2, 30));
     boolean isOfNode = kind.compareTo(Kind.RECEIVER_DOWN) < 0;
     cluster.story.tell(
-        "fault " + kind, (isOfNode ? node + " for " : "for ") + time.toSeconds() + " s");
+        "fault " + kind, (isOfNode ? node + " " : "") + "for at most " + time.toSeconds() + " s");
     if (isOfNode) {
       node.beginMishap();
     }
@@ -126,7 +126,9 @@ final class Mishaps {
         double busy =
             cluster.plan.rate() * (cluster.plan.commandNanos() + 4 * cluster.plan.rowNanos()) / 1e9;
         node.slowness = random.pick(List.of(0.9, 1.3, 2.0, 2.5, 4.0, 20.0)) / busy;
-        cluster.story.tell("a slow member", node + " by " + Math.round(node.slowness * 10) / 10.0);
+        cluster.story.tell(
+            "a slow member",
+            node + " takes " + Math.round(node.slowness * 10) / 10.0 + " times as long");
         if (random.chance(0.4)) {
           cluster.start(node);
         }

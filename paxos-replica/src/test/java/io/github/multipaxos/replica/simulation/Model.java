@@ -69,7 +69,17 @@ final class Model {
     return customers.get(name).lastKey();
   }
 
-  List<String> inRegion(String letter, long slot) {
+  /** Returns the answer to a query that has seen a slot. */
+  Object answer(Object query, long slot) {
+    if (query instanceof Requests.Show it) {
+      return statementOf(it.name(), slot);
+    } else if (query instanceof Requests.InRegion it) {
+      return inRegion(it.letter(), slot);
+    }
+    throw new IllegalArgumentException("the model lacks the query " + query);
+  }
+
+  private List<String> inRegion(String letter, long slot) {
     return names().stream()
         .filter(it -> statementOf(it, slot).city().startsWith(letter))
         .sorted()

@@ -192,7 +192,7 @@ final class Rates {
     if (present.equals(ballot)) {
       return;
     }
-    cluster.story.tell("a new ballot", present);
+    cluster.story.tell("a new ballot", present + ", of member " + present.node());
     if (present.epoch() == ballot.epoch()) {
       electionNanos.add(now);
     }

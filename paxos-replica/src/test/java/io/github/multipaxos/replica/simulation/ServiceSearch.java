@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The program behind {@code mvn -Psimulate -Dprofile=service}. It has the settings of {@link
- * Simulate}. With the system property {@code seed}, it tells all events of that one run instead.
+ * Simulate}. With the system property {@code seed}, it tells the story of that one run instead.
  */
 final class ServiceSearch {
 

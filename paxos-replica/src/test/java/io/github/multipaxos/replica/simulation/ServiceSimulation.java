@@ -60,7 +60,7 @@ public final class ServiceSimulation implements LongFunction<Optional<String>> {
       // The story says why.
     } catch (IOException | RuntimeException | AssertionError e) {
       cluster.story.setJudged(true);
-      cluster.story.violate("V4", "the run has thrown " + stackOf(e));
+      cluster.story.violate("error", "the library or the simulator has thrown " + stackOf(e));
     }
     cluster.story.setJudged(false);
     cluster.abandon();

@@ -30,7 +30,7 @@ import java.util.function.LongFunction;
  * profile} (one of {@link Suite#PROFILES}, {@code identity}, {@code minority} or {@code sessions};
  * {@code busy}), {@code first}, the first seed (by default taken from the clock, and printed), and
  * {@code keep}, the file to which failed runs are added ({@code regressions.txt} in the working
- * directory). Exits with status 1 if any run failed.
+ * directory). With {@code seed}, it runs only that one. Exits with status 1 if any run failed.
  */
 public final class Simulate {
 
@@ -76,11 +76,12 @@ public final class Simulate {
   }
 
   private static void searchWith(Function<String, Profile> profiles) throws InterruptedException {
-    double minutes = setting("minutes", "1", Values::decimal);
+    boolean isOneSeed = !setting("seed", "").isEmpty();
+    double minutes = isOneSeed ? 0 : setting("minutes", "1", Values::decimal);
     String cores = String.valueOf(Runtime.getRuntime().availableProcessors());
-    int threads = setting("threads", cores, it -> (int) Values.number(it, 1, 4096));
+    int threads = isOneSeed ? 1 : setting("threads", cores, it -> (int) Values.number(it, 1, 4096));
     String clock = String.valueOf(System.currentTimeMillis() / 1000 * 100_000);
-    long first = setting("first", clock, Values::number);
+    long first = setting(isOneSeed ? "seed" : "first", clock, Values::number);
     String name = setting("profile", "busy").strip().toLowerCase(Locale.ROOT).replace('_', '-');
     System.out.printf(
         "profile %s, %s minutes, %s threads, first seed %s%n", name, minutes, threads, first);
@@ -108,6 +109,11 @@ public final class Simulate {
   private static Profile profile(String name) {
     if (name.equals("identity")) {
       return Simulate::runTwoClusters;
+    }
+    if (name.equals("service")) { // Maven would have chosen another program.
+      System.err.println(
+          "Maven needs this profile in lower case: mvn -Psimulate -Dprofile=service");
+      System.exit(64);
     }
     if (name.equals("minority")) {
       return Simulate::runMinority;
