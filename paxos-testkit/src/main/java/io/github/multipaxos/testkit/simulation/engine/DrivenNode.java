@@ -431,7 +431,9 @@ public final class DrivenNode {
 
     @Override
     public Executor taskThreads() {
-      return new DrivenTasks(driver.taskThreads(), DrivenNode.this::after);
+      // A result comes before its cost is paid, so a step that follows it has to wait for that.
+      return new DrivenTasks(
+          driver.taskThreads(), (nanos, step) -> after(spentNanos + nanos, step));
     }
 
     @Override
