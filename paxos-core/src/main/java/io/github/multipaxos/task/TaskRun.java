@@ -85,7 +85,7 @@ public final class TaskRun implements Grant {
       try {
         task.run(this);
         return;
-      } catch (Exception | Error e) {
+      } catch (Throwable e) { // Kotlin throws plain ones too.
         if (hasEnded()) {
           LOG.debug("a leader task threw after its term token={}", token, e);
           return;

@@ -3,6 +3,7 @@ package io.github.multipaxos.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TaskRunTest {
@@ -26,5 +27,27 @@ class TaskRunTest {
     run.start(grant -> {}, Runnable::run, () -> {});
 
     assertThat(closing.get()).isTrue();
+  }
+
+  @Test
+  void aTaskThatThrowsAPlainThrowableRunsAgain() {
+    AtomicInteger runs = new AtomicInteger();
+
+    new TaskRun(1, () -> true)
+        .start(
+            grant -> {
+              if (runs.incrementAndGet() == 1) {
+                TaskRunTest.<RuntimeException>sneak(new Throwable());
+              }
+            },
+            Runnable::run,
+            () -> {});
+
+    assertThat(runs).hasValue(2);
+  }
+
+  @SuppressWarnings("unchecked") // Kotlin throws any Throwable without declaring it.
+  private static <T extends Throwable> void sneak(Throwable any) throws T {
+    throw (T) any;
   }
 }

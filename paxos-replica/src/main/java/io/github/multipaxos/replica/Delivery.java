@@ -43,7 +43,8 @@ public interface Delivery<V> {
    * @param batch the first rows of the outbox, read-only. They are at least one, and otherwise have
    *     at most 256 KiB. They are at most 1,000, or 100 if the application has its own command to
    *     remove them
-   * @param grant the term of the leader. When it ends, this thread is interrupted
+   * @param grant the term of the leader. When it ends, this thread is interrupted. Later batches
+   *     need it too, so its {@code close} throws an {@link IllegalStateException}
    * @throws Exception to get the first half of these rows again after a second
    */
   void deliver(NavigableMap<Long, V> batch, Grant grant) throws Exception;

@@ -12,6 +12,7 @@ import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.replica.outbox.Outbox;
+import io.github.multipaxos.replica.outbox.Outboxes;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.store.Store;
@@ -183,6 +184,75 @@ class OutboxTest {
     assertThat(receiver.batches.stream().map(Map::size)).containsExactly(3, 1, 1, 2);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"IllegalStateException", "Throwable"})
+  void aConsumerThatClosesItsGrantOrThrowsAPlainThrowableFailsOnlyItsBatch(String thrown) {
+    try (var driven = new DrivenReplicas(1, () -> new Office(true, NEVER))) {
+      AtomicBoolean isWrong = new AtomicBoolean(true);
+      Delivery<Integer> consumer =
+          (batch, grant) -> {
+            if (!isWrong.get()) {
+              receiver.deliver(batch, grant);
+            } else if (thrown.equals("Throwable")) {
+              OutboxTest.<RuntimeException>sneak(new Throwable());
+            } else {
+              grant.close();
+            }
+          };
+      driven.propose(1, new Add(0, 3));
+      var unused = driven.<State>replica(1).deliver(State::mails, Sent::new, consumer);
+      driven.rest();
+      assertThat(warningsAboutMails(driven))
+          .singleElement()
+          .asString()
+          .contains("keeps 3 rows", "its consumer", "java.lang." + thrown);
+
+      isWrong.set(false);
+      driven.rest();
+      assertThat(warningsAboutMails(driven)).isEmpty();
+      receiver.assertHasStored(numbers(0, 3));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // Kotlin throws any Throwable without declaring it.
+  private static <T extends Throwable> void sneak(Throwable any) throws T {
+    throw (T) any;
+  }
+
+  /** The log gets only the first message of a warning, so that one must have the right cause. */
+  @Test
+  void theFirstWarningNamesAConsumerThatHangsSinceTheRowsWereConfirmed() {
+    Office office = new Office(true, NEVER);
+    office.apply(new Add(0, 3), new Moment(1, 0));
+    Table<Long, Integer> all = Transactions.of(office).store().version().mails();
+    AtomicLong seconds = new AtomicLong();
+    Outboxes outboxes = new Outboxes();
+    Supplier<List<NodeWarning>> warnings = () -> outboxes.warnings(true, List.of("State.mails"));
+    CompletableFuture<Outbox.Version<Integer>> read = new CompletableFuture<>();
+    CompletableFuture<List<NodeWarning>> first = new CompletableFuture<>();
+    var outbox =
+        new Outbox<Integer>(
+            new Outbox.Source("State.mails", "mails", true, () -> 1, new HashSet<>()),
+            new Outbox.Node<>(
+                () -> all,
+                () -> read,
+                key -> new CompletableFuture<>(),
+                () -> Duration.ofSeconds(seconds.get()).toNanos()),
+            (batch, grant) -> {
+              seconds.set(60);
+              first.complete(warnings.get());
+            },
+            100);
+    var unused = outboxes.start(outbox, replica(1).node());
+    assertThat(warnings.get()).isEmpty();
+
+    seconds.set(2);
+    read.complete(new Outbox.Version<>(all, 1));
+    cluster.restUntil(first::isDone);
+
+    assertThat(first.join()).singleElement().asString().contains("its consumer", "a timeout");
+  }
+
   @Test
   void aCommandThatRemovesNothingShowsInTheStatus() {
     cluster.propose(new Add(0, 3));
@@ -262,7 +332,7 @@ class OutboxTest {
                 System::nanoTime),
             (batch, same) -> {
               receiver.deliver(batch, same);
-              same.close();
+              grant.close();
             },
             100)
         .run(grant);
@@ -412,6 +482,7 @@ class OutboxTest {
     Office office = new Office(true, NEVER);
     office.apply(new Add(0, 3), new Moment(1, 0));
     Table<Long, Integer> all = Transactions.of(office).store().version().mails();
+    Grant term = new Term(new CompletableFuture<>());
     var outbox =
         new Outbox<Integer>(
             new Outbox.Source("State.mails", "mails", true, () -> 1, new HashSet<>()),
@@ -425,12 +496,11 @@ class OutboxTest {
                 System::nanoTime),
             (batch, grant) -> {
               receiver.deliver(batch, grant);
-              grant.close();
+              term.close();
             },
             100);
 
-    assertThatThrownBy(() -> outbox.run(new Term(new CompletableFuture<>())))
-        .isInstanceOf(InterruptedException.class);
+    assertThatThrownBy(() -> outbox.run(term)).isInstanceOf(InterruptedException.class);
     assertThat(receiver.batches).isEmpty();
   }
 

@@ -44,7 +44,7 @@ public final class Outbox<V> implements SteppedTask {
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Duration HANGS_AFTER = Duration.ofMinutes(1);
   private static final String REMOVAL = "the command that removes its delivered rows";
-  private static final String HANGING = " has not returned for a minute; give its calls a timeout";
+  private static final String HANGING = " does not return; give its calls a timeout";
   private static final String UNCONFIRMED =
       "no majority of the replicas has confirmed them for a minute; look for members that lag."
           + " If the leader warns NOT_COMPARED, finish the deployment or transfer the leadership";
@@ -179,7 +179,7 @@ public final class Outbox<V> implements SteppedTask {
     private Next attempt(Callable<Next> work) {
       try {
         return work.call();
-      } catch (Exception | Error e) {
+      } catch (Throwable e) { // Kotlin throws plain ones too.
         if (grant.isValid()) {
           Thread.interrupted(); // The term goes on, so only the consumer can have interrupted.
         } else if (e instanceof InterruptedException) {
@@ -352,10 +352,10 @@ public final class Outbox<V> implements SteppedTask {
               + ",";
       call = new Wait(nanos(), step + HANGING);
       try {
-        consumer.deliver(batch, grant);
+        consumer.deliver(batch, new LentGrant(grant));
         size.onSuccess(nanos());
         stall.onProgress();
-      } catch (Exception | Error e) {
+      } catch (Throwable e) {
         size.onFailure(batch.size(), nanos());
         throw e;
       } finally {
@@ -372,13 +372,16 @@ public final class Outbox<V> implements SteppedTask {
   List<NodeWarning> warnings(boolean leads, boolean isDue) {
     List<NodeWarning> all = new ArrayList<>();
     Wait current = call;
-    boolean hangs = current != null && nanos() - current.sinceNanos > HANGS_AFTER.toNanos();
-    String why = current != null && hangs ? current.problem : problem;
     // Only the task sees the rows of a table that is not declared.
     boolean hasRows = source.isDeclared ? isDue : waitingRows > 0;
     // A leader that replays its log passes old removals, which empty the table and are no progress.
     boolean mayHaveRows = leads && !isInTerm && stall.isWaiting();
-    if (stall.hasLasted(hasRows || mayHaveRows) && why == null) {
+    boolean isLate = stall.hasLasted(hasRows || mayHaveRows);
+    // Rows wait before the call begins, so a call that took most of their minute is the cause.
+    long patience = isLate ? HANGS_AFTER.toNanos() / 2 : HANGS_AFTER.toNanos();
+    String why =
+        current != null && nanos() - current.sinceNanos > patience ? current.problem : problem;
+    if (isLate && why == null) {
       why = isUnconfirmed ? UNCONFIRMED : SLOW;
     }
     if (why != null) {
