@@ -52,7 +52,18 @@ public final class Signal {
       all = List.copyOf(waiting);
       waiting.clear();
     }
-    all.forEach(it -> threads.execute(() -> it.complete(null)));
+    // A task that polls leaves many futures for which nobody waits, and those need only one thread.
+    List<CompletableFuture<Void>> polled = new ArrayList<>();
+    for (CompletableFuture<Void> future : all) {
+      if (future.getNumberOfDependents() == 0) {
+        polled.add(future);
+      } else {
+        threads.execute(() -> future.complete(null));
+      }
+    }
+    if (!polled.isEmpty()) {
+      threads.execute(() -> polled.forEach(it -> it.complete(null)));
+    }
   }
 
   /** Runs each callback that has to wait as a task of its own. */

@@ -59,6 +59,16 @@ final class Customers {
         () -> onAnyMember(it -> callers.callUrgently(it, new Requests.Ping(callers.nextId()))));
   }
 
+  /** Sends only commands that change nothing, after a {@link #stop}. */
+  void keepPinging() {
+    cluster.every(
+        Duration.ofMillis(250),
+        () ->
+            cluster.serving().stream()
+                .limit(1)
+                .forEach(it -> callers.callUrgently(it, new Requests.Ping(callers.nextId()))));
+  }
+
   void stop() {
     isOpen = false;
   }

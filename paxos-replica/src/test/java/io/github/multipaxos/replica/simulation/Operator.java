@@ -213,6 +213,8 @@ final class Operator {
     // The warning about a failed call lasts an hour.
     cluster.rates.excuse();
     cluster.driver.shiftWallClocks(Duration.ofHours(2));
+    // Members whose releases have differed compare all again only after 64 further slots.
+    customers.keepPinging();
     hands.await(
         "the end of the warnings",
         () -> cluster.warnings().allMatch(it -> it.code().equals(NodeWarning.OPTIONS)));
