@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 final class DrivenTasks implements SteppedTask.Simulator {
 
   /** Runs tasks as a part of the node's process, so not while that is paused, or after its end. */
-  interface Process {
+  interface Timer {
     void after(long nanos, Runnable task);
   }
 
   private final Executor threads;
-  private final Process process;
+  private final Timer process;
 
-  DrivenTasks(Executor threads, Process process) {
+  DrivenTasks(Executor threads, Timer process) {
     this.threads = threads;
     this.process = process;
   }
