@@ -67,7 +67,7 @@ final class Callers {
                   () -> {
                     if (process.isAlive()) {
                       var claim = new Requests.Claim(nextId(), "idle " + node.id);
-                      send(node, claim, () -> idle.exec(claim));
+                      var unusedAnswer = send(node, claim, () -> idle.exec(claim));
                       watch(node, process, idle);
                     }
                   },

@@ -25,6 +25,7 @@ final class Operator {
   private static final long LAST_BEGINNING = 100 * Cluster.SECOND;
 
   /** A backup, with the release that can read it. */
+  @SuppressWarnings("ArrayRecordComponent") // backups are never compared
   private record Saved(byte[] bytes, long slot, Release release) {}
 
   private final Cluster cluster;

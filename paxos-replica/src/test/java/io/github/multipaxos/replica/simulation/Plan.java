@@ -1,6 +1,6 @@
 package io.github.multipaxos.replica.simulation;
 
-import io.github.multipaxos.replica.simulation.shop.Release;
+import io.github.multipaxos.replica.simulation.shop.Release.Stage;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.text.Settings;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 record Plan(
     int size,
     boolean hasWitness,
-    Release.Stage firstStage,
+    Stage firstStage,
     int rate,
     long commandNanos,
     long rowNanos,
@@ -44,6 +44,20 @@ record Plan(
   /** Only tables of this size may count as full. */
   static final long LARGE_BYTES = HEAP_BYTES / 4;
 
+  /** Most runs begin just before a release with an added command or with migrations. */
+  private static final List<Stage> FIRST_STAGES =
+      List.of(
+          Stage.FIRST,
+          Stage.RESHAPED,
+          Stage.RESHAPED,
+          Stage.RESHAPED,
+          Stage.WITHDRAWALS,
+          Stage.FEES,
+          Stage.FEES,
+          Stage.FEES,
+          Stage.FEES,
+          Stage.MIGRATING);
+
   static Plan draw(RandomSource random) {
     int size = random.pick(List.of(3, 3, 3, 3, 3, 3, 3, 3, 4, 5));
     int rate = random.pick(List.of(8, 8, 12, 20));
@@ -51,7 +65,7 @@ record Plan(
     return new Plan(
         size,
         size != 4 && random.chance(0.25),
-        Release.Stage.values()[random.pick(List.of(0, 1, 1, 1, 2, 3, 3, 3, 3, 4))],
+        random.pick(FIRST_STAGES),
         rate,
         busyPercent * 10_000_000 / rate,
         random.pick(List.of(30_000L, 100_000L, 800_000L)),

@@ -34,6 +34,7 @@ public interface Books {
    * A migration fills the checksum. The length plus one stands in for a sum that would take real
    * time.
    */
+  @SuppressWarnings("ArrayRecordComponent") // documents are never compared
   record Document(byte[] content, Optional<Integer> checksum) {}
 
   /** The reminders of a customer come at a fixed rate, so each follows the last deadline. */

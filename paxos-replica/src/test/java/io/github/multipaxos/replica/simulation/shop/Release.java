@@ -1,5 +1,7 @@
 package io.github.multipaxos.replica.simulation.shop;
 
+import java.util.stream.Stream;
+
 /** A release of the shop. */
 public record Release(Stage stage, Mistake mistake) {
 
@@ -22,7 +24,7 @@ public record Release(Stage stage, Mistake mistake) {
     }
 
     public Stage next() {
-      return this == CLEAN ? CLEAN : values()[ordinal() + 1];
+      return Stream.of(values()).filter(it -> !has(it)).findFirst().orElse(CLEAN);
     }
   }
 
