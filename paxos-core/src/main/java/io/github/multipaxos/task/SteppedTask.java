@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public interface SteppedTask extends LeaderTask {
     Future<Void> lost = grant.lost();
     try {
       for (Next next = begin(grant); next.step != null; next = next.step.get()) {
-        await(next);
+        await(next, lost);
         if (lost.isDone()) {
           return;
         }
@@ -70,7 +71,7 @@ public interface SteppedTask extends LeaderTask {
     }
   }
 
-  private static void await(Next next) throws InterruptedException {
+  private static void await(Next next, Future<Void> lost) throws InterruptedException {
     try {
       if (next.awaited != null) {
         next.awaited.get();
@@ -78,7 +79,11 @@ public interface SteppedTask extends LeaderTask {
     } catch (ExecutionException | CancellationException e) {
       // The next step looks at the outcome.
     }
-    TimeUnit.NANOSECONDS.sleep(next.pauseNanos);
+    try {
+      lost.get(next.pauseNanos, TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // The pause is over, and the term goes on.
+    }
     if (Thread.interrupted()) { // A future that is done and a pause of zero do not look at this.
       throw new InterruptedException();
     }

@@ -37,6 +37,7 @@ final class Operator {
   private final Erasures erasures;
   private final Deployments deployments;
   private Saved saved;
+  private boolean hasRestored;
 
   Operator(Cluster cluster, RandomSource random) {
     this.cluster = cluster;
@@ -170,7 +171,9 @@ final class Operator {
     cluster.answers.rollBackTo(saved.slot);
     cluster.receiver.onRestore();
     hands.pass(5);
-    cluster.driver.shiftWallClocks(Duration.ofSeconds(random.between(-60, 30)));
+    // The Javadoc of Tokens says that a later restore needs right clocks.
+    cluster.driver.shiftWallClocks(Duration.ofSeconds(random.between(hasRestored ? 0 : -60, 30)));
+    hasRestored = true;
     Instant now = Instant.ofEpochMilli(cluster.driver.wallMillis());
     Backups.Restored first = Backups.restore(saved.bytes, cluster.name(), now, random.fork());
     Members alone = Members.parse(first.id() + "=memory:" + first.id());

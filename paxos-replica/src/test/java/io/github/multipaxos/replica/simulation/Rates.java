@@ -9,7 +9,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Invariants V3 and V4, as far as they concern the callers of healthy members. The same numbers
@@ -38,6 +40,7 @@ final class Rates {
   private final Deque<Request> sent = new ArrayDeque<>();
   private final Deque<Request> answered = new ArrayDeque<>();
   private final Map<SessionId, Owner> sessions = new HashMap<>();
+  private final Set<SessionId> expired = new TreeSet<>();
   private final Map<Integer, Long> timerNanos = new TreeMap<>();
   private final Deque<Request> failedQueries = new ArrayDeque<>();
   private final Deque<Request> answeredQueries = new ArrayDeque<>();
@@ -95,8 +98,9 @@ final class Rates {
   }
 
   void onExpiry(SessionId session) {
-    Owner owner = sessions.remove(session);
-    if (owner != null
+    Owner owner = sessions.get(session);
+    if (expired.add(session) // Each member applies the expiry, and only the first tells its time.
+        && owner != null
         && owner.process.isAlive()
         && isOwedSince(owner.member, cluster.nanos() - WINDOW)) {
       violate("the session " + session + " of a live client on " + owner.member + " has expired");
