@@ -43,6 +43,7 @@ public final class Leadership implements ProposerState {
   private final ReadRounds rounds;
   private final DivergenceDetector states;
   private final SlowDiskDetector ownDisk;
+  private final HungDiskDetector hungDisk;
   private final Lease lease;
   private final LeadershipTransfer transfer;
   private final MembershipChange change;
@@ -63,6 +64,7 @@ public final class Leadership implements ProposerState {
       long tick) {
     this.states = states;
     this.ownDisk = new SlowDiskDetector(config);
+    this.hungDisk = new HungDiskDetector(config);
     this.config = config;
     this.outbox = outbox;
     this.ballot = ballot;
@@ -124,6 +126,7 @@ public final class Leadership implements ProposerState {
       return; // onTick sends it
     }
     ownDisk.onProposed(slot, tick);
+    hungDisk.onProposed(slot, tick);
     announcedThrough = watermark(chosenThrough);
     Accept accept = new Accept(ballot, slot, decree, announcedThrough);
     for (NodeId voter : config.membership().voters()) {
@@ -146,6 +149,7 @@ public final class Leadership implements ProposerState {
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
     peers.onVote(from, tick, config.timing().electionTicks());
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
+    hungDisk.onVote(from, slot, tick);
     inTransit.onVote(from, slot, tick);
     return open.onVote(from, slot);
   }
@@ -273,6 +277,7 @@ public final class Leadership implements ProposerState {
           new Accept(ballot, resend.slot(), resend.decree(), watermark(chosenThrough)));
     }
     transfer.startForSlowDisk(ownDisk.onTick(tick), tick);
+    transfer.startForHungDisk(hungDisk.onTick(tick), tick);
     Predicate<NodeId> isActive =
         voter -> peers.isActive(voter, tick, config.timing().electionTicks());
     states.onTick(tick, isActive);

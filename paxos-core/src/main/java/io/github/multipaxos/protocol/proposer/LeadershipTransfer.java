@@ -34,6 +34,7 @@ public final class LeadershipTransfer {
   private long askedRound;
   private boolean hasAnswered;
   private boolean awaitsFitness;
+  private boolean leavesSlotsOpen;
   private long endTick;
   private long requestTick;
 
@@ -125,6 +126,7 @@ public final class LeadershipTransfer {
       askedRound = NOT_ASKED;
       hasAnswered = false;
       awaitsFitness = isNamed;
+      leavesSlotsOpen = false;
       waitForTarget(tick);
       requestTick = tick - config.timing().retransmitTicks();
     } else {
@@ -150,6 +152,12 @@ public final class LeadershipTransfer {
       outbox.notice(new MachineNotice.FindsItsDiskSlow(ballot));
       start(next, SortedSets.empty(), tick);
     }
+  }
+
+  /** Does the same if the open slots wait for that disk. The target then has to recover them. */
+  void startForHungDisk(List<NodeId> faster, long tick) {
+    startForSlowDisk(faster, tick);
+    leavesSlotsOpen |= !faster.isEmpty() && isInProgress();
   }
 
   /**
@@ -229,7 +237,7 @@ public final class LeadershipTransfer {
    */
   void sendTimeoutNow(boolean isNothingOpen, Lease lease, long tick) {
     if (stopsProposals()
-        && isNothingOpen
+        && (isNothingOpen || leavesSlotsOpen)
         && tick - requestTick >= config.timing().retransmitTicks()) {
       requestTick = tick;
       lease.revoke();

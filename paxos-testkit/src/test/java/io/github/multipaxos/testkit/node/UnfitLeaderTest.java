@@ -59,6 +59,37 @@ class UnfitLeaderTest {
     assertThat(members.leaders).containsExactly(5 - unfit);
   }
 
+  /** Rule E6. The leader cannot store what it learns of the member that returns. */
+  @Test
+  void aLeaderWhoseDiskHangsGivesWayToAMajorityThatReturns() {
+    cluster.kill(3);
+    cluster.disk(1).stallSyncs();
+    var unused = cluster.node(2).propose(1L);
+    members.pass(6);
+
+    members.restart(3, 1000);
+    members.pass(6);
+
+    assertThat(cluster.node(3).status().leader().orElseThrow().value()).isIn(2, 3);
+    var answer = cluster.node(2).propose(2L);
+    members.pass(1);
+    assertThat(answer).isCompleted();
+  }
+
+  @Test
+  void aShortPauseOfTheLeadersDiskCausesNoElection() {
+    cluster.kill(3);
+    var ballot = cluster.node(2).status().ballot();
+    cluster.disk(1).stallSyncs();
+    var answer = cluster.node(2).propose(1L);
+    members.pass(2);
+    cluster.disk(1).resumeSyncs();
+    members.pass(5);
+
+    assertThat(answer).isCompleted();
+    assertThat(cluster.node(2).status().ballot()).isEqualTo(ballot);
+  }
+
   @Test
   void anElectionDoesNotWaitIfNoMemberIsFit() {
     replay(2);
