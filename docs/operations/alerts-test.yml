@@ -614,6 +614,22 @@ tests:
               runbook: docs/operate/runbook.md#paxostimersoverdue
       - {alertname: PaxosTimersOverdue, eval_time: 11m, exp_alerts: []}
 
+  - name: a timer stalls for long, and one of another cluster only briefly
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="TIMER_STALLED"}', values: '1x6 0x5'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="TIMER_STALLED"}', values: '0x4 1x1 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosTimerStalled, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosTimerStalled
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has a timer that does not advance"
+              runbook: docs/operate/runbook.md#paxostimerstalled
+      - {alertname: PaxosTimerStalled, eval_time: 9m, exp_alerts: []}
+
   - name: two groups have the warning TIMERS_PARKED for a while
     interval: 1m
     input_series:
@@ -709,6 +725,22 @@ tests:
               summary: "Cluster a has a voter that lags, and is not catching up"
               runbook: docs/operate/runbook.md#paxoslaggingpeer
       - {alertname: PaxosLaggingPeer, eval_time: 16m, exp_alerts: []}
+
+  - name: a member paces for minutes, and one of another cluster only briefly
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="WRITERS_PACED"}', values: '1x3 0x5'}
+      - {series: 'paxos_warning{cluster="b",node="1",code="WRITERS_PACED"}', values: '0x1 1x1 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosWritersPaced, eval_time: 1m, exp_alerts: []}
+      - alertname: PaxosWritersPaced
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a slows its writers for a member"
+              runbook: docs/operate/runbook.md#paxoswriterspaced
+      - {alertname: PaxosWritersPaced, eval_time: 6m, exp_alerts: []}
 
   - name: two groups have the warning SKIP_REFUSED for a while
     interval: 1m

@@ -286,6 +286,17 @@ groups:
           summary: "Cluster {{ $labels.cluster }} fires its timers late"
           runbook: docs/operate/runbook.md#paxostimersoverdue
 
+      - alert: PaxosTimerStalled
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="TIMER_STALLED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has a timer that does not advance"
+          runbook: docs/operate/runbook.md#paxostimerstalled
+
       - alert: PaxosTimersParked
         expr: >-
           max by (cluster) (
@@ -352,6 +363,17 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }} has a voter that lags, and is not catching up"
           runbook: docs/operate/runbook.md#paxoslaggingpeer
+
+      - alert: PaxosWritersPaced
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="WRITERS_PACED"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} slows its writers for a member"
+          runbook: docs/operate/runbook.md#paxoswriterspaced
 
       - alert: PaxosSkipRefused
         expr: >-

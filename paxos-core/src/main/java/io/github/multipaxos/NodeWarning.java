@@ -179,6 +179,15 @@ public final class NodeWarning {
   public static final String LAGGING_PEER = "LAGGING_PEER";
 
   /**
+   * This node leads, and the writers have been {@linkplain NodeDetails#pacingMember slowed} for a
+   * minute, so that the member {@link #peer} catches up or keeps up. The message says how slow that
+   * member is. This node stays ready.
+   *
+   * @since 0.1.0
+   */
+  public static final String WRITERS_PACED = "WRITERS_PACED";
+
+  /**
    * This node cannot carry out an {@linkplain PaxosNode#erase erasure}, so deleted data stays in
    * its files. It stays ready, and keeps trying.
    *
@@ -201,6 +210,15 @@ public final class NodeWarning {
    * @since 0.1.0
    */
   public static final String TIMERS_OVERDUE = "TIMERS_OVERDUE";
+
+  /**
+   * A timer of a {@code TableMachine} has been due for a minute without advancing. It schedules
+   * itself again for a time that has passed, or its handler cannot keep up. Commands keep at least
+   * half of the time, but later timers may wait.
+   *
+   * @since 0.1.0
+   */
+  public static final String TIMER_STALLED = "TIMER_STALLED";
 
   /**
    * A migration of a {@code TableMachine} does not get on: its function throws for a row, a step

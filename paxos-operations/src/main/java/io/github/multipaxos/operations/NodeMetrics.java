@@ -74,8 +74,10 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.SNAPSHOT_FAILED,
           NodeWarning.STATE_DISPUTED,
           NodeWarning.STATE_FULL,
+          NodeWarning.TIMER_STALLED,
           NodeWarning.TIMERS_OVERDUE,
-          NodeWarning.TIMERS_PARKED);
+          NodeWarning.TIMERS_PARKED,
+          NodeWarning.WRITERS_PACED);
 
   private final PaxosNode<?, ?> node;
   private final MeterRegistry registry;
