@@ -35,6 +35,7 @@ import io.github.multipaxos.text.development.DevelopmentSettings;
 import io.github.multipaxos.text.unused.UnusedSettings;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.QueryPool;
+import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -776,8 +777,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       var unused = codec.encode(required(command, "a command for wakeUp(…)"));
       wakeUps.add(
           new Attachments.WakeUp<>(
-              required(deadlineMillis, "a deadline for wakeUp(…)"), () -> command));
+              required(deadlineMillis, "a deadline for wakeUp(…)"),
+              () -> command,
+              this::wakeUpNow));
       return this;
+    }
+
+    @SuppressWarnings("unchecked") // a wrapper returns a command of its own
+    private Optional<C> wakeUpNow(C command) {
+      return Wrapper.of(machine)
+          .map(it -> (Optional<C>) it.wakeUp().apply(command))
+          .orElse(Optional.of(command));
     }
 
     /** Adds a feed to which the state machine publishes, so that it can be watched. */

@@ -17,15 +17,16 @@ import java.util.OptionalLong;
  * should never fire, cancel it.
  *
  * <p>A timer fires once, and at the same position in the log on every replica. If the cluster has
- * no leader at the deadline, the timer fires late. The library fires at most 1,000 timers before it
- * runs the next command. To check whether a timer is already due, a command can compare {@link
- * #deadlineMillis} with {@code at.timeMillis()}.
+ * no leader at the deadline, the timer fires late. Due timers fire before the next command, unless
+ * there are over 100 of them, or they take much time. They then take turns with the commands, which
+ * keep at least half of the time unless they add timers faster than those fire. To check whether a
+ * timer is already due, a command can compare {@link #deadlineMillis} with {@code at.timeMillis()}.
  *
  * <p>A handler may schedule its own timer for the present time again, to continue a long job. The
- * timer then fires behind the other due timers, and pauses for at least a millisecond after 256
- * repeats. Two timers can still schedule each other without a pause, and then delay all other work.
- * If due timers are left over for ten seconds, the replicas show the warning {@code
- * TIMERS_OVERDUE}.
+ * timer then fires behind the other due timers, many times in each turn. After a minute of that,
+ * the replicas show the warning {@code TIMER_STALLED}. Two timers that schedule each other without
+ * a pause keep all later timers waiting if they name a time in the past. If due timers are left
+ * over for ten seconds, the replicas show the warning {@code TIMERS_OVERDUE}.
  *
  * @param <K> the type of the keys, which are those of a {@link Table}
  * @since 0.1.0

@@ -25,10 +25,10 @@ public record Versions(int level, int commands) {
    * sessions}, level 9 {@linkplain #hasKinds the kind of state machine in snapshots}, {@linkplain
    * #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a state}, level 10
    * {@linkplain #hasErasures erasures in snapshots}, level 11 {@linkplain #hasBounds bounds}, level
-   * 12 {@linkplain #hasReleaseChecks checks of releases}, and level 13 {@linkplain #hasKeyRows one
-   * row for an idempotency key}.
+   * 12 {@linkplain #hasReleaseChecks checks of releases}, level 13 {@linkplain #hasKeyRows one row
+   * for an idempotency key}, and level 14 turns of timers.
    */
-  public static final int NEWEST_LEVEL = 13;
+  public static final int NEWEST_LEVEL = 14;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;

@@ -5,7 +5,9 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.Timers;
+import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Rerun;
+import io.github.multipaxos.wrapper.TimerTurn;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -51,6 +54,9 @@ public final class OwningSessions<C, R>
   /** "OWN1", which no snapshot of a {@link SessionMachine} begins with. */
   private static final int FORMAT = 0x4f574e31;
 
+  /** "OWN2" has the same layout, and says that commands fire no timers of tables at present. */
+  private static final int HELD_BACK_FORMAT = 0x4f574e32;
+
   static {
     Wrapper.register(
         OwningSessions.class,
@@ -60,13 +66,15 @@ public final class OwningSessions<C, R>
                 it.machine,
                 it::digestAround,
                 () -> it.sessions.evictResultsTo(0),
-                it::isNew));
+                it::isNew,
+                it::wakeUp));
   }
 
   private final OwningStateMachine<C, R> machine;
   private final SessionMachine<C, R> sessions;
   private final TreeMap<SessionId, Long> keys = new TreeMap<>();
   private final transient BiFunction<SessionCommand.Exec<C>, Moment, R> inSession;
+  private final transient TimerTurn.@Nullable Taker timers;
   private long sessionMillis;
   private long replicatedMillis;
 
@@ -83,6 +91,7 @@ public final class OwningSessions<C, R>
    */
   public OwningSessions(OwningStateMachine<C, R> machine, Codec<R> results, SessionLimits limits) {
     this.machine = machine;
+    this.timers = Parts.of(machine, TimerTurn.Taker.class).orElse(null);
     this.sessions = new SessionMachine<>(machine, results, limits);
     this.inSession = (exec, at) -> machine.apply(exec.command(), exec.session(), at);
   }
@@ -90,6 +99,9 @@ public final class OwningSessions<C, R>
   @Override
   public SessionResponse<R> apply(SessionRequest<C> request, Moment at) {
     if (!isPastTimers) {
+      if (timers != null) {
+        timers.onRequest(request.turn());
+      }
       advance(at);
     }
     isPastTimers = false;
@@ -162,6 +174,12 @@ public final class OwningSessions<C, R>
         || (Long.valueOf(own.key()).equals(keys.get(exec.session())) && sessions.isNew(exec));
   }
 
+  private Optional<?> wakeUp(Object command) {
+    return timers == null || ((SessionRequest<?>) command).turn() == null
+        ? Optional.of(command)
+        : timers.next().map(SessionRequest::tick);
+  }
+
   private boolean mayRenew(SessionId session, Moment at) {
     try {
       return machine.mayRenew(session, at);
@@ -209,13 +227,14 @@ public final class OwningSessions<C, R>
 
   @Override
   public Snapshot snapshot() {
+    int format = timers != null && timers.isHeldBack() ? HELD_BACK_FORMAT : FORMAT;
     long session = sessionMillis;
     long replicated = replicatedMillis;
     TreeMap<SessionId, Long> copy = new TreeMap<>(keys);
     Snapshot inner = sessions.snapshot();
     return out -> {
       DataOutputStream data = new DataOutputStream(out);
-      data.writeInt(FORMAT);
+      data.writeInt(format);
       data.writeLong(session);
       data.writeLong(replicated);
       data.writeInt(copy.size());
@@ -231,10 +250,14 @@ public final class OwningSessions<C, R>
   @Override
   public void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
-    if (data.readInt() != FORMAT) {
+    int format = data.readInt();
+    if (format != FORMAT && format != HELD_BACK_FORMAT) {
       throw new IOException(
           "the snapshot was not written by OwningSessions of this release; start the application"
               + " that wrote it, or a new cluster with empty data directories");
+    }
+    if (timers != null) {
+      timers.setHeldBack(format == HELD_BACK_FORMAT);
     }
     sessionMillis = data.readLong();
     replicatedMillis = data.readLong();

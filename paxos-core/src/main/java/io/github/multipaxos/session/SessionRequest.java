@@ -2,6 +2,7 @@ package io.github.multipaxos.session;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.wrapper.TimerTurn;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class SessionRequest<C> {
   private static final byte TICK = 1;
   private static final byte COMMAND = 2;
   private static final byte WIDE = 3;
+  private static final byte TURN = 4;
 
   private final long key;
   private final @Nullable SessionCommand<C> command;
@@ -27,12 +29,20 @@ public final class SessionRequest<C> {
 
   private final @Nullable Bytes encoded;
 
+  /** Null unless this is a tick. */
+  private final @Nullable TimerTurn turn;
+
   private SessionRequest(long key, @Nullable SessionCommand<C> command, boolean isWide) {
-    this(key, command, isWide, null);
+    this(key, command, isWide, null, null);
   }
 
   private SessionRequest(
-      long key, @Nullable SessionCommand<C> command, boolean isWide, @Nullable Bytes encoded) {
+      long key,
+      @Nullable SessionCommand<C> command,
+      boolean isWide,
+      @Nullable Bytes encoded,
+      @Nullable TimerTurn turn) {
+    this.turn = turn;
     this.encoded = encoded;
     this.isWide = isWide;
     this.key = key;
@@ -62,7 +72,15 @@ public final class SessionRequest<C> {
 
   /** Returns the request that only moves the clocks. Its reply is {@code KeptAlive}. */
   public static <C> SessionRequest<C> tick() {
-    return new SessionRequest<>(0, null, false);
+    return tick(TimerTurn.PLAIN);
+  }
+
+  static <C> SessionRequest<C> tick(TimerTurn turn) {
+    return new SessionRequest<>(0, null, false, null, turn);
+  }
+
+  @Nullable TimerTurn turn() {
+    return turn;
   }
 
   /** Returns the key of the session. */
@@ -91,7 +109,7 @@ public final class SessionRequest<C> {
    * @since 0.1.0
    */
   public SessionRequest<C> withEncoded(Bytes bytes) {
-    return new SessionRequest<>(key, command, isWide, Objects.requireNonNull(bytes, "bytes"));
+    return new SessionRequest<>(key, command, isWide, Objects.requireNonNull(bytes, "bytes"), turn);
   }
 
   /**
@@ -154,7 +172,13 @@ public final class SessionRequest<C> {
   }
 
   private byte[] encode(SessionCodec<C> inner) {
-    if (command == null) {
+    if (turn != null && !turn.isPlain()) {
+      return ByteBuffer.allocate(2 + Integer.BYTES)
+          .put((byte) -TURN)
+          .putInt(turn.timers())
+          .put((byte) (turn.holdsBack() ? 1 : 0))
+          .array();
+    } else if (command == null) {
       return new byte[] {(byte) -TICK};
     }
     return inner
@@ -169,6 +193,8 @@ public final class SessionRequest<C> {
     int kind = -in.get();
     if (kind == TICK) {
       return tick();
+    } else if (kind == TURN) {
+      return tick(new TimerTurn(in.getInt(), in.get() != 0));
     } else if (kind == COMMAND || kind == WIDE) {
       return new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
     }
@@ -177,6 +203,7 @@ public final class SessionRequest<C> {
             + " empty data directories");
   }
 
+  /** All ticks are equal. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof SessionRequest<?> that
@@ -193,6 +220,11 @@ public final class SessionRequest<C> {
   /** Leaves out the key, which stands for the right to use the session. */
   @Override
   public String toString() {
-    return command == null ? "Tick" : command.toString();
+    if (command != null) {
+      return command.toString();
+    }
+    return turn == null || turn.isPlain()
+        ? "Tick"
+        : "Tick[timers=" + turn.timers() + ", holdsBack=" + turn.holdsBack() + "]";
   }
 }

@@ -44,6 +44,11 @@ public interface Calls {
   /** Returns whether a timer that rule BD7 has moved may fire again in the same request. */
   boolean mayTimersRepeat();
 
+  /** Returns whether timers take turns with the commands in the present slot (rule BD12). */
+  default boolean hasTimerTurns() {
+    return false;
+  }
+
   /** Returns whether the present slot stores idempotency keys as from level 13 on (rule SV7). */
   boolean hasKeyRows();
 

@@ -21,17 +21,19 @@ import java.util.function.Predicate;
  * @param digestAround computes the digest of the wrapper from that of the wrapped state machine
  * @param onErasure drops the stored results, which may quote deleted data (rule BD9)
  * @param isNew says whether a request would reach the wrapped state machine now (rule BD5)
+ * @param wakeUp turns the command of a wake-up into the one to propose now, if any (rule BD12)
  */
 public record Wrapper(
     String kind,
     StateMachine<?, ?> wrapped,
     LongUnaryOperator digestAround,
     Runnable onErasure,
-    Predicate<Object> isNew) {
+    Predicate<Object> isNew,
+    Function<Object, Optional<?>> wakeUp) {
 
   /** Describes a wrapper that takes no part in erasures and trials. */
   public Wrapper(String kind, StateMachine<?, ?> wrapped, LongUnaryOperator digestAround) {
-    this(kind, wrapped, digestAround, () -> {}, request -> true);
+    this(kind, wrapped, digestAround, () -> {}, request -> true, Optional::of);
   }
 
   /**

@@ -290,6 +290,7 @@ class TransactionsTest {
       cluster.stepClocks(Duration.ofMinutes(20));
       while (read(cluster, 1, it -> it.bells().size()) > 0) {
         cluster.propose(new Add("ann", 1));
+        cluster.rest();
       }
 
       var after = cluster.caughtUp(1).status();

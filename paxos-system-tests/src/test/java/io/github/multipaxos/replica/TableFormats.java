@@ -19,10 +19,14 @@ import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.request.Command;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.system.formats.Format;
 import io.github.multipaxos.system.formats.Values;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.Calls;
+import io.github.multipaxos.wrapper.TimerTurn;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -43,6 +47,8 @@ public final class TableFormats {
 
   private static final Moment AT = new Moment(1, Values.TIME_MILLIS);
   private static final long RETENTION_MILLIS = 86_400_000;
+
+  private static final byte[] TURN = {-4, 0, 0, 1, 2, 1};
 
   private TableFormats() {}
 
@@ -73,10 +79,38 @@ public final class TableFormats {
                 "snapshot", () -> Values.bytesOf(usedTill(13).snapshot()), it -> repeat(it, 13))
             .computed("digest", () -> text(usedTill(13).digest()))
             .computed("forms", TableFormats::forms),
+        new Format("timer-turns")
+            .example(
+                "tick",
+                () -> ticks().encode(ticks().decode(ByteBuffer.wrap(TURN))),
+                it ->
+                    assertThat(ticks().decode(ByteBuffer.wrap(it)))
+                        .hasToString("Tick[timers=258, holdsBack=true]"))
+            .example("held-back", TableFormats::heldBack, TableFormats::restoreHeldBack),
         new Format("table-types")
             .mayGrow()
             .example("snapshot", () -> Values.bytesOf(filled().snapshot()), TableFormats::readRows)
             .computed("digest", () -> text(filled().digest())));
+  }
+
+  private static Codec<SessionRequest<String>> ticks() {
+    return SessionRequest.codec(Codec.strings());
+  }
+
+  private static <C, R> OwningSessions<C, Object> inSessions(ServedMachine<?, C, R> till) {
+    return new OwningSessions<>(till, till.service().replies(), SessionLimits.defaults());
+  }
+
+  private static byte[] heldBack() throws IOException {
+    var till = newTill();
+    till.part(TimerTurn.Taker.class).orElseThrow().setHeldBack(true);
+    return Values.bytesOf(inSessions(till).snapshot());
+  }
+
+  private static void restoreHeldBack(byte[] snapshot) throws IOException {
+    var till = newTill();
+    inSessions(till).restore(new ByteArrayInputStream(snapshot));
+    assertThat(till.part(TimerTurn.Taker.class).orElseThrow().isHeldBack()).isTrue();
   }
 
   /** Leaves out the facts that mark queries, which the library of level 11 ignores. */

@@ -4,6 +4,8 @@ import io.github.multipaxos.DiskState;
 import io.github.multipaxos.watch.Feed;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +36,15 @@ public record Attachments<C>(
    *
    * @param deadlineMillis reads the next deadline from the state machine
    * @param command creates the command to propose when it is due
+   * @param now gives the form in which to propose that command now; empty if it has to wait
    */
-  public record WakeUp<C>(LongSupplier deadlineMillis, Supplier<C> command) {}
+  public record WakeUp<C>(
+      LongSupplier deadlineMillis, Supplier<C> command, Function<C, Optional<C>> now) {
+
+    public WakeUp(LongSupplier deadlineMillis, Supplier<C> command) {
+      this(deadlineMillis, command, Optional::of);
+    }
+  }
 
   public Attachments {
     wakeUps = List.copyOf(wakeUps);

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.protocol.ProtocolCore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -59,8 +60,12 @@ final class WakeUps<C> {
       if (proposed.get(i).isDone()) {
         Deadline deadline = observers.deadline(i);
         if (deadline.exists() && deadline.isDue(ticks.nanos(), core.quorumMillis())) {
-          proposed.set(i, proposer.apply(wakeUps.get(i).command().get()));
-          countIfOverdue(deadline);
+          Attachments.WakeUp<C> wakeUp = wakeUps.get(i);
+          Optional<C> command = wakeUp.now().apply(wakeUp.command().get());
+          if (command.isPresent()) {
+            proposed.set(i, proposer.apply(command.get()));
+            countIfOverdue(deadline);
+          }
         }
       }
     }

@@ -10,6 +10,7 @@ import io.github.multipaxos.node.base.UserCode;
 import io.github.multipaxos.node.state.skip.BadCommands;
 import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.QueryPool;
+import io.github.multipaxos.wrapper.TimerTurn;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,11 @@ record NodeCalls(
   @Override
   public boolean mayTimersRepeat() {
     return versions.get().hasReleaseChecks();
+  }
+
+  @Override
+  public boolean hasTimerTurns() {
+    return versions.get().level() >= TimerTurn.LEVEL;
   }
 
   @Override

@@ -61,6 +61,10 @@ public final class BoundedCalls {
     return node.mayTimersRepeat();
   }
 
+  public boolean hasTimerTurns() {
+    return node.hasTimerTurns();
+  }
+
   public boolean hasKeyRows() {
     return node.hasKeyRows();
   }

@@ -173,8 +173,8 @@ public final class TableWarnings {
               NodeWarning.TIMERS_OVERDUE,
               "for "
                   + OVERDUE_SECONDS
-                  + " seconds, more timers have been due than a request may fire, so timers are late"
-                  + " and commands are slow. Unless a backlog is draining, look for handlers that"
+                  + " seconds, more timers have been due than a request may fire, so timers are late."
+                  + " Unless a backlog is draining, look for handlers that"
                   + " schedule each other without a pause"));
     }
     if (!isOnDisk.getAsBoolean() && !own.isEmpty()) {

@@ -15,6 +15,7 @@ import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.run.RecordRunner;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.StateWarnings;
+import io.github.multipaxos.replica.run.TableParts;
 import io.github.multipaxos.replica.run.TableRunner;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.types.MachineTypes;
@@ -107,6 +108,7 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
     super(machine, types);
     runner().keepRequestsWhole(); // The twins repeat whole steps.
     tables().ifPresent(it -> it.store().checkEveryUpdate());
+    tables().ifPresent(TableParts::ignoreCostsOfTimers);
     this.machines = machines;
     this.types = types;
     this.problem = problem;
@@ -145,7 +147,15 @@ public final class CheckedMachine<S, C, R> extends ServedMachine<S, C, R>
     boolean isDue = machine().nextDeadlineMillis() <= at.timeMillis();
     var unused =
         check(
-            "onTime()", isDue, () -> done(() -> super.onTime(at)), it -> done(() -> it.onTime(at)));
+            "onTime()",
+            isDue,
+            () -> done(() -> super.onTime(at)),
+            it -> done(() -> onTimeOf(it, at)));
+  }
+
+  private void onTimeOf(ServedMachine<S, C, R> copy, Moment at) {
+    tables().ifPresent(own -> copy.tables().ifPresent(own::shareTimerAllowanceWith));
+    copy.onTime(at);
   }
 
   @Override

@@ -43,6 +43,7 @@ public final class TableParts<S, C> {
     all =
         List.of(
             runner,
+            runner.timerTurns(),
             queries,
             new TableSampler(transactions, digest, runner.migrationWatch(), outboxes),
             new TableGauge(transactions.store(), transactions.warnings()),
@@ -62,6 +63,16 @@ public final class TableParts<S, C> {
   /** Reads the node's clock. */
   public long nanos() {
     return runner.nanos();
+  }
+
+  /** Keeps the cost of timers from deciding when they fire, as a test needs it. */
+  public void ignoreCostsOfTimers() {
+    runner.timerTurns().ignoreCosts();
+  }
+
+  /** Lets a copy of the machine fire as many timers as this one may in its present request. */
+  public void shareTimerAllowanceWith(TableParts<?, ?> copy) {
+    copy.transactions.firing().allow(transactions.firing().allowance());
   }
 
   public Store<S> store() {

@@ -43,6 +43,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   private final TimedRequests timed;
   private final @Nullable IdempotencyKeys keys;
   private final MigrationWatch migrationWatch;
+  private final TimerTurns timerTurns;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
@@ -57,6 +58,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.transactions = Transactions.of(machine);
     this.migrationWatch =
         new MigrationWatch(transactions.migrations(), this::capacity, this::nanos);
+    this.timerTurns = new TimerTurns(transactions, this::nanos);
     this.queries = queries;
     this.results = types.results();
     boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
@@ -79,6 +81,10 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   long nanos() {
     Capacity node = capacity;
     return node == null ? 0 : node.nanos();
+  }
+
+  TimerTurns timerTurns() {
+    return timerTurns;
   }
 
   MigrationWatch migrationWatch() {
@@ -186,6 +192,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     if (reply instanceof ApplyFailure failure && !(failure.cause() instanceof RefusedException)) {
       transactions.warnings().onFailure(command.getClass(), failure.cause(), at);
     }
+    transactions.stalledTimers().forgetAdvanced(at); // No tick follows the cancelled last timer.
     return reply;
   }
 
@@ -199,7 +206,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     if (transactions.calls().hasReleaseChecks()) {
       transactions.migrations().endIfEmpty(at);
     }
-    machine.onTime(at);
+    timerTurns.around(() -> machine.onTime(at), at);
     if (keys != null) { // It follows the timers, since a second run repeats what precedes them.
       keys.expire(at);
     }
@@ -236,7 +243,8 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   @Override
   public long nextDeadlineMillis() {
     return Math.min(
-        transactions.nextDeadlineMillis(), keys == null ? Timers.NONE : keys.nextDeadlineMillis());
+        Math.min(transactions.nextDeadlineMillis(), timerTurns.nextDeadlineMillis()),
+        keys == null ? Timers.NONE : keys.nextDeadlineMillis());
   }
 
   @Override
@@ -246,6 +254,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
         .store()
         .silentChanges()
         .ifPresent(it -> all.add(NodeWarning.of(NodeWarning.UNSAFE_STATE, it)));
+    transactions.stalledTimers().warning().ifPresent(all::add);
     transactions.store().findings().forEach(it -> all.add(transactions.warnings().of(it)));
     return all;
   }

@@ -20,11 +20,9 @@ import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,12 +38,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of the state
  */
 public final class Transactions<S> {
-
-  /** So many timers fire before one request, so that a backlog does not stall the replica. */
-  private static final int TIMERS_PER_REQUEST = 1000;
-
-  /** So many of them may be timers that have scheduled themselves without advancing. */
-  private static final int REPEATS_PER_REQUEST = 256;
 
   private static final String SESSION_END = "onSessionEnd()";
 
@@ -77,24 +69,20 @@ public final class Transactions<S> {
   private final Feed.Driver events;
   private final BoundedCalls calls;
   private final List<OnDue<S>> given;
-  private final IdentityHashMap<Object, Handler> handlers = new IdentityHashMap<>();
+  private final IdentityHashMap<Deadlines<?>, Handler> handlers = new IdentityHashMap<>();
   private final TableWarnings warnings;
   private final Migrations migrations;
   private final IntSupplier newestVersion;
 
-  /** The timers of the present request that have not advanced by themselves, in their order. */
-  private final Queue<Store.Timer> moved = new ArrayDeque<>();
-
-  private int repeated;
+  private final TimerFiring firing;
+  private final StalledTimers stalled;
   private boolean isMoved;
+  private long leftMillis;
   private int commandVersion;
   private boolean isStarted;
   private BiConsumer<String, Object> afterTimer = (timer, key) -> {};
   private Consumer<@Nullable Throwable> timerEnds = failure -> {};
   private FailedAttempts failedAttempts = (call, cause, at) -> {};
-
-  /** The timers that the present request has fired, also before an interruption. */
-  private int fired;
 
   /**
    * Creates an empty state.
@@ -111,6 +99,8 @@ public final class Transactions<S> {
     this.calls = new BoundedCalls(store, events);
     this.migrations = new Migrations(store, events);
     this.given = given;
+    this.firing = new TimerFiring(store, this::fire);
+    this.stalled = new StalledTimers(store);
     this.warnings = new TableWarnings(store::sizes, store.backing()::isOnDisk);
   }
 
@@ -130,6 +120,19 @@ public final class Transactions<S> {
 
   public Migrations migrations() {
     return migrations;
+  }
+
+  TimerFiring firing() {
+    return firing;
+  }
+
+  StalledTimers stalledTimers() {
+    return stalled;
+  }
+
+  /** Returns the number of timers in all components. */
+  long timerCount() {
+    return store.read(() -> handlers.keySet().stream().mapToLong(Deadlines::size).sum());
   }
 
   public TableWarnings warnings() {
@@ -291,55 +294,21 @@ public final class Transactions<S> {
       throw new IllegalStateException(
           "the library fires the timers before each command; remove the call of onTime()");
     }
-    if (!calls.isRerunDue()) {
-      fired = 0;
-      repeated = 0;
-      moved.clear();
-    }
-    for (; fired < TIMERS_PER_REQUEST; fired++) {
-      Store.Timer due = dueTimer(at);
-      Store.Timer timer = due != null ? due : timerToRepeat(at);
-      if (timer == null) {
-        break;
-      }
-      fire(timer, at);
-      if (due == null) { // Only now, because a stack overflow has the same call made again.
-        moved.remove();
-        repeated++;
-      }
-    }
-    warnings.afterTimers(dueTimer(at) != null, at);
+    firing.run(at, calls.isRerunDue());
+    warnings.afterTimers(firing.hasLeftTimers(), at);
+    stalled.forgetAdvanced(at);
   }
 
-  private Store.@Nullable Timer dueTimer(Moment at) {
-    Store.Timer timer = store.nextTimer();
-    return timer != null && timer.atMillis() <= at.timeMillis() ? timer : null;
-  }
-
-  /** Returns the first of the moved timers that no other handler has changed since (rule BD7). */
-  private Store.@Nullable Timer timerToRepeat(Moment at) {
-    while (!moved.isEmpty() && repeated < REPEATS_PER_REQUEST) {
-      Store.Timer timer = moved.element();
-      if (store.read(() -> deadlineOf(timer)) == at.timeMillis() + 1) {
-        return timer;
-      }
-      moved.remove();
-    }
-    return null;
-  }
-
-  private static long deadlineOf(Store.Timer timer) {
-    return timer.deadlines().deadlineMillis(timer.key()).orElse(Timers.NONE);
-  }
-
-  private void fire(Store.Timer timer, Moment at) {
+  /** Returns whether the timer has not advanced, and may fire again in this request. */
+  private boolean fire(Store.Timer timer, Moment at) {
     Deadlines<Object> deadlines = timer.deadlines();
     Handler handler = handlerOf(deadlines);
     Runnable call =
         () -> {
           deadlines.cancel(timer.key());
           handler.call.accept(timer.key(), at);
-          isMoved = calls.mustTimersAdvance() && deadlineOf(timer) <= timer.atMillis();
+          leftMillis = TimerFiring.deadlineOf(timer);
+          isMoved = calls.mustTimersAdvance() && leftMillis <= timer.atMillis();
           if (isMoved) {
             deadlines.schedule(timer.key(), at.timeMillis() + 1); // rule BD7
           }
@@ -355,9 +324,10 @@ public final class Transactions<S> {
     } else if (failure != null) {
       report(handler.description, ". The timer is parked", failure, at);
       move(timer, Timers.NONE);
-    } else if (isMoved && calls.mayTimersRepeat()) {
-      moved.add(new Store.Timer(deadlines, timer.key(), at.timeMillis()));
+    } else if (leftMillis <= at.timeMillis()) {
+      stalled.onLeftDue(handler.description, timer, isMoved ? at.timeMillis() + 1 : leftMillis, at);
     }
+    return failure == null && isMoved && calls.mayTimersRepeat();
   }
 
   /** This is no call of the application, so it has no number for {@code fail-calls}. */

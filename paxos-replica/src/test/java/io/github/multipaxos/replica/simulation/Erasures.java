@@ -98,8 +98,7 @@ final class Erasures {
       if (isGivenUp
           && !mayWait
           && node.isHealthySince(beganNanos)
-          && cluster.hasMajoritySince(beganNanos)
-          && !cluster.rates.hasRestlessTimers()) {
+          && cluster.hasMajoritySince(beganNanos)) {
         cluster.story.violate("V6", "erase() gives up on the healthy " + node + ": " + answer);
       }
     }

@@ -172,8 +172,7 @@ final class Hands {
       var unused = audit.exceptionally(this::throwUnlessRejected).getNow(null);
     }
     boolean mustRead = cluster.rates.isOwedSince(node, began);
-    return Optional.of("no read succeeds")
-        .filter(it -> mustRead && !cluster.rates.hasRestlessTimers());
+    return Optional.of("no read succeeds").filter(it -> mustRead);
   }
 
   private Optional<String> throwUnlessRejected(Throwable failure) {

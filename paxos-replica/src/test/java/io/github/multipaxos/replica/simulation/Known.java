@@ -7,7 +7,6 @@ package io.github.multipaxos.replica.simulation;
  */
 enum Known {
   LARGE_STEP("V4", "a step of a migration exhausts the heap, or holds up the commands"),
-  RESTLESS_TIMER("V4", "timers take most of the time of apply"),
   FOREIGN_HEAP("V3", "the data of one member's application makes the cluster refuse commands"),
   SILENT_JOINER("V5", "a joiner falls behind without a warning"),
   SILENT_PACING("V5", "a member paces without a warning"),

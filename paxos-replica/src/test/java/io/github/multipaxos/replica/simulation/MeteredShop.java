@@ -162,11 +162,12 @@ final class MeteredShop implements Meter {
     public void onTime(Moment at) {
       callNanos = 0;
       super.onTime(at);
-      cluster.rates.onTimers(member, callNanos);
+      if (callNanos > 0) {
+        cluster.rates.onTimers(member, callNanos);
+      }
       if (callNanos > LONGEST_NANOS) {
         cluster.story.violate(
-            Known.RESTLESS_TIMER,
-            "the timers of one request take " + callNanos / 1_000_000 + " ms");
+            "V4", "the timers of one request take " + callNanos / 1_000_000 + " ms");
       }
     }
 

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -41,17 +40,15 @@ final class Rates {
   private final Deque<Request> answered = new ArrayDeque<>();
   private final Map<SessionId, Owner> sessions = new HashMap<>();
   private final Set<SessionId> expired = new TreeSet<>();
-  private final Map<Integer, Long> timerNanos = new TreeMap<>();
   private final Deque<Request> failedQueries = new ArrayDeque<>();
   private final Deque<Request> answeredQueries = new ArrayDeque<>();
   private final Deque<Step> steps = new ArrayDeque<>();
+  private final Deque<Step> timers = new ArrayDeque<>();
   private final Deque<Long> electionNanos = new ArrayDeque<>();
   private long cacheNanos = -AFTERMATH;
   private Ballot ballot = Ballot.NONE;
   private long excusedNanos;
   private long largeTablesNanos = -AFTERMATH;
-  private long restlessNanos = -AFTERMATH;
-  private long restlessSinceNanos;
   private long largeStepNanos = -AFTERMATH;
 
   Rates(Cluster cluster) {
@@ -67,7 +64,7 @@ final class Rates {
   }
 
   void onTimers(Node member, long nanos) {
-    timerNanos.merge(member.id, nanos, Long::sum);
+    timers.add(new Step(cluster.nanos(), member, nanos));
   }
 
   void onQuery(Node member, boolean isAnswered) {
@@ -149,7 +146,8 @@ final class Rates {
     List<Node> owed =
         cluster.replicas().stream().filter(it -> isOwedSince(it, now - WINDOW)).toList();
     checkQueries(owed);
-    checkSteps(owed);
+    checkSteps(owed, steps, "the steps of migrations");
+    checkSteps(owed, timers, "timers");
     long wanted = sent.stream().filter(it -> owed.contains(it.member)).count();
     long served = answered.stream().filter(it -> owed.contains(it.member)).count();
     if (wanted >= 35) {
@@ -176,17 +174,14 @@ final class Rates {
   }
 
   /** The load is below what a member can apply, so it would not show steps without a rest. */
-  private void checkSteps(List<Node> owed) {
+  private void checkSteps(List<Node> owed, Deque<Step> steps, String what) {
     steps.removeIf(it -> it.nanos < cluster.nanos() - WINDOW);
     for (Node member : owed) {
       long nanos =
           steps.stream().filter(it -> it.member.equals(member)).mapToLong(Step::costNanos).sum();
       if (nanos > WINDOW / 3 * 2) {
         violate(
-            "in ten seconds, the steps of migrations have taken "
-                + nanos / 1_000_000
-                + " ms of "
-                + member);
+            "in ten seconds, " + what + " have taken " + nanos / 1_000_000 + " ms of " + member);
       }
     }
   }
@@ -218,26 +213,11 @@ final class Rates {
       excuse();
     }
     largeTablesNanos = hasLargeTables() ? now : largeTablesNanos;
-    if (timerNanos.values().stream().anyMatch(it -> it > Cluster.SECOND / 2)) {
-      restlessSinceNanos = hasRestlessTimers() ? restlessSinceNanos : now;
-      restlessNanos = now;
-      if (now - restlessSinceNanos > 2 * AFTERMATH) { // Not even the command that ends them passes.
-        cluster.story.giveUp(Known.RESTLESS_TIMER, "timers have taken most of the time for 50 s");
-      }
-    }
-    timerNanos.clear();
-  }
-
-  /** Returns whether timers have recently taken most of the time of a member. */
-  boolean hasRestlessTimers() {
-    return cluster.nanos() - restlessNanos < AFTERMATH;
   }
 
   private void violate(String what) {
     long since = cluster.nanos() - WINDOW;
-    if (hasRestlessTimers()) {
-      cluster.story.violate(Known.RESTLESS_TIMER, what);
-    } else if (cluster.nanos() - largeStepNanos < AFTERMATH) {
+    if (cluster.nanos() - largeStepNanos < AFTERMATH) {
       cluster.story.violate(Known.LARGE_STEP, what);
     } else {
       boolean isFaultless = cluster.nodes().stream().allMatch(it -> it.isHealthySince(since));

@@ -110,7 +110,6 @@ final class Waits {
   private boolean couldLead(Node instead) {
     long since = cluster.nanos() - LEADER_PATIENCE;
     return cluster.hasMajoritySince(since)
-        && !cluster.rates.hasRestlessTimers()
         && !cluster.shows(NodeWarning.STATE_DISPUTED)
         && cluster.serving().stream()
             .anyMatch(it -> it.id != instead.id && it.isHealthySince(since));

@@ -354,7 +354,7 @@ public final class BadCommands<C> {
   }
 
   Suspect suspectOf(Running<C> command, TimerPolls polls) {
-    if (isWakeUp(command.bytes())) {
+    if (isWakeUp(command.bytes(), command.decoded())) {
       return Suspect.WAKE_UP;
     } else if (polls.isFiring()) {
       return Suspect.TIMER;
@@ -362,10 +362,11 @@ public final class BadCommands<C> {
     return polls.hasFired() ? Suspect.EARLIER_TIMER : Suspect.NONE;
   }
 
-  private boolean isWakeUp(ByteBuffer bytes) {
+  private boolean isWakeUp(ByteBuffer bytes, @Nullable C decoded) {
     try {
       for (Attachments.WakeUp<C> wakeUp : settings.attachments().wakeUps()) {
-        if (bytes.equals(ByteBuffer.wrap(codec.encode(wakeUp.command().get())))) {
+        C own = wakeUp.command().get();
+        if (own.equals(decoded) || bytes.equals(ByteBuffer.wrap(codec.encode(own)))) {
           return true;
         }
       }

@@ -20,6 +20,7 @@ final class StoredSessions {
   static final String PLAIN = "sessions/";
 
   private static final int OWNING_FORMAT = 0x4f574e31;
+  private static final int HELD_BACK_FORMAT = 0x4f574e32;
   private static final int WIDE_FORMAT = 2;
   private static final int ID_BYTES = Long.BYTES + Integer.BYTES;
   private static final int LIMITS_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
@@ -49,7 +50,8 @@ final class StoredSessions {
   /** Skips the sessions of a snapshot of this kind, if it has any. */
   static void skip(MachineKind kind, DataInputStream in) throws IOException {
     if (kind.words().startsWith(OWNING)) {
-      if (in.readInt() != OWNING_FORMAT) {
+      int format = in.readInt();
+      if (format != OWNING_FORMAT && format != HELD_BACK_FORMAT) {
         throw unknownFormat();
       }
       in.skipNBytes(2 * Long.BYTES); // the clocks

@@ -1,0 +1,44 @@
+package io.github.multipaxos.wrapper;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a leader's tick says about the timers of tables, from level 14 on (rule BD12). Only the
+ * leader's measure of their cost decides it, so it is in the log.
+ *
+ * @param timers how many timers the tick may fire
+ * @param holdsBack whether the commands after it leave all timers to the ticks
+ */
+public record TimerTurn(int timers, boolean holdsBack) {
+
+  /** The first level with turns. */
+  public static final int LEVEL = 14;
+
+  /** Stands for a tick that says nothing. */
+  public static final TimerTurn PLAIN = new TimerTurn(-1, false);
+
+  /** The {@linkplain Parts part} of a state machine whose timers take turns with its commands. */
+  public interface Taker {
+
+    /**
+     * Called before the timers of each request.
+     *
+     * @param turn null if the request is no tick
+     */
+    void onRequest(@Nullable TimerTurn turn);
+
+    /** Returns whether commands fire no timers at present. That is a part of the state. */
+    boolean isHeldBack();
+
+    /** Called when a snapshot is restored. */
+    void setHeldBack(boolean isHeldBack);
+
+    /** Returns the turn to propose now; empty while commands have theirs. Called by any thread. */
+    Optional<TimerTurn> next();
+  }
+
+  public boolean isPlain() {
+    return timers < 0;
+  }
+}

@@ -1,0 +1,119 @@
+package io.github.multipaxos.replica.run;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.table.store.Store;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the timers that one request fires (rules TB7 and BD7). One thread at a time uses it. */
+final class TimerFiring {
+
+  /**
+   * What one request may fire.
+   *
+   * @param repeats how many of these timers may be ones that have just fired without advancing
+   */
+  record Allowance(int timers, int repeats) {
+
+    /** That of every request below level 14. */
+    static final Allowance FIXED = new Allowance(1000, 256);
+  }
+
+  private final Store<?> store;
+  private final BiPredicate<Store.Timer, Moment> fire;
+
+  /** The timers of the present request that have not advanced by themselves, in their order. */
+  private final Queue<Store.Timer> moved = new ArrayDeque<>();
+
+  private Allowance allowance = Allowance.FIXED;
+
+  /** The timers that the present request has fired, also before an interruption. */
+  private int fired;
+
+  private int repeated;
+  private boolean hasLeftTimers;
+
+  /**
+   * Creates an instance.
+   *
+   * @param fire fires a timer, and returns whether it may repeat in the same request
+   */
+  TimerFiring(Store<?> store, BiPredicate<Store.Timer, Moment> fire) {
+    this.store = store;
+    this.fire = fire;
+  }
+
+  Allowance allowance() {
+    return allowance;
+  }
+
+  void allow(Allowance next) {
+    allowance = next;
+  }
+
+  int fired() {
+    return fired;
+  }
+
+  int repeated() {
+    return repeated;
+  }
+
+  /** Returns whether timers were still due when the last request had used its allowance. */
+  boolean hasLeftTimers() {
+    return hasLeftTimers;
+  }
+
+  /**
+   * Fires the timers of a request.
+   *
+   * @param continues whether a stack overflow has interrupted this request
+   */
+  void run(Moment at, boolean continues) {
+    if (!continues) {
+      fired = 0;
+      repeated = 0;
+      moved.clear();
+    }
+    Store.Timer due = dueTimer(at);
+    for (; fired < allowance.timers; fired++) {
+      Store.Timer timer = due != null ? due : timerToRepeat(at);
+      if (timer == null) {
+        break;
+      }
+      if (fire.test(timer, at)) {
+        moved.add(new Store.Timer(timer.deadlines(), timer.key(), at.timeMillis()));
+      }
+      if (due == null) { // Only now, because a stack overflow has the same call made again.
+        moved.remove();
+        repeated++;
+      }
+      due = dueTimer(at);
+    }
+    hasLeftTimers = due != null;
+  }
+
+  Store.@Nullable Timer dueTimer(Moment at) {
+    Store.Timer timer = store.nextTimer();
+    return timer != null && timer.atMillis() <= at.timeMillis() ? timer : null;
+  }
+
+  /** Returns the first of the moved timers that no other handler has changed since. */
+  private Store.@Nullable Timer timerToRepeat(Moment at) {
+    while (!moved.isEmpty() && repeated < allowance.repeats) {
+      Store.Timer timer = moved.element();
+      if (store.read(() -> deadlineOf(timer)) == at.timeMillis() + 1) {
+        return timer;
+      }
+      moved.remove();
+    }
+    return null;
+  }
+
+  static long deadlineOf(Store.Timer timer) {
+    return timer.deadlines().deadlineMillis(timer.key()).orElse(Timers.NONE);
+  }
+}

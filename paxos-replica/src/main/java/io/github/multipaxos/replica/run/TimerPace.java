@@ -1,0 +1,134 @@
+package io.github.multipaxos.replica.run;
+
+import io.github.multipaxos.wrapper.TimerTurn;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sizes and spaces the turns of timers by what they have cost this replica (rule BD12). None of
+ * this is replicated. The thread that applies calls all methods except {@link #next}.
+ */
+final class TimerPace {
+
+  /**
+   * What the timers of one request have done.
+   *
+   * @param repeated how many of the fired timers had already fired in this request
+   * @param before the number of all timers before the request
+   * @param after that number afterwards
+   * @param nextMillis the first deadline afterwards
+   */
+  record Work(int fired, int repeated, long nanos, long before, long after, long nextMillis) {
+
+    /** Returns how many of the fired timers have left a new one. Such work need never end. */
+    long renewed() {
+      return Math.max(0, Math.min(fired, fired + after - before));
+    }
+
+    long nanosOf(long timers) {
+      return nanos * timers / fired;
+    }
+  }
+
+  private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /** A turn should take this long, because commands wait behind it. */
+  private static final long TURN_NANOS = 10 * MILLISECOND;
+
+  /** This bounds the first turn that meets costly timers after cheap ones. */
+  private static final int MAX_TIMERS = 1000;
+
+  private static final int MAX_DOUBLINGS = 5;
+
+  /** Inside commands, timers that renew themselves may take one part in so many of the time. */
+  private static final int PARTS = 10;
+
+  /** They may exceed that share by so much. */
+  private static final long BURST_NANOS = 5 * MILLISECOND;
+
+  private static final long HOLD_MILLIS = 1000;
+
+  private volatile int timers = 1;
+  private volatile boolean wantsHold;
+  private volatile long restUntilNanos;
+  private volatile boolean hasRested;
+  private long holdUntilMillis;
+  private boolean hasSeenCommand;
+  private long excessNanos;
+  private long excessMillis;
+  private int doublings;
+  private long lastCount;
+  private long lastNextMillis;
+
+  /** Called after the timers of each request, whether or not it has fired any. */
+  void afterRequest(boolean isCommand, long millis) {
+    hasSeenCommand |= isCommand;
+    if (wantsHold != millis < holdUntilMillis) {
+      wantsHold = millis < holdUntilMillis;
+    }
+  }
+
+  /** The share is one of the replicated time, so a replay of the log does not exceed it. */
+  void afterCommand(Work work, long millis) {
+    long elapsed = Math.min(millis - excessMillis, 60_000);
+    excessNanos = Math.max(0, excessNanos - elapsed * MILLISECOND / PARTS);
+    excessMillis = millis;
+    if (excessNanos > BURST_NANOS && work.renewed() > 0) {
+      holdUntilMillis = millis + HOLD_MILLIS;
+      excessNanos = 0;
+    } else {
+      excessNanos += work.nanosOf(work.renewed());
+    }
+    resize(work);
+  }
+
+  void afterTurn(Work work, long millis, long nowNanos) {
+    long gapMillis = Math.min(work.nextMillis - millis, HOLD_MILLIS);
+    long renewedNanos = work.nanosOf(Math.max(0, work.renewed() - work.repeated));
+    if (wantsHold && renewedNanos * PARTS > Math.max(0, gapMillis) * MILLISECOND) {
+      holdUntilMillis = millis + HOLD_MILLIS; // Commands would soon be held up again.
+    }
+    adaptToBacklog(work, /* isBehind= */ gapMillis <= 0);
+    resize(work);
+    // Without commands, the short rest is for the reads.
+    restUntilNanos = nowNanos + ((hasSeenCommand ? 2 * work.nanos : work.nanos / 2) >> doublings);
+    hasRested = true;
+    hasSeenCommand = false;
+  }
+
+  /**
+   * Commands that add timers faster than the turns fire them would fill the tables. The turns then
+   * grow until they keep up. Many timers with one deadline are no such stream.
+   */
+  private void adaptToBacklog(Work work, boolean isBehind) {
+    if (!isBehind || 2 * work.renewed() >= work.fired) {
+      doublings = 0;
+    } else if (work.after >= lastCount && work.nextMillis > lastNextMillis) {
+      doublings = Math.min(MAX_DOUBLINGS, doublings + 1);
+    } else if (lastCount - work.after > work.fired / 2) {
+      doublings = Math.max(0, doublings - 1);
+    }
+    lastCount = work.after;
+    lastNextMillis = work.nextMillis;
+  }
+
+  private void resize(Work work) {
+    long fitting = work.fired * (TURN_NANOS << doublings) / Math.max(1, work.nanos);
+    long grown = 4L * work.fired;
+    timers = (int) Math.max(1, Math.min(fitting, Math.min(grown, MAX_TIMERS << doublings)));
+  }
+
+  boolean wantsHold() {
+    return wantsHold;
+  }
+
+  long holdUntilMillis() {
+    return holdUntilMillis;
+  }
+
+  Optional<TimerTurn> next(long nowNanos) {
+    return hasRested && nowNanos - restUntilNanos < 0
+        ? Optional.empty()
+        : Optional.of(new TimerTurn(timers, wantsHold));
+  }
+}

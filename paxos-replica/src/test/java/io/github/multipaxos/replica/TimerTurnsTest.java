@@ -1,0 +1,240 @@
+package io.github.multipaxos.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.table.Deadlines;
+import io.github.multipaxos.table.Table;
+import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
+import java.time.Duration;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Timers beside commands, whose calls cost virtual time. */
+class TimerTurnsTest {
+
+  private static final long MICROSECOND = 1000;
+
+  /** What the handler of a timer schedules next. */
+  enum Then {
+    NOTHING,
+    NOW,
+    FIXED_DELAY,
+    FIXED_RATE,
+    OTHER_KEY
+  }
+
+  record Plan(Then then, long dueMillis, long micros, long left) {}
+
+  record State(Table<Long, Plan> plans, Deadlines<Long> timers) {}
+
+  sealed interface Order {}
+
+  record Start(long firstKey, int count, long inMillis, Then then, long micros, long times)
+      implements Order {}
+
+  record Cancel(long key) implements Order {}
+
+  /** Returns how many timers there are. */
+  record Count() implements Order {}
+
+  static final class Jobs extends TableMachine<State, Order, Integer> {
+    private final LongConsumer spend;
+
+    Jobs(LongConsumer spend) {
+      this.spend = spend;
+      onDue(State::timers, this::onDue);
+    }
+
+    private void onDue(long key, Moment at) {
+      Plan plan = state().plans().remove(key);
+      spend.accept(plan.micros * MICROSECOND);
+      long due =
+          switch (plan.then) {
+            case FIXED_RATE -> plan.dueMillis + 1;
+            case FIXED_DELAY -> at.timeMillis() + 1;
+            default -> at.timeMillis();
+          };
+      if (plan.then != Then.NOTHING && plan.left > 1) {
+        plan(
+            plan.then == Then.OTHER_KEY ? -key : key,
+            new Plan(plan.then, due, plan.micros, plan.left - 1));
+      }
+    }
+
+    private void plan(long key, Plan plan) {
+      state().plans().put(key, plan);
+      state().timers().schedule(key, plan.dueMillis);
+    }
+
+    @Override
+    public Integer apply(Order order, Moment at) {
+      spend.accept(1000 * MICROSECOND);
+      if (order instanceof Start it) {
+        for (long key = it.firstKey; key < it.firstKey + it.count; key++) {
+          plan(key, new Plan(it.then, at.timeMillis() + it.inMillis, it.micros, it.times));
+        }
+      } else if (order instanceof Cancel it) {
+        state().timers().cancel(it.key);
+      }
+      return state().timers().size();
+    }
+  }
+
+  private DrivenReplicas cluster;
+  private long answers;
+  private long answerNanos;
+  private long longestGapNanos;
+
+  /** Only the calls of member 1, which leads, take time, since all members share one clock. */
+  private void start(int size) {
+    cluster = new DrivenReplicas(size, () -> new Jobs(nanos -> {}));
+    cluster.start(1, () -> new Jobs(nanos -> cluster.process(1).spend(nanos)));
+    cluster.rest();
+    cluster.driver.elect(1);
+    cluster.rest();
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void keepCalling() {
+    var unused =
+        cluster
+            .replica(1)
+            .propose(new Count())
+            .thenRun(
+                () -> {
+                  answers++;
+                  longestGapNanos = Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos);
+                  answerNanos = cluster.driver.nanos();
+                  keepCalling();
+                });
+  }
+
+  private long answersInThreeSeconds() {
+    answers = 0;
+    longestGapNanos = 0;
+    cluster.driver.advance(Duration.ofSeconds(3));
+    return answers;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NOW, 1, 100",
+    "NOW, 1, 5000",
+    "NOW, 60, 200",
+    "NOW, 300, 200",
+    "FIXED_DELAY, 1, 5000",
+    "FIXED_RATE, 1, 2000",
+    "OTHER_KEY, 1, 500",
+    "NOTHING, 1000, 5000"
+  })
+  void commandsKeepHalfOfTheirRate(Then then, int count, long micros) {
+    start(1);
+    keepCalling();
+    keepCalling();
+    long alone = answersInThreeSeconds();
+
+    cluster.propose(1, new Start(1, count, 5, then, micros, Long.MAX_VALUE));
+
+    assertThat(answersInThreeSeconds()).isBetween(alone / 2, alone * 9 / 10);
+    assertThat(Duration.ofNanos(longestGapNanos)).isLessThan(Duration.ofMillis(600));
+  }
+
+  @Test
+  void aFiniteJobGetsMuchOfAnIdleMember() {
+    start(1);
+
+    cluster.propose(1, new Start(1, 1, 0, Then.NOW, 50, 20_000));
+    cluster.driver.advance(Duration.ofMillis(2500));
+
+    assertThat(cluster.propose(1, new Count())).isEqualTo(0);
+  }
+
+  @Test
+  void aCommandFiresTheDueTimersFirstBesideACheapEndlessOne() {
+    start(1);
+    cluster.propose(1, new Start(1, 1, 0, Then.NOW, 10, Long.MAX_VALUE));
+
+    for (int i = 0; i < 50; i++) {
+      cluster.propose(1, new Start(2, 90, 0, Then.NOTHING, 10, 1));
+
+      assertThat(cluster.propose(1, new Count())).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void commandsFireTimersAgainWhenACostlyOneHasEnded() {
+    start(1);
+    cluster.propose(1, new Start(1, 1, 0, Then.FIXED_DELAY, 5000, Long.MAX_VALUE));
+    for (int i = 0; i < 20; i++) {
+      cluster.propose(1, new Count());
+    }
+    cluster.propose(1, new Start(2, 1, 0, Then.NOTHING, 10, 1));
+    assertThat(cluster.propose(1, new Cancel(1))).isEqualTo(1);
+    cluster.driver.advance(Duration.ofSeconds(2));
+
+    cluster.propose(1, new Start(2, 1, 0, Then.NOTHING, 10, 1));
+
+    assertThat(cluster.propose(1, new Count())).isEqualTo(0);
+  }
+
+  @Test
+  void commandsCannotAddTimersFasterThanTheyFire() {
+    start(1);
+    cluster.propose(1, new Start(1, 200, 0, Then.NOTHING, 10, 1));
+    long[] key = {1000};
+    var load =
+        OpenLoad.start(
+            cluster.driver,
+            100,
+            Duration.ofSeconds(5),
+            any -> cluster.replica(1).propose(new Start(key[0] += 7, 7, 0, Then.NOTHING, 1000, 1)));
+
+    cluster.driver.advance(Duration.ofSeconds(15));
+    load.stop();
+
+    assertThat((int) cluster.propose(1, new Count())).isLessThan(700);
+  }
+
+  @Test
+  void aSnapshotSaysThatCommandsFireNoTimers() {
+    start(3);
+    keepCalling();
+    cluster.propose(1, new Start(1, 1, 0, Then.FIXED_RATE, 2000, 1000));
+    cluster.driver.advance(Duration.ofSeconds(1));
+    var unused = cluster.node(2).snapshot().join();
+    cluster.driver.advance(Duration.ofMillis(100));
+
+    cluster.start(2, () -> new Jobs(nanos -> {}));
+    cluster.rest();
+
+    assertThat(cluster.failed()).isEmpty();
+    assertThat(cluster.propose(2, new Count())).isEqualTo(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOW, true", "FIXED_RATE, true", "FIXED_DELAY, false"})
+  void aTimerThatStaysDueForAMinuteIsNamedUntilItIsCancelled(Then then, boolean staysDue) {
+    start(1);
+    cluster.propose(1, new Start(42, 1, 0, then, 20_000, Long.MAX_VALUE));
+    cluster.driver.advance(Duration.ofSeconds(58));
+    assertThat(cluster.warnings(1, NodeWarning.TIMER_STALLED)).isEmpty();
+
+    cluster.driver.advance(Duration.ofSeconds(4));
+
+    assertThat(cluster.warnings(1, NodeWarning.TIMER_STALLED))
+        .hasSize(staysDue ? 1 : 0)
+        .allMatch(it -> it.contains("State.timers with the key 42"));
+    cluster.propose(1, new Cancel(42));
+    cluster.rest();
+    assertThat(cluster.warnings(1, NodeWarning.TIMER_STALLED)).isEmpty();
+  }
+}
