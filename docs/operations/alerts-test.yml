@@ -722,7 +722,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: "a"}
             exp_annotations:
-              summary: "Cluster a has a voter that lags, and is not catching up"
+              summary: "Cluster a has a member that lags, and is not catching up"
               runbook: docs/operate/runbook.md#paxoslaggingpeer
       - {alertname: PaxosLaggingPeer, eval_time: 16m, exp_alerts: []}
 

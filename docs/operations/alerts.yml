@@ -361,7 +361,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Cluster {{ $labels.cluster }} has a voter that lags, and is not catching up"
+          summary: "Cluster {{ $labels.cluster }} has a member that lags, and is not catching up"
           runbook: docs/operate/runbook.md#paxoslaggingpeer
 
       - alert: PaxosWritersPaced

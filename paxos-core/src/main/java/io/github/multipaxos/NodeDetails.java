@@ -270,16 +270,21 @@ public final class NodeDetails {
    *
    * <ul>
    *   <li>It has started, and has yet to catch up or has done so within the last minute. That
-   *       applies to one start in an hour. Under a light load, a member that is much slower than
-   *       the others does not pace.
+   *       applies to one start in an hour, for five minutes at most. Under a light load, a member
+   *       that is much slower than the others does not pace.
    *   <li>Without it, no majority of the voting replicas keeps up. Unless most voters are slow, the
    *       limit must then also be at least a third of what the quickest replica that keeps up can
    *       apply.
    * </ul>
    *
-   * <p>A member never paces if the writers would keep less than a third of their earlier rate, or
-   * if it applies nothing, because it hangs or restores a snapshot. {@linkplain PaxosNode#urgent
-   * Urgent} commands, timers and the renewals of sessions do not wait for the limit.
+   * <p>The writers keep a third of their earlier rate. A member that needs a lower limit does not
+   * pace, except that a joining one with at least a quarter of that rate gets the third. Nor does a
+   * member pace if it applies nothing, because it hangs or restores a snapshot. {@linkplain
+   * PaxosNode#urgent Urgent} commands, timers and the renewals of sessions do not wait for the
+   * limit. After a minute, the leader warns with {@link NodeWarning#WRITERS_PACED}.
+   *
+   * <p>Each member counts the five minutes and the hour in its own memory. So a leader that has
+   * itself restarted meanwhile counts them anew.
    *
    * @since 0.1.0
    */

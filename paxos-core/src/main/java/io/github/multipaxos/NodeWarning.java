@@ -167,9 +167,9 @@ public final class NodeWarning {
   public static final String SLOW_LEADER = "SLOW_LEADER";
 
   /**
-   * This node leads, and the voting replica {@link #peer} has lagged for ten seconds without
-   * catching up. The writers are not {@linkplain NodeDetails#pacingMember slowed} for it, and it is
-   * no spare voter. This node stays ready.
+   * This node leads, and the voting replica or joining member {@link #peer} has lagged for ten
+   * seconds without catching up, so it is no spare voter. The writers are not {@linkplain
+   * NodeDetails#pacingMember slowed} for it, or not enough. This node stays ready.
    *
    * <p>A member that lags leads only if no other member can. Only its own status shows how much it
    * has yet to apply.

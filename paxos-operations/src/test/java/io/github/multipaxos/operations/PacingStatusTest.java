@@ -22,13 +22,14 @@ class PacingStatusTest {
 
   private final DrivenCluster<Long, Long> cluster = new DrivenCluster<>(3, this::builder);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private long thirdNanos = 20_000_000;
 
   private PaxosNode.Builder<Long, Long> builder(int id) {
     StateMachine<Long, Long> machine =
         new StateMachine<>() {
           @Override
           public Long apply(Long command, Moment at) {
-            cluster.process(id).spend(20_000_000);
+            cluster.process(id).spend(id == 3 ? thirdNanos : 20_000_000);
             return command;
           }
 
@@ -75,6 +76,27 @@ class PacingStatusTest {
 
     assertThat(registry.get("paxos.pacing.member").gauge().value()).isZero();
     assertThat(registry.get("paxos.warning").tag("code", NodeWarning.LAGGING_PEER).gauge().value())
+        .isOne();
+  }
+
+  @Test
+  void aMinuteOfPacingIsInTheStatusAndTheMetrics() throws IOException {
+    cluster.startAll().driver().elect(1);
+    OpenLoad.start(cluster.driver(), 60, ofSeconds(5), it -> cluster.node(1).propose(1L, it));
+    cluster.advance(ofSeconds(15));
+    cluster.kill(3);
+    thirdNanos = 33_333_333;
+    cluster.start(3);
+    cluster.advance(ofSeconds(70));
+    PaxosNode<Long, Long> leader = cluster.node(1);
+    NodeMetrics.bind(leader, registry);
+
+    try (OperationsServer server = OperationsServer.start(leader, OperationsOptions.onPort(0))) {
+      assertThat(get(server, "/status.txt"))
+          .contains(
+              "WRITERS_PACED", "node 3 has slowed the writers", "applies 30 commands a second");
+    }
+    assertThat(registry.get("paxos.warning").tag("code", NodeWarning.WRITERS_PACED).gauge().value())
         .isOne();
   }
 }

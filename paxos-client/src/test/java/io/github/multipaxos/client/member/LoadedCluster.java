@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Three members in virtual time, whose delays and capacity a test may change. Member 1 leads. */
@@ -56,29 +57,34 @@ final class LoadedCluster {
   private final long[] extraNanos = new long[4];
   private final List<Endpoint<Long, Long, Long>> members = new ArrayList<>();
   private final List<DrivenNode> processes = new ArrayList<>();
+  private final List<MemoryDisk> disks = new ArrayList<>();
   private long keys;
 
   LoadedCluster(int roundTripMillis, int syncMillis, long seed) throws IOException {
     driver.delays().seed(seed);
     delay(2, 1);
-    for (int i = 1; i <= 3; i++) {
-      int id = i;
-      members.add(
-          Endpoint.start(
-              SERVICE,
-              new Costly(id),
-              node -> {
-                node.self(id)
-                    .members(DrivenCluster.members(3))
-                    .log(driver.newLog(id, new MemoryDisk(id)))
-                    .transport(new NarrowLinks());
-                processes.add(driver.place(node));
-              }));
+    for (int id = 1; id <= 3; id++) {
+      disks.add(new MemoryDisk(id));
+      members.add(start(id, processes::add));
     }
     driver.elect(1);
     members.forEach(it -> driver.await(it.node().whenReady()));
     delay(roundTripMillis, syncMillis);
     advance(1000);
+  }
+
+  private Endpoint<Long, Long, Long> start(int id, Consumer<DrivenNode> onPlaced)
+      throws IOException {
+    return Endpoint.start(
+        SERVICE,
+        new Costly(id),
+        node -> {
+          node.self(id)
+              .members(DrivenCluster.members(3))
+              .log(driver.newLog(id, disks.get(id - 1)))
+              .transport(new NarrowLinks());
+          onPlaced.accept(driver.place(node));
+        });
   }
 
   /** Sets the delays. Each packet takes up to a tenth longer. */
@@ -116,6 +122,13 @@ final class LoadedCluster {
 
   void kill(int id) {
     processes.get(id - 1).kill();
+  }
+
+  /** Kills a member, and starts it again at once. */
+  void restart(int id) throws IOException {
+    kill(id);
+    disks.get(id - 1).kill();
+    members.set(id - 1, start(id, it -> processes.set(id - 1, it)));
   }
 
   void pauseFollowers(int millis) {

@@ -11,13 +11,14 @@ import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
+import io.github.multipaxos.testkit.simulation.engine.Tally;
 import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sessions while a majority needs a slow member (rule C11). The others apply 100 a second. */
+/** Sessions while a slow member paces (rule C11). The others apply 100 a second. */
 class PacedSessionsTest {
 
   private final LoadedCluster cluster;
@@ -40,6 +41,24 @@ class PacedSessionsTest {
 
     assertThat(idle).extracting(it -> it.session().status()).containsOnly(SessionStatus.SAFE);
     assertThat(load.take().successes()).isGreaterThan(40 * 45);
+  }
+
+  @Test
+  void theCommandsOfClientsDoNotTimeOutUnderASlowPace() throws IOException {
+    cluster.applyNanos = ofMillis(33).toNanos();
+    OpenLoad load = cluster.load(Way.EXEC, 50, 5000, "12");
+    cluster.advance(20_000);
+    cluster.slowDown(3, ofMillis(33));
+    cluster.restart(3);
+    cluster.advance(10_000);
+    load.take();
+
+    cluster.advance(40_000);
+
+    assertThat(cluster.member(1).node().details().pacingMember()).contains(NodeId.of(3));
+    Tally paced = load.take();
+    assertThat(paced.failures()).containsOnlyKeys("OVERLOADED");
+    assertThat(paced.successes()).isGreaterThan(40 * 10);
   }
 
   @ParameterizedTest

@@ -42,10 +42,14 @@ final class LagTrend {
     this.laggedNanos = now;
   }
 
-  /** Records that a process of the member says why it lags. */
-  void onLags(long now, Lag why, long itsBootId) {
+  /** Records that the member lags, and why. */
+  void onLags(long now, Lag why) {
     laggedNanos = now;
     cause = why;
+  }
+
+  /** Records which process of the member lags. */
+  void onProcess(long now, long itsBootId) {
     if (processes == 0 || itsBootId != bootId) {
       bootId = itsBootId;
       processes++;
@@ -72,6 +76,7 @@ final class LagTrend {
    * Takes a reading.
    *
    * @param surplus the {@link Pacer#surplus} of the member since the previous reading
+   * @param isPacing whether a limit {@linkplain Pacer#helps helps} the member
    */
   void add(long now, double surplus, boolean isPacing) {
     oldestFirst.add(new Gain(now, surplus * (now - latestNanos) / 1e9));

@@ -53,6 +53,15 @@ final class Pacer {
 
   private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
+  /**
+   * A member that paces, or is to.
+   *
+   * @param speed what it applies
+   * @param limit what it leaves the writers
+   * @param isNeeded whether a majority needs it; otherwise it has its turn after a start
+   */
+  record Claim(NodeId member, double speed, double limit, boolean isNeeded) {}
+
   private final long unitNanos;
   private final long marginNanos;
   private final CatchUpTurns turns;
@@ -70,6 +79,7 @@ final class Pacer {
   private final Map<NodeId, Long> laggedNanos = new TreeMap<>();
 
   private NodeId pacing = NodeId.NOBODY;
+  private Optional<Claim> claim = Optional.empty();
   private double limit = UNLIMITED;
   private long pacedNanos; // when the pacing member was last behind
   private long heldNanos; // when the limit last held the writers back
@@ -99,24 +109,46 @@ final class Pacer {
     Set<NodeId> keepingUp = keepingUp(replicas, reading, foremostBehindNanos(now));
     measureCluster(keepingUp, now);
 
-    List<NodeId> pacers = new ArrayList<>();
-    for (Map.Entry<NodeId, ApplyRate> entry : rates.entrySet()) {
-      NodeId node = entry.getKey();
-      double wanted = SHARE * speed(node);
-      boolean isWanted =
-          !keepingUp.contains(node)
-              && member(configuration, node).kind() != ConfiguredMember.Kind.LEARNER
-              && wanted < earlierRate
-              && wanted >= FLOOR * expectedRate();
-      if (turns.paces(node, entry.getValue(), isWanted, now)) {
-        pacers.add(node);
+    List<Claim> claims = new ArrayList<>();
+    if (!keepingUp.isEmpty()) { // otherwise all callers wait for their own state machines
+      for (NodeId node : neededForMajority(configuration.membership(), keepingUp)) {
+        claims.add(new Claim(node, speed(node), SHARE * speed(node), true));
       }
     }
-    if (!keepingUp.isEmpty()) { // otherwise all callers wait for their own state machines
-      pacers.addAll(neededForMajority(configuration.membership(), keepingUp));
-    }
-    setLimit(pacers.stream().min(Comparator.comparingDouble(this::speed)), keepingUp, now);
+    rates.forEach(
+        (node, its) -> {
+          Optional<Claim> wanted =
+              keepingUp.contains(node)
+                  ? Optional.empty()
+                  : claimOfStart(node, member(configuration, node).kind());
+          if (turns.paces(node, its, wanted.isPresent(), isTooSlow(node), now)) {
+            wanted.ifPresent(claims::add);
+          }
+        });
+    claim = claims.stream().min(Comparator.comparingDouble(Claim::limit));
+    setLimit(keepingUp, now);
     limit = Math.max(limit, FLOOR * earlierRate);
+  }
+
+  /**
+   * Returns the limit that would help a member that has started, if its cost is acceptable. A
+   * joiner that needs a limit below the floor gets the floor, because a change of the members waits
+   * for it. It gains little then, or even loses a little, but a cold process often becomes quicker.
+   * For a joiner that would still fall behind quickly, the writers would pay in vain.
+   */
+  private Optional<Claim> claimOfStart(NodeId node, ConfiguredMember.Kind kind) {
+    double speed = speed(node);
+    double floor = FLOOR * expectedRate();
+    double wanted = Math.max(SHARE * speed, floor);
+    boolean isQuickEnough =
+        kind == ConfiguredMember.Kind.JOINING ? speed >= SHARE * floor : SHARE * speed >= floor;
+    return kind != ConfiguredMember.Kind.LEARNER && isQuickEnough && wanted < earlierRate
+        ? Optional.of(new Claim(node, speed, wanted, false))
+        : Optional.empty();
+  }
+
+  private boolean isTooSlow(NodeId node) {
+    return speed(node) < SHARE * earlierRate;
   }
 
   private void measure(Set<NodeId> replicas, DelayMeter.Reading reading) {
@@ -228,11 +260,11 @@ final class Pacer {
         .toList();
   }
 
-  private void setLimit(Optional<NodeId> slowest, Set<NodeId> keepingUp, long now) {
+  private void setLimit(Set<NodeId> keepingUp, long now) {
     ApplyRate former = rates.get(pacing);
-    if (slowest.isPresent()) {
-      pacing = slowest.get();
-      limit = SHARE * speed(pacing);
+    if (claim.isPresent()) {
+      pacing = claim.get().member();
+      limit = claim.get().limit();
       pacedNanos = now;
     } else if (former != null
         && (keepingUp.contains(pacing) || former.speed() > 0)
@@ -249,6 +281,21 @@ final class Pacer {
   /** Returns the member that sets the {@link #limit}, or {@link NodeId#NOBODY}. */
   NodeId pacing() {
     return pacing;
+  }
+
+  /** Returns what sets the {@link #limit}; empty if there is none, or if it is being eased. */
+  Optional<Claim> claim() {
+    return claim;
+  }
+
+  /** Returns whether a member paces at a limit that is low enough for it to catch up. */
+  boolean helps(NodeId member) {
+    return member.equals(pacing) && claim.filter(it -> it.limit > SHARE * it.speed).isEmpty();
+  }
+
+  /** Returns the rate of the cluster before a limit held the writers back, or else its rate now. */
+  double earlierRate() {
+    return earlierRate;
   }
 
   /** Returns how many commands a leader may propose in a second; infinite if nobody paces. */
@@ -272,7 +319,14 @@ final class Pacer {
     return its != null && turns.isTooEarly(member, its, now);
   }
 
-  private double speed(NodeId member) {
+  /** Returns whether a member's process has paced for as long as a start may. */
+  boolean hasUsedTurn(NodeId member, long now) {
+    ApplyRate its = rates.get(member);
+    return its != null && turns.isOver(member, its, isTooSlow(member), now);
+  }
+
+  /** Returns how many commands a member that is behind applies; 0 if that is not known. */
+  double speed(NodeId member) {
     ApplyRate its = rates.get(member);
     return its == null ? 0 : its.speed();
   }

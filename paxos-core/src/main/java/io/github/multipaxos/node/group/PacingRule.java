@@ -9,22 +9,18 @@ import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.DelayMeter;
-import io.github.multipaxos.node.peers.Lag;
 import io.github.multipaxos.node.peers.Progress;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Event;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
  * Applies rule C11: reports this node's progress, tells the protocol the limit that the {@link
- * Pacer} derives from each reading, and warns of the voters that do not catch up. It runs on
+ * Pacer} derives from each reading, and warns of the members that are too slow. It runs on
  * followers too, so that a new leader keeps the pace.
  */
 final class PacingRule {
@@ -32,7 +28,6 @@ final class PacingRule {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final int UNITS_BETWEEN_LINES = 60;
 
-  private final NodeId self;
   private final ProtocolCore core;
   private final Ticks ticks;
   private final long tickNanos;
@@ -43,7 +38,7 @@ final class PacingRule {
   private final Consumer<Event> protocol;
   private final Pacer pacer;
   private final OwnSpeed ownSpeed;
-  private final Map<NodeId, LagTrend> trends = new TreeMap<>();
+  private final SlowMemberWarnings slowMembers;
 
   private DelayMeter.Reading seen;
   private Event.Pace told = Event.Pace.UNLIMITED;
@@ -60,7 +55,6 @@ final class PacingRule {
       Applier<?, ?> applier,
       Snapshots snapshots,
       Consumer<Event> protocol) {
-    this.self = host.identity().node();
     this.core = core;
     this.ticks = host.ticks();
     this.tickNanos = config.tick().toNanos();
@@ -74,6 +68,7 @@ final class PacingRule {
         Math.max(meter.unitNanos() * 3 / 10, 3L * StatusView.PROGRESS_TICKS * tickNanos);
     this.pacer = new Pacer(meter.unitNanos(), marginNanos, ticks.nanos());
     this.ownSpeed = new OwnSpeed(Pacer.WINDOW_UNITS * meter.unitNanos());
+    this.slowMembers = new SlowMemberWarnings(host.identity().node(), pacer, meter.unitNanos());
     this.seen = meter.reading();
     this.nextLineNanos = ticks.nanos();
   }
@@ -105,7 +100,7 @@ final class PacingRule {
       protocol.accept(pace);
       log(now);
     }
-    warnOfStuckVoters(now);
+    warnings = slowMembers.advance(now, core.configuration(), seen);
   }
 
   private void log(long now) {
@@ -116,63 +111,6 @@ final class PacingRule {
           pacing,
           Math.round(pacer.limit()));
     }
-  }
-
-  private void warnOfStuckVoters(long now) {
-    trends.keySet().retainAll(core.membership().leaders());
-    for (NodeId voter : core.membership().leaders()) {
-      if (!voter.equals(self)) {
-        followTrend(voter, now);
-      }
-    }
-    List<NodeWarning> due = new ArrayList<>();
-    trends.forEach(
-        (voter, trend) -> {
-          trend.add(now, pacer.surplus(voter), voter.equals(pacing));
-          if (trend.isStuck()) {
-            String message = describe(voter, trend, now);
-            due.add(NodeWarning.of(NodeWarning.LAGGING_PEER, message).about(voter));
-          }
-        });
-    warnings = due;
-  }
-
-  /** Begins the trend of a voter that lags, and ends it when the voter is up to date or gone. */
-  private void followTrend(NodeId voter, long now) {
-    Lag lag = seen.lagOf(voter);
-    Progress.Report report = seen.progress().get(voter);
-    LagTrend trend = trends.get(voter);
-    if (seen.isUnfit(voter) && lag != Lag.NONE) {
-      trends
-          .computeIfAbsent(voter, any -> new LagTrend(meter.unitNanos(), now))
-          .onLags(now, lag, report == null ? 0 : report.bootId());
-    } else if (trend != null) {
-      // A new process does not know yet that it lags.
-      boolean knows = report == null ? lag != Lag.SILENT : report.progress().hasCaughtUp();
-      if ((knows && seen.linked().contains(voter)) || trend.isOutdated(now)) {
-        trends.remove(voter);
-      }
-    }
-  }
-
-  private String describe(NodeId voter, LagTrend trend, long now) {
-    Lag lag = trend.cause();
-    String cause =
-        "node "
-            + voter
-            + " is not catching up, and is no spare voter: it "
-            + (trend.keepsRestarting() ? "keeps restarting (its log says why), and " : "")
-            + lag.words();
-    if ((lag != Lag.REPLAYING && lag != Lag.FETCHING_LOG) || voter.equals(pacing)) {
-      return cause;
-    }
-    return cause
-        + ". The writers are not slowed for it"
-        + (pacer.awaitsTurn(voter, now)
-            ? ", because they were for an earlier start of it within the hour; lower the load"
-                + " until it is ready"
-            : "; check its status for a command that hangs, and its machine for a lack of CPU,"
-                + " or lower the load");
   }
 
   /** Returns the member for which this node would slow the writers. Called by any thread. */

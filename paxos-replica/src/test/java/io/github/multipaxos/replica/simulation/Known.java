@@ -8,8 +8,6 @@ package io.github.multipaxos.replica.simulation;
 enum Known {
   LARGE_STEP("V4", "a step of a migration exhausts the heap, or holds up the commands"),
   FOREIGN_HEAP("V3", "the data of one member's application makes the cluster refuse commands"),
-  SILENT_JOINER("V5", "a joiner falls behind without a warning"),
-  SILENT_PACING("V5", "a member paces without a warning"),
   REMOVED_TABLE("V2", "a removed empty table ends the comparison of values"),
   ADDED_COMMAND("V1", "an added command ends the comparison of results"),
   REUSED_KEY("V1", "a reused key gets the code of a command that has run");

@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.replica.simulation.shop.Books;
 import io.github.multipaxos.replica.simulation.shop.Requests;
 import io.github.multipaxos.testkit.simulation.RandomSource;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** What the operator does about the warnings of tables, with commands of the application. */
+/** What the operator does about warnings, mostly with commands of the application. */
 final class Remedies {
 
   private static final Pattern ROW = Pattern.compile("fails for the row '(.*?)'");
@@ -40,6 +41,9 @@ final class Remedies {
             on(NodeWarning.MIGRATION_STALLED, 0.3, it -> repairRow(node, it));
             on(NodeWarning.TIMERS_PARKED, 0.05, it -> rescheduleParked(node));
             on(NodeWarning.UNSAFE_STATE, 0.05, it -> repairUnindexed(node));
+            if (cluster.shows(NodeWarning.WRITERS_PACED)) {
+              on(NodeWarning.WRITERS_PACED, 0.1, it -> speedUpPacingMembers());
+            }
           }
         });
   }
@@ -55,6 +59,15 @@ final class Remedies {
                 remedy.accept(it.message());
               });
     }
+  }
+
+  /** Gives the members that the warning names the processor time that they lack. */
+  private void speedUpPacingMembers() {
+    List<NodeId> named =
+        cluster.warnings(NodeWarning.WRITERS_PACED).flatMap(it -> it.peer().stream()).toList();
+    cluster.nodes().stream()
+        .filter(it -> named.contains(it.nodeId()))
+        .forEach(it -> it.slowness = 1);
   }
 
   /** Removes documents in parts that are no larger than an upload. */

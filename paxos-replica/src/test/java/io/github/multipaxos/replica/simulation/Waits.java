@@ -84,19 +84,11 @@ final class Waits {
       }
       if (joining.contains(node.nodeId())) {
         long behind = leader.status().appliedSlot() - its.status().appliedSlot();
-        watch(
-            "the joining " + node,
-            -behind,
-            isNamed(node),
-            it -> cluster.story.violate(Known.SILENT_JOINER, it));
+        watch("the joining " + node, -behind, isNamed(node), violate);
       }
       if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
         cluster.story.count("seconds of pacing");
-        watch(
-            "the pacing for " + node,
-            0,
-            isNamed(node),
-            it -> cluster.story.violate(Known.SILENT_PACING, it));
+        watch("the pacing for " + node, 0, isNamed(node), violate);
       }
       if (foremost.erasing().contains(node.nodeId())) {
         boolean isExplained =

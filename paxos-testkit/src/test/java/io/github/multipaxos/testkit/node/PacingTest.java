@@ -67,8 +67,12 @@ class PacingTest {
   }
 
   private List<NodeWarning> lagWarnings() {
+    return warnings(NodeWarning.LAGGING_PEER);
+  }
+
+  private List<NodeWarning> warnings(String code) {
     return members.details(cluster.leader()).warnings().stream()
-        .filter(it -> it.code().equals(NodeWarning.LAGGING_PEER))
+        .filter(it -> it.code().equals(code))
         .toList();
   }
 
@@ -234,6 +238,99 @@ class PacingTest {
     members.pass(70);
 
     assertSlowsNobodyAndIsReported(load, 3, "replays its log");
+  }
+
+  @Test
+  void thePacingForAStartIsReportedAfterAMinuteAndEndsAfterFiveAlsoUnderAnotherLeader() {
+    members.start(20, 20, 20);
+    OpenLoad load = members.write(1, 30);
+    members.pass(5);
+    members.restart(3, 2); // This start gets no turn, and leaves a long log to replay.
+    assertThat(pacersDuring(85)).isEmpty();
+    members.restart(3, 12);
+
+    members.pass(55);
+    assertThat(pacing()).isEqualTo(3);
+    assertThat(warnings(NodeWarning.WRITERS_PACED)).isEmpty();
+    members.pass(15);
+    assertThat(warnings(NodeWarning.WRITERS_PACED))
+        .singleElement()
+        .satisfies(it -> assertThat(it.peer()).contains(NodeId.of(3)))
+        .extracting(NodeWarning::message)
+        .asString()
+        .contains("it has started", "It applies 12 commands a second", "have reached 2", "CPU");
+
+    cluster.driver().elect(2);
+    assertThat(warnings(NodeWarning.WRITERS_PACED)).hasSize(1);
+    members.pass(220);
+    assertThat(pacing()).isEqualTo(3);
+    members.pass(20);
+
+    load.take();
+    assertThat(pacersDuring(20)).isEmpty();
+    assertThat(load.take().successes()).isGreaterThan(18 * 20);
+    assertThat(warnings(NodeWarning.WRITERS_PACED)).isEmpty();
+    assertThat(lagWarnings())
+        .singleElement()
+        .extracting(NodeWarning::message)
+        .asString()
+        .contains("the time for its start is over", "It applies 12 commands a second");
+
+    members.restart(3, 12);
+    assertThat(pacersDuring(10)).isEmpty();
+  }
+
+  /** Lets node 3 fall behind at half of the others' speed, and restarts it at another. */
+  private OpenLoad restartAfterFallingBehind(int newSpeed) {
+    members.start(20, 20, 10);
+    OpenLoad load = members.write(1, 30);
+    assertThat(pacersDuring(70)).isEmpty();
+    members.restart(3, newSpeed);
+    members.pass(70);
+    assertThat(pacing()).isEqualTo(3);
+    members.pass(20);
+    load.take();
+    return load;
+  }
+
+  @Test
+  void aMemberThatWasTooSlowBeforeItsRestartAndStillIsPacesBriefly() {
+    OpenLoad load = restartAfterFallingBehind(12);
+
+    assertThat(pacersDuring(20)).isEmpty();
+    assertThat(load.take().successes()).isGreaterThan(18 * 20);
+    assertThat(lagWarnings())
+        .singleElement()
+        .extracting(NodeWarning::message)
+        .asString()
+        .contains("the time for its start is over", "It applies 12 commands a second");
+  }
+
+  @Test
+  void aMemberThatWasTooSlowAndIsRepairedPacesUntilItHasCaughtUp() {
+    restartAfterFallingBehind(20);
+
+    assertThat(pacing()).isEqualTo(3);
+    members.await("node 3", ofSeconds(200), () -> members.isReady(3));
+  }
+
+  @Test
+  void thePacingThatAMajorityNeedsIsReportedSteadilyAndHasNoEnd() {
+    members.start(20, 12, 20);
+    cluster.kill(3);
+    members.restart(2, 12);
+    members.write(1, 30);
+    members.pass(70);
+
+    for (int second = 70; second < 330; second++) {
+      members.pass(1);
+      assertThat(warnings(NodeWarning.WRITERS_PACED))
+          .as("the warnings at second %d", second)
+          .singleElement()
+          .extracting(NodeWarning::message)
+          .asString()
+          .contains("node 2", "a majority needs it", "Bring back the voters");
+    }
   }
 
   @Test
@@ -482,6 +579,74 @@ class PacingTest {
     members.await("the change", ofSeconds(60), change::isDone);
     assertThat(change).isCompleted();
     members.await("node 4", ofSeconds(30), () -> members.isReady(4));
+  }
+
+  /** Loses node 3 under a saturating load, and asks for node 4 in its place. */
+  private CompletableFuture<?> replace(int speed) {
+    cluster.kill(3);
+    members.setSpeed(4, speed);
+    cluster.start(4);
+    return cluster.node(1).changeMembers(it -> it.replace(3, 4, "memory:4"));
+  }
+
+  @Test
+  void aReplacementThatNeedsALimitBelowTheFloorCatchesUpAtTheFloor() {
+    OpenLoad load = saturate(1);
+    CompletableFuture<?> change = replace(42);
+    members.pass(5);
+    load.take();
+
+    assertThat(pacersDuring(20)).containsExactly(4);
+    assertThat(load.take().successes()).isBetween(20 * 32, 20 * 38);
+
+    members.await("the change", ofSeconds(200), change::isDone);
+    assertThat(change).isCompleted();
+  }
+
+  @Test
+  void aReplacementThatDoesNotGainAtTheFloorIsReportedUntilItHasWarmedUp() {
+    OpenLoad load = saturate(1);
+    CompletableFuture<?> change = replace(33);
+    members.pass(5);
+    load.take();
+
+    assertThat(pacersDuring(40)).containsExactly(4);
+    assertThat(load.take().successes()).isBetween(40 * 32, 40 * 38);
+    assertThat(lagWarnings())
+        .singleElement()
+        .extracting(NodeWarning::message)
+        .asString()
+        .contains("node 4", "the change of the members waits", "It applies 33", "faster machine");
+
+    members.setSpeed(4, SPEED);
+    members.await("the change", ofSeconds(60), change::isDone);
+    assertThat(change).isCompleted();
+    assertThat(lagWarnings()).isEmpty();
+  }
+
+  @Test
+  void aReplacementThatTheFloorWouldNotHelpSlowsNobody() {
+    OpenLoad load = saturate(1);
+
+    var unused = replace(15);
+
+    assertSlowsNobodyAndIsReported(load, 4, "It applies 15 commands a second");
+  }
+
+  @Test
+  void aJoinerThatSaysNothingIsReported() {
+    saturate(1);
+    var unused = replace(SPEED);
+    members.pass(2);
+
+    cluster.process(4).pause();
+    members.pass(20);
+
+    assertThat(lagWarnings())
+        .singleElement()
+        .extracting(NodeWarning::message)
+        .asString()
+        .contains("node 4", "check that it runs");
   }
 
   @Test

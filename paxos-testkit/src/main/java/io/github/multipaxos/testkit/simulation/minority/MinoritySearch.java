@@ -31,7 +31,7 @@ public final class MinoritySearch {
   /**
    * The result of a run.
    *
-   * @param report its statistics; the coverage counts the known defects that it has met
+   * @param report its statistics
    * @param failure the invariant that was violated, if any
    * @param story what the minority, the writers and the operator did, and who led
    */

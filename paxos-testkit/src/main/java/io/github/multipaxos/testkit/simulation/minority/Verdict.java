@@ -4,11 +4,9 @@ import io.github.multipaxos.testkit.simulation.Coverage;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What has happened in a run, and the first invariant that it has violated. */
@@ -17,7 +15,6 @@ final class Verdict {
   private final Timeline timeline;
   private final Coverage coverage = new Coverage();
   private final List<String> story = new ArrayList<>();
-  private final Set<KnownDefect> met = EnumSet.noneOf(KnownDefect.class);
   private @Nullable SimulationFailure failure;
 
   Verdict(Timeline timeline) {
@@ -36,14 +33,6 @@ final class Verdict {
     if (failure == null) {
       failure = new SimulationFailure(invariant, sentence);
       tell("the run fails");
-    }
-  }
-
-  /** Counts a violation that a known defect explains, once in a run. */
-  void excuse(KnownDefect defect, String invariant, String sentence) {
-    if (met.add(defect)) {
-      count("known defect " + defect);
-      tell("known defect " + defect + ", " + invariant + ": " + sentence);
     }
   }
 

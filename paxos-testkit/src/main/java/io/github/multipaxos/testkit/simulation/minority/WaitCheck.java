@@ -132,11 +132,7 @@ final class WaitCheck {
     }
     if (history.named.get(end - SILENT_SECONDS, end).cardinality() < NAMED_SECONDS) {
       String sentence = member + " " + wait.words + " for " + seconds + " s without a warning";
-      switch (wait) {
-        case JOINER -> cluster.verdict().excuse(KnownDefect.SILENT_JOINER, "V5", sentence);
-        case PACING -> cluster.verdict().excuse(KnownDefect.SILENT_PACING, "V5", sentence);
-        default -> cluster.verdict().fail("V5", sentence);
-      }
+      cluster.verdict().fail("V5", sentence);
     }
   }
 
@@ -147,7 +143,7 @@ final class WaitCheck {
         goesOn && (paces || history.turnSeconds > 0) ? history.turnSeconds + 1 : 0;
     if (paces && history.turnSeconds > PACING_SECONDS) {
       String sentence = member + " still paces after " + history.turnSeconds + " s";
-      cluster.verdict().excuse(KnownDefect.ENDLESS_PACING, "V5", sentence);
+      cluster.verdict().fail("V5", sentence);
     } else {
       isUndecided |= paces && goesOn;
     }

@@ -17,7 +17,7 @@ class MinoritySearchTest {
       Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 6);
 
   @Test
-  void findsNothingButTheKnownDefects() {
+  void findsNoViolation() {
     Coverage coverage = new Coverage();
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       MinoritySearch.Outcome outcome = MinoritySearch.run(seed);
