@@ -218,6 +218,15 @@ public final class Feed<E> {
       return new Savepoint(feed, feed.published.size(), feed.publishedBytes, feed.hasGap);
     }
 
+    /**
+     * Returns the estimated size of the events that the present slot has published so far.
+     *
+     * @since 0.1.0
+     */
+    public long publishedBytes() {
+      return feed.publishedBytes;
+    }
+
     /** Reports that a slot has been applied, which releases its events. */
     public void afterSlot(Moment at) {
       feed.endSlot(at);

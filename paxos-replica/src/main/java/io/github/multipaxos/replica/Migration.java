@@ -18,6 +18,10 @@ public interface Migration<K, V> {
    * own table throws an {@link IllegalStateException}. {@link
    * io.github.multipaxos.table.Table#hasMigrated} is already true for its key.
    *
+   * <p>The leader also calls it in a trial, which it undoes, to learn how many rows fit into a
+   * step. So a function that never returns can hang one leader after the other before any step has
+   * reached that row. Restart those members with a release that repairs it.
+   *
    * <p>If it throws, its changes are undone, and the migration waits at this row. A warning names
    * the key. The row is tried again after pauses that grow to half a minute, so a command can
    * repair or remove it. A release that repairs the function needs a new command version, and must

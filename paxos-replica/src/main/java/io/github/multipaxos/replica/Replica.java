@@ -176,7 +176,10 @@ public final class Replica<S, C, R> implements AutoCloseable {
     served.tables().ifPresent(it -> it.queries().offerRows(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
-    migrator = served.tables().flatMap(it -> it.migrator(node, step -> propose((C) step)));
+    migrator =
+        served
+            .tables()
+            .flatMap(it -> it.migrator(node, served::tryStep, step -> propose((C) step)));
     if (served.migratesByItself()) {
       migrator.ifPresent(node::whileLeading); // The task ends with the node.
     }

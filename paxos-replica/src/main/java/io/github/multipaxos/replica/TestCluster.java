@@ -391,7 +391,8 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    * io.github.multipaxos.table.Table#hasMigrated}.
    *
    * @param betweenSteps runs after each step, on this thread. A table of up to 100 rows gets a step
-   *     for each row, and a larger one about 100 steps
+   *     for each row, and a larger one about 100 steps, or more if those would change over 1 MiB
+   *     each
    * @since 0.1.0
    */
   public void finishMigrations(Runnable betweenSteps) {

@@ -105,6 +105,38 @@ class IdempotencyKeysTest {
     return bytes.toByteArray();
   }
 
+  private long bytesOfReplies() {
+    return served.part(Sampler.class).orElseThrow().statistics().tables().stream()
+        .filter(it -> List.of("paxos:replies", "paxos:outcomes").contains(it.name()))
+        .mapToLong(it -> it.bytes())
+        .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 13})
+  void largeRepliesExpireByTheirBytesAndTheirKeysAsEver(int level) throws IOException {
+    useLevel(level);
+    String text = "x".repeat(50_000);
+    IntStream.range(0, 100).forEach(it -> send("key " + it, new Add(it + text)));
+    long before = bytesOfReplies();
+    now += 5000;
+
+    String late = send("late", new Add(text));
+
+    assertThat(before - bytesOfReplies()).isBetween(900_000L, 1_100_000L);
+    long digest = served.digest();
+    restartAs(new Desk());
+    useLevel(level);
+    int ticks = 0;
+    for (; served.nextDeadlineMillis() <= now && ticks < 100; ticks++) {
+      served.onTime(new Moment(1, now));
+    }
+    assertThat(ticks).isEqualTo(4);
+    assertThat(served.digest()).as("the first request has removed all keys").isEqualTo(digest);
+    assertThat(bytesOfReplies()).isBetween(50_000L, 51_000L);
+    assertThat(send("late", new Add(text))).isEqualTo(late);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {12, 13})
   void aRepeatGetsTheFirstOutcomeUntilTheKeyExpires(int level) throws IOException {

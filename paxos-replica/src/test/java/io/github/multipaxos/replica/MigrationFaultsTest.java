@@ -16,6 +16,7 @@ import io.github.multipaxos.replica.MigratedJobs.Put;
 import io.github.multipaxos.replica.MigratedJobs.State;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,7 @@ class MigrationFaultsTest {
 
   private static long migrateOnce(DrivenReplicas cluster, int id) {
     var next = cluster.replica(id).migrator().orElseThrow().migrateOnce();
-    if (next.awaited() != null) {
+    while (next.awaited() != null) {
       cluster.driver.await(next.awaited().handle((result, failure) -> true));
       next = next.step().get();
     }
@@ -193,7 +194,12 @@ class MigrationFaultsTest {
       Migrator own = cluster.replica(1).migrator().orElseThrow();
       Migrator task =
           new Migrator(
-              own.migrations(), own.watch(), cluster.node(1), it -> timeOut(cluster), it -> false);
+              own.migrations(),
+              own.watch(),
+              cluster.node(1),
+              (step, budget, at) -> new StepTrial.Result(1, 0),
+              it -> timeOut(cluster),
+              it -> false);
       Supplier<String> warning = () -> task.warning().map(NodeWarning::message).orElse("");
       cluster.assertQuietFor(secondsWithoutTask, warning);
       var unused = cluster.node(1).whileLeading(task);

@@ -677,9 +677,18 @@ class OutboxTest {
 
   @Test
   void deliversBoundedBatchesAheadOfARemovalThatIsUnderWay() {
+    assertThat(batchesDuringOneRemoval(100_000)).hasSize(17).startsWith(1, 2, 2);
+  }
+
+  @Test
+  void leavesNoMoreLargeRowsToOneRemovalThanSmallOnesWouldWeigh() {
+    assertThat(batchesDuringOneRemoval(1_000_000)).containsExactly(1, 1, 1, 1, 1);
+  }
+
+  private static List<Integer> batchesDuringOneRemoval(int rowBytes) {
     record Files(Table<Long, byte[]> all) {}
     Table<Long, byte[]> all = new Store<Files>(Store.schemaOf(Files.class)).state().all();
-    LongStream.range(0, 60).forEach(it -> all.put(it, new byte[it == 0 ? 300_000 : 100_000]));
+    LongStream.range(0, 40).forEach(it -> all.put(it, new byte[it == 0 ? 300_000 : rowBytes]));
     List<Integer> sizes = new ArrayList<>();
     Grant grant = new Term(new CompletableFuture<>());
     CompletableFuture<Object> endless =
@@ -702,8 +711,7 @@ class OutboxTest {
             100);
 
     assertThatThrownBy(() -> outbox.run(grant)).isInstanceOf(InterruptedException.class);
-
-    assertThat(sizes).hasSize(17).startsWith(1, 2, 2);
+    return sizes;
   }
 
   private void restart(int id, Office release) {

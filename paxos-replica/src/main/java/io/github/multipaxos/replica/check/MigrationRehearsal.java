@@ -7,6 +7,7 @@ import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TestCluster;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrator;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Optional;
@@ -77,7 +78,11 @@ public final class MigrationRehearsal {
 
   @SuppressWarnings("unchecked") // the codec of a TableMachine takes this command too
   private void step(Replica<?, ?, ?> replica, MigrationName name, int rows) {
-    MigrationStep step = new MigrationStep(name, replica.node().commandVersion(), rows);
+    int version = replica.node().commandVersion();
+    MigrationStep most = new MigrationStep(name, version, rows);
+    // Without a budget of time, a test gets the same steps on every machine.
+    int fitting = migratorOf(replica).tryStep(most, StepTrial.UNTIMED).join().rows();
+    MigrationStep step = new MigrationStep(name, version, fitting);
     try {
       var unused = ((Replica<?, Object, ?>) replica).propose(step).join();
     } catch (CompletionException e) {

@@ -4,9 +4,12 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.store.KeyRows;
 import io.github.multipaxos.table.store.KeyRows.Use;
 import io.github.multipaxos.table.store.Store;
+import io.github.multipaxos.table.store.StoredBytes;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,9 @@ public final class EarlierKeys {
 
   /** Sorts keys in the order in which they expire. */
   record PaxosKeyExpiry(long untilMillis, String key) {}
+
+  private static final Comparator<PaxosKeyExpiry> ORDER =
+      Comparator.comparingLong(PaxosKeyExpiry::untilMillis).thenComparing(PaxosKeyExpiry::key);
 
   private final Store<?> store;
   private final KeyTables tables;
@@ -116,12 +122,34 @@ public final class EarlierKeys {
         left--) {
       store.begin(/* mayWrite= */ true);
       tables.keys.keySet().remove(first.key);
-      removeOutcome(first);
+      tables.codes.keySet().remove(first);
+      store.commit();
+    }
+    if (firstExpiredReply() != null) {
+      Table<PaxosKeyExpiry, byte[]> expired =
+          store.firstKeyOf(tables.codes) instanceof PaxosKeyExpiry end
+              ? tables.replies.headMap(end)
+              : tables.replies;
+      store.begin(/* mayWrite= */ true);
+      StoredBytes.removeHead(expired, EXPIRED_PER_REQUEST, KeyRows.REPLY_BYTES_PER_REQUEST);
       store.commit();
     }
   }
 
+  /** Keys are removed in the order of the replies, so the replies without a key come first. */
+  private @Nullable PaxosKeyExpiry firstExpiredReply() {
+    return store.firstKeyOf(tables.replies) instanceof PaxosKeyExpiry reply
+            && !(store.firstKeyOf(tables.codes) instanceof PaxosKeyExpiry key
+                && ORDER.compare(key, reply) <= 0)
+        ? reply
+        : null;
+  }
+
   long nextDeadlineMillis() {
+    PaxosKeyExpiry reply = firstExpiredReply();
+    if (reply != null) {
+      return reply.untilMillis;
+    }
     return store.firstKeyOf(tables.codes) instanceof PaxosKeyExpiry first
         ? first.untilMillis + TICK_MILLIS
         : Timers.NONE;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +36,28 @@ public final class Migrations implements MigrationState {
   /** What a step has done. */
   public record Outcome(int rows, @Nullable FailedRow failure) {}
 
+  /** A step may hold this part of the heap for its undo, which full tables still leave free. */
+  private static final int UNDO_SHARE = 16;
+
   private final Store<?> store;
   private final Feed.Driver events;
   private final Map<MigrationName, Migration<Object, Object>> declared = new LinkedHashMap<>();
   private @Nullable FailedRow failure;
   private int oldestVersion = 1;
+  private long maxUndoBytes = Runtime.getRuntime().maxMemory() / UNDO_SHARE;
+
+  // The part of the present step that can no longer be undone.
+  private int keptRows;
+  private Store<?>.@Nullable Savepoint kept;
 
   public Migrations(Store<?> store, Feed.Driver events) {
     this.store = store;
     this.events = events;
+  }
+
+  /** Replaces the size of the heap, as a simulator does. */
+  public void useHeap(long maxBytes) {
+    maxUndoBytes = maxBytes / UNDO_SHARE;
   }
 
   public void declare(int version, Object table, Migration<Object, Object> function) {
@@ -165,8 +179,64 @@ public final class Migrations implements MigrationState {
         && !isFinished(step.migration());
   }
 
-  /** Runs a step within a call that may write. */
+  /** Must precede the first run of each step, but not its second run (rule BD2). */
+  public void beginStep() {
+    keptRows = 0;
+    kept = null;
+  }
+
+  /**
+   * Applies a step within a call that may write. A step can be far larger than its trial, because
+   * commands or the step of another leader may precede it in the log. So whenever its undo takes
+   * too much heap, it keeps the rows that it has done. That does not change its effect.
+   */
   public Outcome run(MigrationStep step, Moment at) {
+    if (kept != null) {
+      kept.rollBack();
+    }
+    while (true) {
+      int left = step.rows() - keptRows;
+      long before = store.movedBytes();
+      Outcome part =
+          runWhile(
+              step,
+              at,
+              done -> done < left && (done == 0 || store.movedBytes() - before <= maxUndoBytes));
+      if (part.rows >= left
+          || part.rows == 0
+          || part.failure != null
+          || store.needsSecondRun()
+          || !store.migrations().hasPending(step.migration())) {
+        return new Outcome(keptRows + part.rows, part.failure);
+      }
+      kept = store.keepRows();
+      keptRows += part.rows;
+      events.beforeCall();
+    }
+  }
+
+  /** Stops the member if it has kept rows of a step that must be undone as a whole. */
+  public void requireUndone(MigrationStep step, Throwable cause) {
+    if (keptRows > 0) {
+      throw new IllegalStateException(
+          step
+              + " has failed, and is too large for this heap to undo it; start the member with a"
+              + " larger -Xmx",
+          cause);
+    }
+  }
+
+  /** Returns a counter of the bytes that the present call has changed or published. */
+  long heldBytes() {
+    return store.movedBytes() + events.publishedBytes();
+  }
+
+  /**
+   * Migrates rows within a call that may write.
+   *
+   * @param mayGoOn is asked before each row, with the number of rows done
+   */
+  Outcome runWhile(MigrationStep step, Moment at, IntPredicate mayGoOn) {
     Migration<Object, Object> function = declared.get(step.migration());
     if (function == null || !isInForce(step, at)) {
       return new Outcome(0, null);
@@ -177,7 +247,7 @@ public final class Migrations implements MigrationState {
             .migrations()
             .step(
                 step.migration(),
-                step.rows(),
+                mayGoOn,
                 at.slot(),
                 (key, value) -> migrate(function, key, value, at));
     Outcome outcome = new Outcome(rows, failure);

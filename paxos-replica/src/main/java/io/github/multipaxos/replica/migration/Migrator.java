@@ -1,6 +1,7 @@
 package io.github.multipaxos.replica.migration;
 
 import io.github.multipaxos.Coded;
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.NodeStatus;
@@ -22,7 +23,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The leader task that proposes the steps of the migrations, one at a time (rule RL9). */
+/**
+ * The leader task that tries and proposes the steps of the migrations, one at a time (rule RL9).
+ */
 public final class Migrator implements SteppedTask {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -44,6 +47,7 @@ public final class Migrator implements SteppedTask {
   private final Migrations migrations;
   private final MigrationWatch watch;
   private final PaxosNode<?, ?> node;
+  private final StepTrial.Maker trials;
   private final Function<MigrationStep, CompletableFuture<?>> propose;
   private final Predicate<MigrationStep> isSkipped;
   private final Stall stall;
@@ -68,11 +72,13 @@ public final class Migrator implements SteppedTask {
       Migrations migrations,
       MigrationWatch watch,
       PaxosNode<?, ?> node,
+      StepTrial.Maker trials,
       Function<MigrationStep, CompletableFuture<?>> propose,
       Predicate<MigrationStep> isSkipped) {
     this.migrations = migrations;
     this.watch = watch;
     this.node = node;
+    this.trials = trials;
     this.propose = propose;
     this.isSkipped = isSkipped;
     this.stall = new Stall(watch::nanos);
@@ -117,12 +123,39 @@ public final class Migrator implements SteppedTask {
     if (!lagging.isEmpty()) {
       return rest(waitFor("the members " + lagging + " are not up to date"));
     }
-    CompletableFuture<?> outcome = propose.apply(new MigrationStep(due, version, size.rows()));
-    return Next.when(outcome, () -> rest(restAfter(due, outcome)));
+    MigrationStep most = new MigrationStep(due, version, size.maxRows());
+    CompletableFuture<StepTrial.Result> trial = tryStep(most, size.budgetNanos());
+    return most.rows() == 1 ? take(most, trial) : Next.when(trial, () -> take(most, trial));
+  }
+
+  /** Finds how many rows of a step fit a budget. It changes nothing. Called by any thread. */
+  public CompletableFuture<StepTrial.Result> tryStep(MigrationStep most, long budgetNanos) {
+    return most.rows() == 1
+        ? CompletableFuture.completedFuture(new StepTrial.Result(1, 0))
+        : node.read(Consistency.LOCAL, at -> trials.tryStep(most, budgetNanos, at));
+  }
+
+  /** Proposes the rows that a finished trial has reached. */
+  private Next take(MigrationStep most, CompletableFuture<StepTrial.Result> trial) {
+    StepTrial.Result fit;
+    try {
+      fit = trial.join();
+    } catch (CompletionException e) {
+      return rest(afterFailure(e));
+    }
+    MigrationName due = most.migration();
+    CompletableFuture<?> outcome =
+        propose.apply(new MigrationStep(due, most.commandVersion(), fit.rows()));
+    return Next.when(outcome, () -> rest(restAfter(due, fit.nanos(), outcome)));
+  }
+
+  private long afterFailure(CompletionException failure) {
+    size = new StepSize(); // A step that has timed out may still be applied.
+    return waitFor("its steps fail: " + failure.getCause());
   }
 
   /** Returns for how many nanoseconds to rest after a proposal that has ended. */
-  private long restAfter(MigrationName due, CompletableFuture<?> outcome) {
+  private long restAfter(MigrationName due, long trialNanos, CompletableFuture<?> outcome) {
     try {
       outcome.join();
     } catch (CompletionException e) {
@@ -132,13 +165,13 @@ public final class Migrator implements SteppedTask {
         obstacle = FULL;
         return FULL_PAUSE_NANOS;
       } else if (!code.equals(ErrorCodes.APPLY_FAILED)) {
-        return waitFor("its steps fail: " + e.getCause());
+        return afterFailure(e);
       }
     }
-    return watch.lastOf(due).map(this::restAfter).orElse(POLL_NANOS);
+    return watch.lastOf(due).map(it -> restAfter(it, trialNanos)).orElse(POLL_NANOS);
   }
 
-  private long restAfter(MigrationWatch.Seen seen) {
+  private long restAfter(MigrationWatch.Seen seen, long trialNanos) {
     if (seen.failure() != null) {
       obstacle = null;
       size = new StepSize();
@@ -148,8 +181,8 @@ public final class Migrator implements SteppedTask {
       return nextRetry();
     }
     onProgress();
-    return size.onStep(
-        seen.rows(), seen.nanos(), migrations.rounds(seen.step().migration(), StepSize.MAX_ROWS));
+    long rounds = migrations.rounds(seen.step().migration(), StepSize.ROUND_ROWS);
+    return size.onStep(seen.rows(), trialNanos, seen.nanos(), rounds);
   }
 
   private void onProgress() {

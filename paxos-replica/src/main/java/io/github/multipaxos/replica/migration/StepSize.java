@@ -2,22 +2,35 @@ package io.github.multipaxos.replica.migration;
 
 import java.util.concurrent.TimeUnit;
 
-/** Chooses the rows of a migration's next step, and the rest before it (rule RL9). */
+/** The budget of a migration's next step, and the rest before it (rule RL9). */
 final class StepSize {
 
-  /** This bounds the first step that meets costly rows after cheap ones. */
-  static final int MAX_ROWS = 1000;
+  /** A migration has not made a round before it has passed so many rows. */
+  static final int ROUND_ROWS = 1000;
 
-  /** A step should take this long, because commands wait behind it. */
-  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** This bounds a step whose rows have become costly since its trial. */
+  private static final int MAX_ROWS = 500;
+
+  /** Commands wait this long behind the trial, and again behind the step. */
+  private static final long BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private static final int MAX_DOUBLINGS = 5;
 
-  private int rows = 1;
-  private boolean wasSlow;
+  private int doublings;
 
-  int rows() {
-    return rows;
+  /**
+   * The first step has one row. Steps whose outcome is unknown precede it in the log, so the trial
+   * after it sees the rows that they have left.
+   */
+  private boolean isSingle = true;
+
+  /** Returns the most rows of the next step. One row always fits, and needs no trial. */
+  int maxRows() {
+    return isSingle ? 1 : MAX_ROWS << doublings;
+  }
+
+  long budgetNanos() {
+    return BUDGET_NANOS << doublings;
   }
 
   /**
@@ -26,16 +39,10 @@ final class StepSize {
    * @param rounds how many times the migration has passed the number of rows that its table first
    *     had. Above 0, commands are adding pending rows, and might outrun steps of the usual size
    */
-  long onStep(int migrated, long nanos, long rounds) {
-    int doublings = (int) Math.min(rounds, MAX_DOUBLINGS);
-    long wanted = STEP_NANOS << doublings;
-    long fitting = migrated * wanted / Math.max(1, nanos);
-    // A single slow step has often only waited for a core or a collection.
-    boolean isSlow = nanos > 2 * wanted;
-    long least = isSlow && !wasSlow ? rows * 3L / 4 : 0;
-    long most = Math.min(2L * rows, (long) MAX_ROWS << doublings);
-    wasSlow = isSlow;
-    rows = (int) Math.max(1, Math.min(Math.max(fitting, least), most));
-    return nanos >> doublings;
+  long onStep(int migrated, long trialNanos, long stepNanos, long rounds) {
+    doublings = (int) Math.min(rounds, MAX_DOUBLINGS);
+    isSingle = migrated == 1 && stepNanos > budgetNanos(); // A trial would only double its cost.
+    // A trial warms the caches of the leader, so the other members take longer for the step.
+    return (stepNanos + trialNanos + trialNanos / 2) >> doublings;
   }
 }

@@ -151,8 +151,11 @@ public final class Outbox<V> implements SteppedTask {
     /** The last key that this term has delivered; null once its row is known to be removed. */
     private @Nullable Long deliveredKey;
 
-    /** The batches that were delivered since the last removal began. */
-    private int ahead;
+    /**
+     * The batches that were delivered since the last removal began. A larger row counts as several,
+     * because one command removes them all, and on disk holds them in the heap.
+     */
+    private long ahead;
 
     private @Nullable Removing removing;
     private boolean hasRemovalFailed;
@@ -254,7 +257,7 @@ public final class Outbox<V> implements SteppedTask {
         return read(now -> removeUndeclared(batch, now));
       }
       deliveredKey = batch.lastKey();
-      ahead++;
+      ahead += 1 + (StoredBytes.sizeOf(batch) - 1) / BATCH_BYTES;
       return succeed(0);
     }
 

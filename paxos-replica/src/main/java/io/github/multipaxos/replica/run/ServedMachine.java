@@ -5,12 +5,14 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.member.ServiceMachine;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.Results;
@@ -180,6 +182,11 @@ public class ServedMachine<S, C, R>
     Object reply = runner.run(command, session, at);
     timed.onCommand(command, reply);
     return reply;
+  }
+
+  /** Tries a step of a migration of a {@link TableMachine}; see {@link StepTrial.Maker}. */
+  public StepTrial.Result tryStep(MigrationStep step, long budgetNanos, Moment at) {
+    return tables().orElseThrow().runner().tryStep(step, budgetNanos, at);
   }
 
   public <T> T read(Function<? super S, ? extends T> query) {

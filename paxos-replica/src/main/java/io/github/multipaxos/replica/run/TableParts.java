@@ -5,6 +5,7 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.capacity.TableGauge;
 import io.github.multipaxos.replica.migration.Migrator;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.outbox.OutboxTables;
 import io.github.multipaxos.replica.types.CommandCodec;
 import io.github.multipaxos.replica.types.MachineTypes;
@@ -56,7 +57,7 @@ public final class TableParts<S, C> {
     return all;
   }
 
-  Runner<S, C> runner() {
+  TableRunner<S, C> runner() {
     return runner;
   }
 
@@ -89,7 +90,9 @@ public final class TableParts<S, C> {
 
   /** Returns what proposes the steps of the declared migrations, if there are any. */
   public Optional<Migrator> migrator(
-      PaxosNode<?, ?> node, Function<MigrationStep, CompletableFuture<?>> propose) {
+      PaxosNode<?, ?> node,
+      StepTrial.Maker trials,
+      Function<MigrationStep, CompletableFuture<?>> propose) {
     Predicate<MigrationStep> isSkipped =
         step ->
             MigrationName.retryKey(ByteBuffer.wrap(CommandCodec.encodeStep(step)))
@@ -97,6 +100,6 @@ public final class TableParts<S, C> {
                 .isPresent();
     return Optional.of(transactions.migrations())
         .filter(it -> !it.declared().isEmpty())
-        .map(it -> new Migrator(it, runner.migrationWatch(), node, propose, isSkipped));
+        .map(it -> new Migrator(it, runner.migrationWatch(), node, trials, propose, isSkipped));
   }
 }

@@ -15,6 +15,7 @@ import io.github.multipaxos.replica.keys.EarlierKeys;
 import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.migration.Migrations;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.ReplyCodec;
 import io.github.multipaxos.replica.types.Results;
@@ -44,6 +45,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   private final @Nullable IdempotencyKeys keys;
   private final MigrationWatch migrationWatch;
   private final TimerTurns timerTurns;
+  private final StepTrial stepTrial;
   private int maxResultBytes = SessionLimits.defaults().maxResultBytes();
   private volatile @Nullable Capacity capacity;
   private boolean interruptsRequests = true;
@@ -59,6 +61,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.migrationWatch =
         new MigrationWatch(transactions.migrations(), this::capacity, this::nanos);
     this.timerTurns = new TimerTurns(transactions, this::nanos);
+    this.stepTrial = new StepTrial(transactions.migrations(), transactions.calls(), this::nanos);
     this.queries = queries;
     this.results = types.results();
     boolean takesKeys = EarlierKeys.areKeptIn(transactions.store());
@@ -114,7 +117,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     C first = command.get();
     if (first instanceof MigrationStep step) {
       transactions.setMoment(at);
-      return transactions.calls().tryOut(() -> transactions.migrations().run(step, at));
+      return stepTrial.run(step, StepTrial.UNTIMED, at);
     }
     Keyed keyed = keys != null && first instanceof Keyed it ? it : null;
     if (keys != null && keyed != null && keys.lookUp(keyed, at).isKnown()) {
@@ -123,6 +126,13 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     Trials.Effect effect =
         transactions.calls().tryOut(() -> apply(Keyed.inner(command.get()), session, at));
     return keyed == null || effect == Trials.Effect.SHRINKAGE ? effect : Trials.Effect.GROWTH;
+  }
+
+  /** Tries a step inside a read, as if it were in the next slot. */
+  StepTrial.Result tryStep(MigrationStep step, long budgetNanos, Moment at) {
+    Moment next = new Moment(at.slot() + 1, at.timeMillis(), at.commandVersion());
+    transactions.setMoment(next);
+    return stepTrial.measure(step, budgetNanos, next);
   }
 
   @Override
@@ -150,6 +160,9 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     if (!migrations.isInForce(step, at)) {
       return 0L;
     }
+    if (!transactions.calls().isRerunDue()) {
+      migrations.beginStep();
+    }
     AtomicBoolean wasRun = new AtomicBoolean();
     long began = nanos();
     transactions.setMoment(at);
@@ -164,6 +177,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
                 });
     long nanos = nanos() - began;
     if (reply instanceof ApplyFailure undone) {
+      migrations.requireUndone(step, undone.cause());
       migrationWatch.add(
           new MigrationWatch.Seen(step, 0, nanos, undone.cause(), null, wasRun.get()), at);
       return reply;

@@ -51,6 +51,7 @@ final class CountedTree {
   private long sum;
   private long keySum;
   private long encodedBytes;
+  private long movedBytes;
 
   /** Null until it is asked for. */
   private @Nullable Object firstKey;
@@ -111,6 +112,12 @@ final class CountedTree {
   void add(long bytes, long number) {
     heapBytes += bytes;
     sum += number;
+    movedBytes += Math.abs(bytes);
+  }
+
+  /** Returns a counter of the bytes that have entered or left the tree. No undo lowers it. */
+  long movedBytes() {
+    return movedBytes;
   }
 
   /** Likewise accounts for the size in a snapshot. */

@@ -44,6 +44,12 @@ public final class KeyRows {
   /** So many pages are removed before one request, so that none stalls the replica. */
   private static final int PAGES_PER_REQUEST = 32;
 
+  /**
+   * So many bytes of expired replies are removed before one request. Their sizes may differ between
+   * members, so they must not decide how many keys are removed.
+   */
+  public static final long REPLY_BYTES_PER_REQUEST = 1 << 20;
+
   /** Each new key copies its page, so a reply beyond these limits gets a row of its own. */
   private static final int MAX_SHARED_REPLY_BYTES = 255;
 
@@ -81,6 +87,7 @@ public final class KeyRows {
 
   private final Store<?> store;
   private final Table<Long, byte[]> pages;
+  private final Table<Long, byte[]> replies;
 
   // The rows are read and written as they are encoded, which saves two copies of each page.
   private final Place used;
@@ -94,6 +101,7 @@ public final class KeyRows {
   public KeyRows(Store<?> store) {
     this.store = store;
     pages = Objects.requireNonNull(store.table(EXPIRING));
+    replies = Objects.requireNonNull(store.table(OUTCOMES));
     used = placeOf(store, USED);
     expiring = placeOf(store, EXPIRING);
     outcomes = placeOf(store, OUTCOMES);
@@ -211,6 +219,22 @@ public final class KeyRows {
       remove(page);
       store.commit();
     }
+    if (hasExpiredReplies()) {
+      long end = endOfExpiredReplies();
+      store.begin(/* mayWrite= */ true);
+      StoredBytes.removeHead(
+          replies.headMap(end), PAGES_PER_REQUEST * PAGE_KEYS, REPLY_BYTES_PER_REQUEST);
+      store.commit();
+    }
+  }
+
+  private boolean hasExpiredReplies() {
+    return store.firstKeyOf(replies) instanceof Long row && row < endOfExpiredReplies();
+  }
+
+  /** The rows of large replies sort like their pages, so those of removed pages come first. */
+  private long endOfExpiredReplies() {
+    return store.firstKeyOf(pages) instanceof Long page ? ownRowOf(page, 0) : 0;
   }
 
   private void remove(Long page) {
@@ -221,17 +245,15 @@ public final class KeyRows {
         used.replace(key, null);
       }
     }
-    for (ByteBuffer entries = entriesOf(outcomes, page); entries.hasRemaining(); skip(entries, 1)) {
-      if (entries.get(entries.position() + 1) == 0) {
-        outcomes.replace(ownRowOf(page, entries.get(entries.position())), null);
-      }
-    }
     outcomes.replace(page, null);
     expiring.replace(page, null);
   }
 
   /** Returns when all pages of the first second are due, so that an idle cluster needs one tick. */
   public long nextDeadlineMillis() {
+    if (hasExpiredReplies() && store.firstKeyOf(replies) instanceof Long row) {
+      return millisOf((row & Long.MAX_VALUE) / PAGE_KEYS);
+    }
     return store.firstKeyOf(pages) instanceof Long page
         ? millisOf(page) + SECOND_MILLIS
         : Timers.NONE;

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,11 +109,15 @@ public final class MigrationCursors {
    * Passes the next pending rows of an unfinished migration to a function, within a call that may
    * write. Returns how many of them it has migrated.
    *
+   * @param mayGoOn is asked before each row, with the number of rows done
    * @param migrate gets a key and what decodes its value. It returns false if it has failed and has
    *     undone its changes, which ends the step
    */
   public int step(
-      MigrationName name, int maxRows, long slot, BiPredicate<Object, Supplier<Object>> migrate) {
+      MigrationName name,
+      IntPredicate mayGoOn,
+      long slot,
+      BiPredicate<Object, Supplier<Object>> migrate) {
     Slot table = Objects.requireNonNull(declared.get(name));
     PaxosCursor before = begun.get(name);
     PendingKeys pending = pendingOf(before, table);
@@ -129,7 +134,7 @@ public final class MigrationCursors {
     Tree.Cursor rows = table.rows().tree().fork(KeyRange.ALL).scan(range, false);
     Object next = rows.advance() ? rows.key() : null;
     int done = 0;
-    for (; next != null && done < maxRows; done++) {
+    for (; next != null && mayGoOn.test(done); done++) {
       Object key = next;
       byte[] value = rows.value();
       next = rows.advance() ? rows.key() : null;
@@ -146,6 +151,13 @@ public final class MigrationCursors {
     }
     put(name, table, earlier + done, total, next, end, slot);
     return done;
+  }
+
+  /** Returns whether a migration has rows left after the {@link #step} of the present call. */
+  public boolean hasPending(MigrationName name) {
+    Slot table = Objects.requireNonNull(declared.get(name));
+    PendingKeys pending = Objects.requireNonNull(table.live().pending().get(name.version()));
+    return pending.range(table.keys()) != null;
   }
 
   /**
@@ -214,7 +226,7 @@ public final class MigrationCursors {
     }
   }
 
-  /** Derives all from the hidden table. Called while no call changes rows. */
+  /** Derives all from the hidden table. Called while no change can be undone. */
   void reload() {
     SortedMap<MigrationName, PaxosCursor> all = new TreeMap<>();
     if (hidden.live().size() > 0) {

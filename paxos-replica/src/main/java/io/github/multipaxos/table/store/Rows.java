@@ -289,6 +289,15 @@ final class Rows implements StoredRows, Place {
     return byKey.heapBytes() + (timers == null ? 0 : timers.entries().heapBytes());
   }
 
+  /** Returns the sum of {@link CountedTree#movedBytes} over all {@link #trees}. */
+  long movedBytes() {
+    long sum = byKey.movedBytes() + (timers == null ? 0 : timers.entries().movedBytes());
+    for (int i = 0; i < indexes.size(); i++) {
+      sum += indexes.get(i).entries().movedBytes() + indexes.get(i).unindexed().movedBytes();
+    }
+    return sum;
+  }
+
   /** Returns the size of the rows in a snapshot. */
   long snapshotBytes() {
     return byKey.encodedBytes();

@@ -372,6 +372,30 @@ public final class Store<S> {
     return new Savepoint();
   }
 
+  /**
+   * Keeps the rows that the present call has written so far, so that the heap need not hold what
+   * would undo them. The call goes on. An undo still takes back all its tokens, so a second run
+   * must begin with a {@link Savepoint#rollBack} to the returned moment.
+   */
+  public Savepoint keepRows() {
+    journal.commit();
+    backing.afterCommit();
+    migrations.reload();
+    return new Savepoint();
+  }
+
+  /**
+   * Returns a counter of the bytes that calls have written, replaced or removed. Until its end, a
+   * call needs at most about as much heap as it has added to this counter.
+   */
+  public long movedBytes() {
+    long sum = 0;
+    for (Slot slot : sized) {
+      sum += slot.live().movedBytes();
+    }
+    return sum;
+  }
+
   /** Returns whether neither a replica nor a call uses the state, as in a unit test. */
   public boolean isFree() {
     return access.isFree();

@@ -31,6 +31,26 @@ public final class StoredBytes {
     return lasting(table);
   }
 
+  /** Returns the size of all values. It reads every row. */
+  public static long sizeOf(Table<?, ?> table) {
+    long bytes = 0;
+    for (Tree.Cursor row = ((TableView<?, ?>) table).scanVersion(); row.advance(); ) {
+      bytes += row.value().length;
+    }
+    return bytes;
+  }
+
+  /** Removes the first rows, up to the one that reaches either limit. It decodes no value. */
+  public static void removeHead(Table<?, ?> table, int maxRows, long maxBytes) {
+    TableView<?, ?> view = (TableView<?, ?>) table;
+    Tree.Cursor row = view.scanVersion();
+    long bytes = 0;
+    for (int removed = 0; removed < maxRows && bytes < maxBytes && row.advance(); removed++) {
+      bytes += row.value().length;
+      view.place().replace(row.key(), null);
+    }
+  }
+
   private static <K, V> Table<K, V> lasting(Table<K, V> table) {
     return isOnDisk(table) ? copying(Long.MAX_VALUE, ((TableView<K, V>) table)::version) : table;
   }

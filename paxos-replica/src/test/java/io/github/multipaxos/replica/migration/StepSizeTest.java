@@ -10,41 +10,31 @@ class StepSizeTest {
 
   private final StepSize size = new StepSize();
 
-  /** Takes some steps whose rows each cost so much, and returns the last rest. */
-  private long step(int times, long nanosOfRow, long rounds) {
-    long rest = 0;
-    for (int i = 0; i < times; i++) {
-      rest = size.onStep(size.rows(), size.rows() * nanosOfRow, rounds);
-    }
-    return rest;
+  @Test
+  void beginsWithOneRowAndRestsForTheTrialToo() {
+    assertThat(size.maxRows()).isEqualTo(1);
+
+    assertThat(size.onStep(40, 4 * MILLISECOND, 3 * MILLISECOND, 0)).isEqualTo(9 * MILLISECOND);
+    assertThat(size.maxRows()).isEqualTo(500);
+    assertThat(size.budgetNanos()).isEqualTo(5 * MILLISECOND);
   }
 
   @Test
-  void doublesUntilAStepTakesTenMillisecondsAndRestsAsLong() {
-    step(3, MILLISECOND / 10, 0);
-    assertThat(size.rows()).isEqualTo(8);
+  void needsNoTrialWhileSingleRowsExceedTheBudget() {
+    size.onStep(1, 0, 6 * MILLISECOND, 0);
+    assertThat(size.maxRows()).isEqualTo(1);
 
-    assertThat(step(10, MILLISECOND / 10, 0)).isEqualTo(10 * MILLISECOND);
-    assertThat(size.rows()).isEqualTo(100);
-  }
-
-  @Test
-  void boundsTheStepsOfCheapRowsAndShrinksThemAtTheSecondSlowOne() {
-    step(20, 100, 0);
-    assertThat(size.rows()).isEqualTo(1000);
-
-    step(1, MILLISECOND, 0);
-    assertThat(size.rows()).isEqualTo(750);
-    step(1, MILLISECOND, 0);
-    assertThat(size.rows()).isEqualTo(10);
+    size.onStep(1, 0, 4 * MILLISECOND, 0);
+    assertThat(size.maxRows()).isEqualTo(500);
   }
 
   @Test
   void takesLongerStepsWithTheSameRestWhileCommandsAddPendingRows() {
-    assertThat(step(20, MILLISECOND, 2)).isEqualTo(10 * MILLISECOND);
-    assertThat(size.rows()).isEqualTo(40);
+    assertThat(size.onStep(20, 16 * MILLISECOND, 16 * MILLISECOND, 2)).isEqualTo(10 * MILLISECOND);
+    assertThat(size.maxRows()).isEqualTo(2000);
+    assertThat(size.budgetNanos()).isEqualTo(20 * MILLISECOND);
 
-    step(20, MILLISECOND, 100);
-    assertThat(size.rows()).isEqualTo(320);
+    size.onStep(20, MILLISECOND, MILLISECOND, 100);
+    assertThat(size.budgetNanos()).isEqualTo(160 * MILLISECOND);
   }
 }

@@ -2,7 +2,9 @@ package io.github.multipaxos.replica.simulation;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.replica.capacity.ProcessHeap;
+import io.github.multipaxos.replica.migration.StepTrial;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
 import io.github.multipaxos.replica.simulation.shop.Books;
@@ -26,8 +28,6 @@ final class MeteredShop implements Meter {
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private static final long LARGE_STEP_BYTES = 256 << 10;
-
   private final Node member;
   private final Cluster cluster;
   private final NodeProcess process;
@@ -41,8 +41,6 @@ final class MeteredShop implements Meter {
   private long callNanos;
 
   private long undoBytes;
-  private long computedBytes;
-  private int longSteps;
 
   @SuppressWarnings("unchecked") // the requests of all releases are sent as objects
   MeteredShop(Node member, Cluster cluster, NodeProcess process) throws IOException {
@@ -56,6 +54,9 @@ final class MeteredShop implements Meter {
         new ModelHeap(
             () -> store.backing().isOnDisk() ? 0 : store.heapBytes(), () -> member.hasCache);
     transactions.warnings().useHeap(new ProcessHeap(heap, process::nanos));
+    if (member.id % 2 == 1) { // These members keep a large step in parts, and the others whole.
+      transactions.migrations().useHeap(Plan.HEAP_BYTES / 4);
+    }
     if (member.hasTablesOnDisk) {
       Stores.place(store, trees);
     }
@@ -82,22 +83,14 @@ final class MeteredShop implements Meter {
     return Math.min(LONGEST_NANOS / 4, (long) (factor * cluster.plan.commandNanos()));
   }
 
-  /** Checks a command of the library. */
+  /** Checks a command of the library, or the trial of one. */
   private void checkStep(Object step) {
     cluster.rates.onStep(member, callNanos);
-    if (callNanos <= LONGEST_NANOS && !heap.isExhaustedBy(undoBytes)) {
-      longSteps = 0;
-      return;
-    }
-    String what =
-        "%s takes %d ms, and %d KiB to undo"
-            .formatted(step, callNanos / 1_000_000, undoBytes >> 10);
-    if (computedBytes >= LARGE_STEP_BYTES
-        && ++longSteps <= 2) { // The size of a step follows the earlier ones.
-      cluster.rates.onLargeStep();
-      cluster.story.violate(Known.LARGE_STEP, what);
-    } else {
-      cluster.story.violate("V4", what);
+    if (callNanos > LONGEST_NANOS || heap.isExhaustedBy(undoBytes)) {
+      cluster.story.violate(
+          "V4",
+          "%s takes %d ms, and %d KiB to undo"
+              .formatted(step, callNanos / 1_000_000, undoBytes >> 10));
     }
   }
 
@@ -119,7 +112,6 @@ final class MeteredShop implements Meter {
 
   @Override
   public void compute(long bytes) {
-    computedBytes += bytes;
     spend(bytes * cluster.plan.byteNanos());
   }
 
@@ -145,7 +137,6 @@ final class MeteredShop implements Meter {
       cluster.answers.onCommand(next(at), command, session, at);
       callNanos = 0;
       undoBytes = 0;
-      computedBytes = 0;
       Object reply = super.run(command, session, at);
       if (Keyed.inner(command) instanceof Requests.Order order) {
         spend(costOf(order));
@@ -156,6 +147,16 @@ final class MeteredShop implements Meter {
         cluster.story.violate("V4", "the tables exhaust the heap of " + member);
       }
       return reply;
+    }
+
+    @Override
+    public StepTrial.Result tryStep(MigrationStep step, long budgetNanos, Moment at) {
+      callNanos = 0;
+      undoBytes = 0;
+      StepTrial.Result result = super.tryStep(step, budgetNanos, at);
+      cluster.story.count("trials of a step");
+      checkStep("the trial of " + step);
+      return result;
     }
 
     @Override

@@ -49,7 +49,6 @@ final class Rates {
   private Ballot ballot = Ballot.NONE;
   private long excusedNanos;
   private long largeTablesNanos = -AFTERMATH;
-  private long largeStepNanos = -AFTERMATH;
 
   Rates(Cluster cluster) {
     this.cluster = cluster;
@@ -73,10 +72,6 @@ final class Rates {
 
   void onStep(Node member, long nanos) {
     steps.add(new Step(cluster.nanos(), member, nanos));
-  }
-
-  void onLargeStep() {
-    largeStepNanos = cluster.nanos();
   }
 
   /** Notes a session whose client lives as long as its process. */
@@ -217,11 +212,7 @@ final class Rates {
 
   private void violate(String what) {
     long since = cluster.nanos() - WINDOW;
-    if (cluster.nanos() - largeStepNanos < AFTERMATH) {
-      cluster.story.violate(Known.LARGE_STEP, what);
-    } else {
       boolean isFaultless = cluster.nodes().stream().allMatch(it -> it.isHealthySince(since));
       cluster.story.violate(isFaultless ? "V4" : "V3", what);
-    }
   }
 }
