@@ -212,7 +212,7 @@ final class Rates {
 
   private void violate(String what) {
     long since = cluster.nanos() - WINDOW;
-      boolean isFaultless = cluster.nodes().stream().allMatch(it -> it.isHealthySince(since));
-      cluster.story.violate(isFaultless ? "V4" : "V3", what);
+    boolean isFaultless = cluster.nodes().stream().allMatch(it -> it.isHealthySince(since));
+    cluster.story.violate(isFaultless ? "V4" : "V3", what);
   }
 }
