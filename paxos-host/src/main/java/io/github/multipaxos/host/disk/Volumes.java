@@ -84,7 +84,8 @@ public final class Volumes {
     }
     new DiskDirectory(directory).create();
     StoredReplica.requireNoForeignFiles(directory);
-    if (Files.getFileStore(directory).getUsableSpace() < segmentBytes) {
+    // A new log also has a short first segment.
+    if (Files.getFileStore(directory).getUsableSpace() < segmentBytes + segmentBytes / 8) {
       throw new IOException(directory + " has no room for a segment of " + segmentBytes + " bytes");
     }
     Path test = directory.resolve(".test");

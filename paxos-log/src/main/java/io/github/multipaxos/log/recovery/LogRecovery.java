@@ -77,6 +77,7 @@ public final class LogRecovery {
     names.addAll(directory.list());
     long last = lastSegment();
     if (last < identity.firstSegment()) {
+      requireRoomBeyond(firstBytes);
       return beginSegment(1, firstBytes, 0, 1);
     }
     for (long number = identity.firstSegment(); number < last; number++) {
@@ -88,6 +89,17 @@ public final class LogRecovery {
     } catch (IOException | RuntimeException e) {
       segment.close();
       throw e;
+    }
+  }
+
+  /** A short first segment must not hide a volume on which the log would stall at once. */
+  private void requireRoomBeyond(long firstBytes) throws IOException {
+    long needed = firstBytes + options.segmentBytes();
+    long usable = directory.usableBytes();
+    if (firstBytes < options.segmentBytes() && usable < needed) {
+      throw new IOException(
+          "cannot create the log in %s: No space for its first two segments, which take %s bytes, while %s are free; enlarge the volume, or lower segment-bytes"
+              .formatted(directory, needed, usable));
     }
   }
 
