@@ -69,8 +69,8 @@ import java.util.Locale;
  *     were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
  *     takes the next one and compacts the log; after a larger snapshot, the log grows by the size
- *     of that snapshot. Much time in the state machine causes a snapshot too. 0 to take snapshots
- *     only on request
+ *     of that snapshot. Up to 1 GiB, much time in the state machine causes a snapshot too. 0 to
+ *     take snapshots only on request
  * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer
  * @param leaseDuration how long a node that acknowledges a heartbeat refuses to promise a higher
  *     ballot to other nodes, so that the leader can serve {@link Consistency#LEASE} reads without
@@ -441,9 +441,10 @@ public record PaxosConfig(
      * Sets how much the log grows between snapshots; default 256 MiB. A higher value means fewer
      * snapshots, but the log uses more disk space and takes longer to replay at startup.
      *
-     * <p>Unless the value is 0, a node also takes a snapshot when it has spent 30 seconds on
-     * commands since the last one, and five times as long as that one took. A {@code TableMachine}
-     * takes one when its command version has risen and its migrations have finished.
+     * <p>Unless the value is 0 or above 1 GiB, a node also takes a snapshot when it has spent 30
+     * seconds on commands since the last one, and five times as long as that one took. Unless it is
+     * 0, a {@code TableMachine} takes one when its command version has risen and its migrations
+     * have finished.
      */
     public Builder snapshotBytes(long snapshotBytes) {
       this.snapshotBytes = snapshotBytes;

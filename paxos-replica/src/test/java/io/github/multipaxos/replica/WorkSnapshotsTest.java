@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The snapshots that work and migrations cause, in virtual time (rule RL11). */
@@ -102,6 +103,16 @@ class WorkSnapshotsTest {
       deploy(cluster, costly(cluster), 1);
       work(cluster, 40);
       assertThat(snapshotOf(cluster, 1)).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1GB, true", "2GB, false", "1024GB, false"})
+  void takesNoneForWorkIfTheIntervalIsOutOfReach(String interval, boolean takesOne) {
+    try (var cluster = new DrivenReplicas(1, First::new, Map.of("snapshot-bytes", interval))) {
+      deploy(cluster, costly(cluster), 1);
+      work(cluster, 40);
+      assertThat(snapshotOf(cluster, 1) > 0).isEqualTo(takesOne);
     }
   }
 
