@@ -71,16 +71,17 @@ public final class OpenedSnapshot {
   /**
    * Creates the files that the stream contains in a directory, synced, and returns the rest.
    *
-   * @throws ShortageException if that fails. The stream has been verified, so the disk may be full
+   * @throws ShortageException if that fails and the disk is sound. The stream has been verified, so
+   *     the disk may be full
    */
-  public InputStream extractFiles(Path directory) throws ShortageException {
+  public InputStream extractFiles(Path directory) throws IOException {
     if (manifest != null && isWhole) {
       try {
         for (FileEntry file : manifest.files()) {
           extract(file.bytes(), FileTrees.place(directory, file.name()));
         }
       } catch (IOException e) {
-        throw new ShortageException(
+        throw DiskErrors.shortageOrFailure(
             "cannot write the " + manifest.contentBytes() + " bytes of the store's files: " + e, e);
       }
     }

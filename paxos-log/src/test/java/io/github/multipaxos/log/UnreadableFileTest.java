@@ -104,6 +104,26 @@ class UnreadableFileTest {
         .containsExactly(snapshot);
   }
 
+  @Test
+  void aFailingDiskAtTheOpeningOfAFileIsNoShortage() throws IOException {
+    node.open();
+    node.vote(1, 1);
+    SnapshotId snapshot =
+        SnapshotSamples.take(node.log().snapshots(), 1, SnapshotSamples.content(10, 1));
+    node.close();
+    Runnable[] before = {() -> {}};
+    FileLog log = logIn(WatchedDirectory.beforeOpening(node.directory().copy(), before));
+    open(log);
+    before[0] = () -> sneak(new FileSystemException("x", null, "Input/output error"));
+
+    assertThatThrownBy(() -> log.read(1, 1, 100))
+        .isExactlyInstanceOf(IOException.class)
+        .hasMessageEndingWith(".log: Input/output error; check the disk");
+    assertThatThrownBy(() -> log.snapshots().open(snapshot))
+        .isExactlyInstanceOf(IOException.class)
+        .hasMessageContaining("Input/output error; check the disk");
+  }
+
   @SuppressWarnings("unchecked")
   static <T extends Throwable> void sneak(Throwable checked) throws T {
     throw (T) checked;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.storage;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -256,11 +257,12 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     }
   }
 
-  private Path newWorkDirectory() throws ShortageException {
+  private Path newWorkDirectory() throws IOException {
     try {
       return files.newWorkDirectory();
     } catch (IOException e) {
-      throw new ShortageException("cannot create a directory for the store's files: " + e, e);
+      throw DiskErrors.shortageOrFailure(
+          "cannot create a directory for the store's files: " + e, e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.engine;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.file.FileErrors;
 import io.github.multipaxos.log.file.StorageDirectory;
@@ -22,7 +23,6 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Learnt;
 import io.github.multipaxos.record.LogRecord.Voted;
-import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -169,7 +169,7 @@ final class SlotReader<T> {
 
   /**
    * Opens a segment file. A failure to open an existing file is reported as a transient resource
-   * shortage, not as damage: the process may have run out of file descriptors.
+   * shortage, unless the disk fails: the process may have run out of file descriptors.
    */
   private StorageFile open(String name, String path) throws IOException {
     try {
@@ -177,7 +177,7 @@ final class SlotReader<T> {
     } catch (NoSuchFileException e) {
       throw new DamagedLogException(path, 0, "the file is missing, but is still needed");
     } catch (IOException e) {
-      throw new ShortageException("cannot open " + path + ": " + FileErrors.reason(e), e);
+      throw DiskErrors.shortageOrFailure("cannot open " + path + ": " + FileErrors.reason(e), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.segment;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.log.file.FileErrors;
 import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageDirectory;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
  * <p>If there is no segment to reuse, a zero-filled file is preallocated in the background, so that
  * appends do not wait for it and a full disk is noticed early. If preallocation fails, for instance
  * because the disk is full, the allocator retries until it succeeds, and appends stall once the
- * current segment is full.
+ * current segment is full. An error of a failing disk is retried only once, and then fails the log.
  */
 public final class SegmentAllocator {
 
@@ -117,6 +118,9 @@ public final class SegmentAllocator {
       LOG.debug("stops preparing the next segment: the log is closing");
     } catch (ShortageException e) {
       threads.schedule(backoff.onFailed(e.getMessage()), this::fillReserves);
+    } catch (IOException e) {
+      LOG.warn("{}; the log tries once more when it needs the segment", e.getMessage());
+      leaveToTheLog();
     } catch (RuntimeException | Error e) {
       listener.failed("cannot prepare the next segment of the log: " + e, e);
     } finally {
@@ -124,6 +128,13 @@ public final class SegmentAllocator {
         end();
       }
     }
+  }
+
+  /** Ends a shortage, so that the log prepares its segment itself, and fails if it cannot. */
+  private void leaveToTheLog() {
+    backoff.onPrepared();
+    await(0);
+    threads.wake();
   }
 
   private boolean tryBegin() {
@@ -206,7 +217,7 @@ public final class SegmentAllocator {
   }
 
   /** Opens a spare file that was kept closed, or else creates one. */
-  private Reserve prepare(long bytes) throws ShortageException {
+  private Reserve prepare(long bytes) throws IOException {
     String name = bytes == segmentBytes ? pollClosed() : null;
     if (name != null) {
       try {
@@ -234,7 +245,7 @@ public final class SegmentAllocator {
    * Creates a zero-filled spare file. Each spare file gets a unique temporary name, because the
    * previous spare file may not have been renamed to a segment yet.
    */
-  private Reserve fill(long bytes) throws ShortageException {
+  private Reserve fill(long bytes) throws IOException {
     String name = "next-" + fills.incrementAndGet() + LogFormat.UNFINISHED;
     try {
       return new Reserve(name, filler.fill(name, bytes), bytes);
@@ -242,7 +253,7 @@ public final class SegmentAllocator {
       if (makeRoom.getAsBoolean()) {
         return fill(bytes);
       }
-      throw new ShortageException(
+      throw DiskErrors.shortageOrFailure(
           "cannot prepare the next "
               + bytes
               + " bytes of the log in "
@@ -378,7 +389,7 @@ public final class SegmentAllocator {
     }
   }
 
-  private Reserve take(long bytes) throws ShortageException {
+  private Reserve take(long bytes) throws IOException {
     filler.setUrgent(true);
     try {
       Reserve taken = poll(bytes);

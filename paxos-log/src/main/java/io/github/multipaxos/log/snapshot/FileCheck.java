@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.snapshot;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.log.file.FileErrors;
 import io.github.multipaxos.log.file.StorageDirectory;
@@ -49,8 +50,12 @@ public final class FileCheck {
       file = directory.openToRead(name);
     } catch (NoSuchFileException e) {
       return Optional.of(subject + "is missing");
-    } catch (IOException e) { // no damage: the process may have run out of file descriptors
-      throw new ShortageException(subject + "cannot be opened: " + FileErrors.reason(e), e);
+    } catch (IOException e) {
+      String problem = subject + "cannot be opened: " + FileErrors.reason(e);
+      if (DiskErrors.shortageOrFailure(problem, e) instanceof ShortageException shortage) {
+        throw shortage; // no damage: the process may have run out of file descriptors
+      }
+      return Optional.of(problem);
     }
     try (file) {
       return read(file, offset + Math.min(bytes, entry.bytes() - offset)).map(subject::concat);

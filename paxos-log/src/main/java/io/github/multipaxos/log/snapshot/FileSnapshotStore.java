@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.snapshot;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.log.file.FileErrors;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
@@ -131,7 +132,7 @@ public final class FileSnapshotStore implements SnapshotStore {
 
   /**
    * Opens a snapshot file. A failure to open an existing file is reported as a transient resource
-   * shortage, not as damage: the process may have run out of file descriptors.
+   * shortage, unless the disk fails: the process may have run out of file descriptors.
    */
   StorageFile openFile(String name) throws IOException {
     try {
@@ -139,7 +140,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     } catch (NoSuchFileException e) {
       throw e;
     } catch (IOException e) {
-      throw new ShortageException(
+      throw DiskErrors.shortageOrFailure(
           "cannot open " + directory.pathOf(name) + ": " + FileErrors.reason(e), e);
     }
   }

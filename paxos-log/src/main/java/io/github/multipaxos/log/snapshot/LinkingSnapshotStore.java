@@ -2,6 +2,7 @@ package io.github.multipaxos.log.snapshot;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.Manifest;
@@ -369,7 +370,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         exchange.linkInto(files, found.manifest());
       } catch (IOException e) {
         stream.get().close();
-        throw new ShortageException(
+        throw DiskErrors.shortageOrFailure(
             "cannot link the files of a snapshot into " + files + ": " + e, e);
       }
     }

@@ -95,17 +95,17 @@ class WriteFailureTest {
       failed.add(victim);
       assertThat(operations.subList(before + operation + 1, operations.size()))
           .allMatch(later -> later.contains("next-"));
-      assertStopped(node);
+      assertStopped(node, "/simulated/");
     }
     assertThat(failed)
         .contains("write segment-000000000001.log", "force segment-000000000001.log")
         .contains("write identity", "force identity", "force directory");
   }
 
-  private static void assertStopped(CheckedLog node) throws IOException {
+  private static void assertStopped(CheckedLog node, String place) throws IOException {
     List<LogRecord> acknowledged = List.copyOf(node.acknowledged());
     assertThat(node.failures()).hasSize(1);
-    assertThat(node.failures().get(0)).contains("/simulated/", "Input/output error");
+    assertThat(node.failures().get(0)).contains(place, "Input/output error");
 
     node.persist(voted(99, 1, "late"));
     node.append();
@@ -116,6 +116,40 @@ class WriteFailureTest {
     assertThat(node.acknowledged()).isEqualTo(acknowledged);
     SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(acknowledged);
+  }
+
+  private static void failNewFiles(SimulatedDirectory directory) {
+    directory.fault(
+        name -> {
+          if (name.startsWith("create next-")) {
+            throw new IOException("Input/output error");
+          }
+        });
+  }
+
+  @Test
+  void aDiskThatFailsAtTheNextSegmentIsNoShortage() throws IOException {
+    CheckedLog node = opened();
+    failNewFiles(node.directory());
+
+    story(node);
+
+    assertThat(node.shortages()).isEmpty();
+    assertStopped(node, "in /simulated:");
+  }
+
+  @Test
+  void aFullDiskThatThenFailsEndsTheLog() throws IOException {
+    CheckedLog node = opened();
+    node.directory().capacityBytes(COPIES_BYTES + SEGMENT_BYTES);
+    story(node);
+    assertThat(node.log().isStalled()).isTrue();
+
+    failNewFiles(node.directory());
+    node.threads().delayedTasks();
+    node.threads().turns();
+
+    assertStopped(node, "in /simulated:");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.multipaxos.table.rocksdb;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.tree.TreeStore;
@@ -86,11 +87,12 @@ final class Rehearsal implements TreeStore.Failures {
   private void runIn(Path scratch) throws RocksDBException, IOException {
     Budget budget = Budget.acquire(tuning.memoryBytes());
     try {
-      Stalls stalls = new Stalls(scratch, /* isPatient= */ false);
+      Stalls stalls = new Stalls(/* isPatient= */ false);
       Database db = new Database(scratch, budget, tuning.compresses(), stalls);
       try {
         use(db);
         var unusedShortage = budget.isShort();
+        var unusedCause = DiskErrors.isShortageOfProcess("");
       } finally {
         db.cancel();
         db.close();

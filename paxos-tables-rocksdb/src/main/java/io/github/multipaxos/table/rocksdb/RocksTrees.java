@@ -67,7 +67,7 @@ final class RocksTrees implements TreeStore {
     this.tuning = tuning;
     this.failures = failures;
     this.gate = new Gate(tuning, failures);
-    this.stalls = new Stalls(directory, /* isPatient= */ true);
+    this.stalls = new Stalls(/* isPatient= */ true);
     this.budget = Budget.acquire(tuning.memoryBytes());
   }
 

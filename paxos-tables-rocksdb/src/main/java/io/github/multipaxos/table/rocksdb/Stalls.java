@@ -1,10 +1,9 @@
 package io.github.multipaxos.table.rocksdb;
 
+import io.github.multipaxos.files.DiskErrors;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,10 +15,8 @@ import org.slf4j.Logger;
 /**
  * Lets the calls of one database wait, and adds up for how long (rules ST14 and ST15). Thread-safe.
  *
- * <p>RocksDB has no code for a lack of file descriptors, so this reads its text. The part of that
- * which comes from the system depends on the language and on the C library. So every failure to
- * open a file counts as a shortage, unless the file is missing, the disk is full, or the directory
- * cannot be written.
+ * <p>RocksDB has no code for a lack of file descriptors, so this reads its text. A failure to open
+ * a file is a shortage only if {@link DiskErrors#isShortageOfProcess} says so.
  */
 final class Stalls {
   private static final long MAX_PAUSE_MILLIS = 50;
@@ -31,19 +28,20 @@ final class Stalls {
   }
 
   private final Logger log = AsyncLogger.of(Stalls.class);
-  private final Path directory;
   private final boolean isPatient;
   private final AtomicLong nanos = new AtomicLong();
   private volatile long warnedNanos = System.nanoTime() - BETWEEN_WARNINGS.toNanos();
   private volatile boolean isClosed;
 
   /** Creates the stalls of a database. Unless it is patient, a shortage is a failure. */
-  Stalls(Path directory, boolean isPatient) {
-    this.directory = directory;
+  Stalls(boolean isPatient) {
     this.isPatient = isPatient;
   }
 
-  /** Repeats a call while it cannot open a file. A call that has failed must have no effect. */
+  /**
+   * Repeats a call while a shortage keeps it from opening a file. A call that has failed must have
+   * no effect.
+   */
   <T extends @Nullable Object> T outlast(Gate.Call<T> call) throws RocksDBException, IOException {
     for (int round = 0; ; round++) {
       try {
@@ -77,7 +75,7 @@ final class Stalls {
   }
 
   private boolean accepts(String cause) {
-    if (!isPatient || !Files.isWritable(directory)) {
+    if (!isPatient || !DiskErrors.isShortageOfProcess(cause)) {
       return false;
     }
     long now = System.nanoTime();

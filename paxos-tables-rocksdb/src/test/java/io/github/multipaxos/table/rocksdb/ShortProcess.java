@@ -3,6 +3,7 @@ package io.github.multipaxos.table.rocksdb;
 import static io.github.multipaxos.table.rocksdb.Disk.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.files.DiskErrors;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -93,6 +94,7 @@ final class ShortProcess {
             });
     long before = troubles();
     List<FileInputStream> taken = takeDescriptors();
+    assertThat(DiskErrors.isShortageOfProcess("Zu viele offene Dateien")).isTrue();
     Thread thread = new Thread(task);
     thread.setDaemon(true);
     thread.start();
