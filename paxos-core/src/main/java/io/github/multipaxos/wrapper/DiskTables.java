@@ -19,6 +19,12 @@ public interface DiskTables extends AutoCloseable {
     @Nullable DiskTables disk();
   }
 
+  /** A search for the entries of indexes that have data of removed or replaced rows (rule IX7). */
+  interface Sweep {
+    /** Examines a few entries, and removes those. Returns false if none were left to examine. */
+    boolean step();
+  }
+
   /**
    * Frees what old versions keep, and throws an error if the store has failed (rules ST5 and ST7).
    */
@@ -26,6 +32,9 @@ public interface DiskTables extends AutoCloseable {
 
   /** Returns the size that the present rows have in a snapshot. */
   long snapshotBytes();
+
+  /** Begins the search that must end before {@link #beginPurge}. */
+  Sweep beginSweep();
 
   /** Begins to erase all rows that have been removed or replaced so far (rule ST10). */
   void beginPurge();

@@ -10,10 +10,17 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.replica.run.ServedMachine;
+import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.simulation.ModelTrees;
 import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.table.index.Index;
+import io.github.multipaxos.table.store.Stores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -54,6 +61,40 @@ class IndexedClusterTest {
       cluster.start(3, Map.of());
       cluster.rest(5);
       assertThat(cluster.state(3)).isEqualTo(cluster.state(1));
+    }
+  }
+
+  @Test
+  void anErasureOnDiskRemovesTheEntryOfARowThatHasExpiredUnnoticed() {
+    Set<String> expired = new HashSet<>(Set.of("old"));
+    Index<String, String> valid =
+        Index.of("valid", String.class, it -> expired.contains(it) ? null : it);
+    try (var cluster = new ScriptedCluster(1, IndexedClusterTest::put)) {
+      cluster.start(1, Map.of(), with(valid).andThen(IndexedClusterTest::placeOnDisk));
+      List.of("a=old", "b=old", "c=secret").forEach(it -> cluster.propose(it).join());
+      expired.add("secret");
+      cluster.propose("c=old").join();
+      cluster.rest(5);
+      assertThat(cluster.node(1).details().statistics().indexes())
+          .singleElement()
+          .asString()
+          .startsWith("rows.valid: 1 row");
+
+      assertThat(cluster.node(1).erase().join().isComplete()).isTrue();
+
+      cluster.rest(5);
+      assertThat(cluster.node(1).details().statistics().indexes())
+          .singleElement()
+          .asString()
+          .startsWith("rows.valid: 0 rows");
+    }
+  }
+
+  private static void placeOnDisk(Scripted machine) {
+    try {
+      Stores.place(Transactions.of(machine).store(), new ModelTrees());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

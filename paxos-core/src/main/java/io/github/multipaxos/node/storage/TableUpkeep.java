@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,14 @@ public final class TableUpkeep {
 
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
+  /** All members sweep at once, so commands wait only this long in each interval. */
+  private static final Duration SWEEP_TIME = Duration.ofMillis(100);
+
+  /** An erasure that waits for the end of its sweep. */
+  private record Beginning(DiskTables.Sweep sweep, CompletableFuture<Boolean> begun) {}
+
   private final DiskTables tables;
+  private final LongSupplier clock;
   private final SnapshotStore snapshots;
   private final Fullness fullness;
   private final @Nullable DiskRoom room;
@@ -33,10 +41,12 @@ public final class TableUpkeep {
       new AtomicReference<>();
   private volatile CompletableFuture<Boolean> purged = CompletableFuture.completedFuture(true);
   private @Nullable Long lastNanos;
+  private @Nullable Beginning beginning;
 
   public TableUpkeep(NodeSettings<?, ?> settings, DiskTables tables, Fullness fullness)
       throws IOException {
     this.tables = tables;
+    this.clock = settings.time()::nanos;
     this.snapshots = settings.log().snapshots();
     this.fullness = fullness;
     Path home = homeOf(settings);
@@ -111,8 +121,15 @@ public final class TableUpkeep {
     CompletableFuture<Boolean> ended = purged;
     CompletableFuture<Boolean> begun = toBegin.getAndSet(null);
     if (begun != null) {
-      tables.beginPurge();
-      begun.complete(true);
+      beginning = new Beginning(tables.beginSweep(), begun);
+    }
+    Beginning waiting = beginning;
+    if (waiting != null) {
+      if (sweepsToEnd(waiting.sweep, clock)) {
+        beginning = null;
+        tables.beginPurge();
+        waiting.begun.complete(true);
+      }
     } else if (!ended.isDone() && tables.purge()) {
       ended.complete(true);
     }
@@ -123,5 +140,16 @@ public final class TableUpkeep {
     } catch (IOException e) {
       // The last verdict stays. The log reports a disk that fails.
     }
+  }
+
+  /** Goes on with a sweep for a limited time, and returns whether it has ended. */
+  static boolean sweepsToEnd(DiskTables.Sweep sweep, LongSupplier clock) {
+    long start = clock.getAsLong();
+    while (sweep.step()) {
+      if (clock.getAsLong() - start >= SWEEP_TIME.toNanos()) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -73,6 +73,11 @@ class DiskRoomTest {
     public void maintain() {}
 
     @Override
+    public Sweep beginSweep() {
+      return () -> false;
+    }
+
+    @Override
     public void beginPurge() {}
 
     @Override

@@ -172,8 +172,12 @@ public final class Backing implements DiskTables, DiskTables.Place {
   }
 
   @Override
+  public Sweep beginSweep() {
+    return new IndexSweep(slots, journal);
+  }
+
+  @Override
   public void beginPurge() {
-    slots.forEach(Slot::sweepAll); // A stale entry of an index has data of a deleted row.
     write();
     Objects.requireNonNull(disk).beginPurge();
   }

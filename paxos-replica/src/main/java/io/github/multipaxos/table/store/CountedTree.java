@@ -130,6 +130,12 @@ final class CountedTree {
     keySum += hash;
   }
 
+  /** Accounts for the hash of a key without a change of the tree. */
+  void addKey(long hash, Journal journal) {
+    journal.add(new Before(null, null));
+    keySum += hash;
+  }
+
   long keySum() {
     return keySum;
   }

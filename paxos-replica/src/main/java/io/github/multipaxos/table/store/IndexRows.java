@@ -5,6 +5,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
 import io.github.multipaxos.table.format.RowFormat;
+import io.github.multipaxos.table.format.RowHash;
 import io.github.multipaxos.table.index.Indexed;
 import io.github.multipaxos.table.store.IndexFunction.Failed;
 import io.github.multipaxos.table.tree.Tree;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries has an {@link Indexed} for each row with an indexed value. If the index is ever
  *     unique, its sum counts the rows that have the value of the row before them
- * @param unindexed has the rows for which the function throws
+ * @param unindexed has the rows for which the function throws. Its sum of keys is that of the rows
+ *     for which the function has given null, which are in neither tree
  */
 record IndexRows(IndexFunction function, CountedTree entries, CountedTree unindexed) {
 
@@ -54,6 +56,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
   final class Indexing {
     private final CountedTree.Filler found = entries.new Filler();
     private final CountedTree.Filler failed = unindexed.new Filler();
+    private long leftOut;
 
     void add(Object key, byte[] bytes, Place table) {
       Object value = function.valueOf(bytes, null, table, /* hasPassed= */ false);
@@ -61,6 +64,8 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
         failed.add(key, bytes, ENTRY_BYTES, 0);
       } else if (value != null) {
         found.add(new Indexed<>(value, key), inEntry(bytes), bytesOf(value), 0);
+      } else {
+        leftOut += hashOf(key);
       }
     }
 
@@ -68,6 +73,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
       Function<Object, RuntimeException> twice =
           key -> new IllegalStateException("a row has one entry");
       IndexRows built = new IndexRows(function, found.finish(twice), failed.finish(twice));
+      built.unindexed.addKey(leftOut);
       if (isEverUnique()) {
         built.countDuplicates();
       }
@@ -166,15 +172,28 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     return new Move(from, to);
   }
 
-  /** An entry stays behind if the function gives null for a row to which it had given a value. */
+  /**
+   * An entry stays behind if the function gives null for a row to which it had given a value. A row
+   * that is left out can make up for it in the size, but not in the sum of the keys.
+   */
   void checkSize(int rows) {
-    if (entries.size() + unindexed.size() > rows) {
+    int leftOut = rows - entries.size() - unindexed.size();
+    if (leftOut < 0 || (leftOut == 0 && unindexed.keySum() != 0)) {
       function.onTwoResults();
     }
   }
 
+  private long hashOf(Object key) {
+    return RowHash.add(0, unindexed.keys().sortBytes(key));
+  }
+
   /** Follows a write of the table, which has stored a value or has removed the row for null. */
-  void apply(Move move, Object key, byte @Nullable [] value, Journal journal) {
+  void apply(Move move, Tree.Position row, byte @Nullable [] value, Journal journal) {
+    Object key = row.key();
+    boolean wasLeftOut = row.found() != null && move.from == null;
+    if (wasLeftOut != (value != null && move.to == null)) {
+      unindexed.addKey(wasLeftOut ? -hashOf(key) : hashOf(key), journal);
+    }
     boolean stays = isSame(move.from, move.to);
     if (stays && !function.use.sharesRows() && !function.checksThisUpdate()) {
       function.use.onSparedUpdate();
@@ -211,9 +230,11 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     tree.add(-bytesOf(value), tree.sum() > 0 && has(value) ? -1 : 0);
   }
 
-  /** Examines the next entries, and returns those that {@link #removeStale} should get. */
-  List<Indexed<?, ?>> nextStale(Rows table, int count) {
-    return joinedWith(table).nextStale(count, entries.keys());
+  /**
+   * Examines the first entries of a range, and names those that {@link #removeStale} should get.
+   */
+  JoinedIndex.Examined examine(Rows table, KeyRange range, int count) {
+    return joinedWith(table).examine(range, count, entries.keys());
   }
 
   void removeStale(Indexed<?, ?> entry, Journal journal) {

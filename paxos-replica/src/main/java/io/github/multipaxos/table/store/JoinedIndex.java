@@ -37,6 +37,13 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
   @SuppressWarnings("ArrayRecordComponent") // entries are never compared
   record Entry(byte[] valueBytes, Object key) {}
 
+  /**
+   * The result of a search for stale entries.
+   *
+   * @param rest the entries that follow the examined ones; null at the end of the index
+   */
+  record Examined(List<Indexed<?, ?>> stale, @Nullable KeyRange rest) {}
+
   /** Stores an {@link Indexed}, and reads an {@link Entry}. */
   record Entries(RowFormat format) implements KeyCodec {
     @Override
@@ -156,14 +163,11 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
     return null;
   }
 
-  /**
-   * Examines so many entries, beginning where the last search has ended, and returns the stale
-   * ones. Only the writer may call it.
-   */
-  List<Indexed<?, ?>> nextStale(int count, Keys order) {
+  /** Looks for stale entries among the first ones of a range. Only the writer may call it. */
+  Examined examine(KeyRange range, int count, Keys order) {
     List<Indexed<?, ?>> stale = new ArrayList<>();
-    Cursor cursor = entries.scan(function.unswept, false);
-    function.unswept = KeyRange.ALL;
+    Cursor cursor = entries.scan(range, false);
+    KeyRange rest = null;
     for (int left = count; left > 0 && cursor.advance(); left--) {
       Object entry = cursor.key();
       Indexed<?, ?> key =
@@ -174,10 +178,10 @@ record JoinedIndex(Tree entries, Tree table, RowFormat format, IndexFunction fun
         stale.add(key);
       }
       if (left == 1) {
-        function.unswept = KeyRange.startingWith(order.sortBytes(key)).above(false);
+        rest = KeyRange.startingWith(order.sortBytes(key)).above(false);
       }
     }
-    return stale;
+    return new Examined(stale, rest);
   }
 
   @Override

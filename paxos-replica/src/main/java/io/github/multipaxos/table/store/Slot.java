@@ -207,7 +207,7 @@ final class Slot implements Place {
       journal.beginWrite(rows);
       rows.set(at, value, journal);
       for (int i = 0; i < moves.length; i++) {
-        indexes.get(i).apply(moves[i], at.key(), value, journal);
+        indexes.get(i).apply(moves[i], at, value, journal);
         indexes.get(i).checkSize(rows.size());
       }
       journal.endWrite();
@@ -217,16 +217,27 @@ final class Slot implements Place {
 
   /** Examines some entries of an index whose function is unreliable, and removes the stale ones. */
   private void sweep(IndexRows index, int count) {
-    if (index.function().isUnreliable()) {
-      for (Indexed<?, ?> entry : index.nextStale(rows, count)) {
-        synchronized (journal) {
-          unshare();
-          journal.beginWrite(rows);
-          index.removeStale(entry, journal);
-          journal.endWrite();
-        }
+    IndexFunction function = index.function();
+    if (function.isUnreliable()) {
+      KeyRange rest = sweep(index, function.unswept, count);
+      function.unswept = rest == null ? KeyRange.ALL : rest;
+    }
+  }
+
+  /**
+   * Removes the stale ones of the first entries of a range. Returns the rest, or null at the end.
+   */
+  @Nullable KeyRange sweep(IndexRows index, KeyRange range, int count) {
+    JoinedIndex.Examined examined = index.examine(rows, range, count);
+    for (Indexed<?, ?> entry : examined.stale()) {
+      synchronized (journal) {
+        unshare();
+        journal.beginWrite(rows);
+        index.removeStale(entry, journal);
+        journal.endWrite();
       }
     }
+    return examined.rest();
   }
 
   /** Goes on to let an index that is mostly scanned share the rows. Called between two calls. */
@@ -240,15 +251,6 @@ final class Slot implements Place {
         }
       }
     }
-  }
-
-  /** Removes all stale entries that a scan would skip. Called between two calls. */
-  void sweepAll() {
-    for (IndexRows index : rows.indexes()) {
-      index.function().unswept = KeyRange.ALL;
-      sweep(index, Integer.MAX_VALUE);
-    }
-    journal.commit();
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Stands in for RocksDB, whose threads would make runs differ. Its trees are in the heap, but say
  * that they are on disk, so everything above them works as with {@code tables.store=disk}.
  */
-final class ModelTrees implements TreeStore {
+public final class ModelTrees implements TreeStore {
 
   /** The replaced and removed values that a purge has yet to reach. Long ones have no secret. */
   private final List<byte[]> oldValues = new ArrayList<>();

@@ -278,9 +278,62 @@ class IndexRowsTest {
       users.remove(199);
       version = 1;
       int before = entriesOfMoody();
-      store.backing().beginPurge();
+      sweep();
       assertThat(entriesOfMoody()).isEqualTo(before - 1);
     }
+  }
+
+  private int sweep() {
+    int steps = 0;
+    for (var sweep = store.backing().beginSweep(); sweep.step(); ) {
+      steps++;
+    }
+    return steps;
+  }
+
+  @Test
+  void theFirstStreamSkipsAStaleEntryForWhichALeftOutRowMakesUpInTheSize() {
+    Index<User, Integer> moody = declareMoody("none");
+    IntStream.range(0, 3).forEach(it -> users.put(it, new User("m" + it, it)));
+    version = 2;
+    users.remove(2);
+    version = 1;
+
+    assertThat(users.by(moody).values().stream().map(User::age).toList()).containsExactly(1);
+    assertThat(users.by(moody).keySet().stream().count()).isOne();
+  }
+
+  @Test
+  void rowsThatAreLeftOutRestoredAndUndoneCauseNoWarning() throws IOException {
+    users.putAll(Map.of(1, new User("-", 1), 2, new User("-", 2), 3, new User("ma", 3)));
+    Store<State> restored = restoredWith(List.of(MAIL));
+    Table<Integer, User> rows = restored.state().users();
+    restored.begin(/* mayWrite= */ true);
+    rows.put(4, new User("-", 4));
+    rows.remove(1);
+    restored.undo();
+
+    rows.remove(1);
+    rows.put(2, new User("mb", 2));
+
+    assertThat(ids(rows.by(MAIL))).containsExactly(3, 2);
+    assertThat(restored.unreliableIndex()).isEmpty();
+  }
+
+  @Test
+  void anErasureFindsInStepsAStaleEntryThatNobodyHasNoticed() {
+    declareMoody("none");
+    IntStream.range(0, 200).forEach(it -> users.put(it, new User("m" + it, it < 5 ? 0 : it)));
+    version = 2;
+    users.remove(199);
+    version = 1;
+    assertThat(store.unreliableIndex()).isEmpty();
+    assertThat(entriesOfMoody()).isEqualTo(195);
+
+    assertThat(sweep()).isGreaterThan(10);
+
+    assertThat(entriesOfMoody()).isEqualTo(194);
+    assertThat(store.unreliableIndex()).isPresent();
   }
 
   @Test
