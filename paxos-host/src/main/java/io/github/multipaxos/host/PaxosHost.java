@@ -172,6 +172,11 @@ public final class PaxosHost implements AutoCloseable {
           }
 
           @Override
+          public void onStart(Object host, BiConsumer<String, Optional<StartProgress>> listener) {
+            ((PaxosHost) host).replicas.listenToStarts(listener);
+          }
+
+          @Override
           public Runnable holdReadiness(Object host) {
             return ((PaxosHost) host).running.holdReadiness();
           }

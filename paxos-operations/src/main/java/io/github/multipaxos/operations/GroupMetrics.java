@@ -1,12 +1,14 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.node.base.StartProgress;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class GroupMetrics implements AutoCloseable {
   private final MeterRegistry registry;
   private final Tags tags;
   private final DurationMetrics durations;
+  private final StartMetrics starts;
   private final PerGroup<NodeMetrics> groups;
   private final List<Meter> meters;
   private boolean isClosed;
@@ -33,6 +36,8 @@ final class GroupMetrics implements AutoCloseable {
               + "; close the HostMetrics or NodeMetrics that the earlier bind(…) returned");
     }
     this.durations = new DurationMetrics(registry, tags);
+    this.starts = new StartMetrics(registry, tags);
+    host.onStart(this::showStart); // It comes first, because a start ends in a node.
     this.groups = PerGroup.of(host, this::bind, NodeMetrics::close);
     this.meters =
         List.of(
@@ -60,10 +65,19 @@ final class GroupMetrics implements AutoCloseable {
     return tags;
   }
 
+  private Tags tagsOf(String group, String cluster) {
+    return tags.and("cluster", cluster, "group", group, "host_cluster", host.cluster());
+  }
+
+  private void showStart(String name, Optional<StartProgress> start) {
+    start.ifPresentOrElse(
+        it -> starts.show(name, tagsOf(name, it.cluster()), it), () -> starts.hide(name));
+  }
+
   private NodeMetrics bind(String name, PaxosNode<?, ?> node) {
-    String cluster = node.status().identity().cluster().name();
-    Tags ofGroup = tags.and("cluster", cluster, "group", name, "host_cluster", host.cluster());
+    Tags ofGroup = tagsOf(name, node.status().identity().cluster().name());
     node.addTimings(durations);
+    starts.hide(name);
     return NodeMetrics.ofGroup(node, registry, ofGroup, host::hostOf);
   }
 
@@ -102,6 +116,7 @@ final class GroupMetrics implements AutoCloseable {
       return; // the same names may belong to a restarted host by now
     }
     isClosed = true;
+    starts.close();
     groups.close();
     meters.forEach(registry::remove);
     durations.meters().forEach(registry::remove);

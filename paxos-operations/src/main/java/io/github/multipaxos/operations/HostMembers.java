@@ -66,7 +66,17 @@ final class HostMembers {
         .collect(Collectors.joining(", "));
   }
 
-  CompletableFuture<String> change(Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
+  CompletableFuture<String> change(List<String> words, PerGroup<NodeRoutes> groups) {
+    Consumer<MembershipEdit> edit = MembershipWords.parse(words);
+    return new AddedMembers(
+            MembershipWords.addedBy(words),
+            () -> groups.all().values().stream().map(it -> it.details().status()).toList(),
+            host::hostOf)
+        .whenPresent(() -> apply(edit, groups));
+  }
+
+  private CompletableFuture<String> apply(
+      Consumer<MembershipEdit> edit, PerGroup<NodeRoutes> groups) {
     // A new member is refused for a moment while it takes its id, which deserves no warning.
     Set<NodeId> refused =
         groups.all().values().stream()
@@ -83,7 +93,7 @@ final class HostMembers {
         : "the hosts are " + hosts(group) + warnings(group.status(), refusedBefore);
   }
 
-  /** Adding a host that is listed already succeeds, even if that host has lost its data. */
+  /** A change succeeds although a host that it does not add has lost its data. */
   private static String warnings(NodeStatus status, Set<NodeId> refusedBefore) {
     return refusedMembers(status)
         .filter(it -> refusedBefore.contains(it.getKey()))

@@ -158,7 +158,7 @@ final class HostRoutes implements Routes {
   @Override
   public CompletableFuture<String> change(String path, List<String> words) {
     return switch (path) {
-      case "/all/members" -> members.change(MembershipWords.parse(words), groups);
+      case "/all/members" -> members.change(words, groups);
       case "/all/members/preview" ->
           CompletableFuture.completedFuture(members.preview(MembershipWords.parse(words)));
       default ->

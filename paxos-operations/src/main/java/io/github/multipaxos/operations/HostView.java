@@ -40,6 +40,12 @@ interface HostView {
     return Collections.emptySortedMap();
   }
 
+  /**
+   * Tells a listener of the starts that are under way, and of each later one. It gets an empty
+   * value when a group is gone, also if its start has failed.
+   */
+  default void onStart(BiConsumer<String, Optional<StartProgress>> listener) {}
+
   /** Returns whether the application has opened this port first, and has more to start. */
   default boolean isHeld() {
     return false;

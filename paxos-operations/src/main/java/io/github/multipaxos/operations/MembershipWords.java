@@ -4,6 +4,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Values;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,11 @@ public final class MembershipWords {
 
   private static final int MAX_NUMBER = 999_999_999;
 
+  /** A member that an edit names together with its address. */
+  record Addition(int id, String address, boolean isLearner) {}
+
   private final Iterator<String> words;
+  private final List<Addition> added = new ArrayList<>();
 
   private MembershipWords(List<String> words) {
     this.words = words.iterator();
@@ -36,10 +41,20 @@ public final class MembershipWords {
    * @throws IllegalArgumentException if the words are no edits; the message lists those that exist
    */
   public static Consumer<MembershipEdit> parse(List<String> words) {
+    return new MembershipWords(words).all();
+  }
+
+  /** Returns the members that the edits add. */
+  static List<Addition> addedBy(List<String> words) {
     MembershipWords parser = new MembershipWords(words);
-    Consumer<MembershipEdit> all = parser.next();
-    while (parser.words.hasNext()) {
-      all = all.andThen(parser.next());
+    var unused = parser.all();
+    return parser.added;
+  }
+
+  private Consumer<MembershipEdit> all() {
+    Consumer<MembershipEdit> all = next();
+    while (words.hasNext()) {
+      all = all.andThen(next());
     }
     return all;
   }
@@ -58,6 +73,7 @@ public final class MembershipWords {
         int oldId = id();
         int newId = id();
         String address = address();
+        added.add(new Addition(newId, address, false));
         yield to -> to.replace(oldId, newId, address);
       }
       case "add", "learner", "witness" -> newMember(edit, id(), address());
@@ -75,7 +91,8 @@ public final class MembershipWords {
     };
   }
 
-  private static Consumer<MembershipEdit> newMember(String kind, int id, String address) {
+  private Consumer<MembershipEdit> newMember(String kind, int id, String address) {
+    added.add(new Addition(id, address, kind.equals("learner")));
     return switch (kind) {
       case "add" -> to -> to.add(id, address);
       case "learner" -> to -> to.addLearner(id, address);

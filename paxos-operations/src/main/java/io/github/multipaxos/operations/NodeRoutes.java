@@ -84,14 +84,7 @@ final class NodeRoutes implements Routes {
   @Override
   public CompletableFuture<String> change(String path, List<String> words) {
     return switch (path) {
-      case "/members" ->
-          node.changeMembers(MembershipWords.parse(words))
-              .thenApply(
-                  now ->
-                      "the members are "
-                          + now.members().keySet()
-                          + ", with "
-                          + MembersText.versions(now));
+      case "/members" -> changeMembers(words);
       case "/members/preview" ->
           CompletableFuture.completedFuture(
               MembersText.preview(node.previewMembers(MembershipWords.parse(words))));
@@ -102,6 +95,18 @@ final class NodeRoutes implements Routes {
               "there is no such request; use /members, /members/preview, /transfer, /snapshot, /erase or"
                   + " /backup");
     };
+  }
+
+  private CompletableFuture<String> changeMembers(List<String> words) {
+    return new AddedMembers(
+            MembershipWords.addedBy(words), () -> List.of(node.status()), NodeId::value)
+        .whenPresent(() -> node.changeMembers(MembershipWords.parse(words)))
+        .thenApply(
+            now ->
+                "the members are "
+                    + now.members().keySet()
+                    + ", with "
+                    + MembersText.versions(now));
   }
 
   private CompletableFuture<String> transfer(List<String> words) {

@@ -83,9 +83,10 @@ public final class OperationsServer implements AutoCloseable {
   /**
    * Serves the probes and the progress of a node's start, which takes long if it restores a large
    * snapshot. Call it before {@link PaxosNode.Builder#start}. The node is shown as not ready, and
-   * as live unless its start hangs. A server that you then {@linkplain #start start} on the same
-   * address takes the place of this one. The port and its connections stay open. Only if just one
-   * of the two servers has TLS, an open connection is closed at its next request.
+   * as live unless its start hangs, also in {@code /metrics}. A server that you then {@linkplain
+   * #start start} on the same address takes the place of this one. The port and its connections
+   * stay open. Only if just one of the two servers has TLS, an open connection is closed at its
+   * next request.
    *
    * <p>If the address is in use, this logs a warning and leaves the error to that later call.
    *
@@ -94,11 +95,11 @@ public final class OperationsServer implements AutoCloseable {
    * @since 0.1.0
    */
   public static Runnable whileStarting(PaxosNode.Builder<?, ?> node, OperationsOptions options) {
-    Routes starting = new StartingRoutes(BuilderAccess.progressOf(node));
+    StartingRoutes starting = new StartingRoutes(BuilderAccess.progressOf(node));
     ImplicitServer.Opening opening =
         () ->
             start(
-                options.withMetrics(() -> ""),
+                options.withMetrics(starting::metrics),
                 tables -> starting,
                 timer -> {
                   throw new IllegalStateException("the options have metrics");

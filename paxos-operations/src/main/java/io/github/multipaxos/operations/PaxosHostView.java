@@ -67,6 +67,11 @@ record PaxosHostView(PaxosHost host) implements HostView {
   }
 
   @Override
+  public void onStart(BiConsumer<String, Optional<StartProgress>> listener) {
+    HostAccess.get().onStart(host, listener);
+  }
+
+  @Override
   public boolean isHeld() {
     return HostAccess.get().isHeld(host);
   }

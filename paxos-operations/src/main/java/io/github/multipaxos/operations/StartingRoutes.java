@@ -36,6 +36,17 @@ record StartingRoutes(StartProgress start) implements Routes {
     return healthOf(start);
   }
 
+  /** Returns the two metrics on which the alerts rest, once the start has named the node. */
+  String metrics() {
+    if (start.cluster().isEmpty()) {
+      return "";
+    }
+    String cluster = start.cluster().replace("\\", "\\\\").replace("\"", "\\\"");
+    String labels = "{cluster=\"" + cluster + "\",node=\"" + start.node() + "\"}";
+    return "# TYPE paxos_live gauge\npaxos_live%s %s\n# TYPE paxos_ready gauge\npaxos_ready%s 0.0\n"
+        .formatted(labels, start.isHung() ? "0.0" : "1.0", labels);
+  }
+
   @Override
   public boolean isBlocked() {
     return false;

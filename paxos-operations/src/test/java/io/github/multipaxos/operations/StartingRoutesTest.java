@@ -1,9 +1,15 @@
 package io.github.multipaxos.operations;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.StartProgress;
+import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -30,5 +36,30 @@ class StartingRoutesTest {
       assertThat(probes.health().isLive()).isFalse();
       assertThat(alone.health().isLive()).isFalse();
     }
+  }
+
+  @Test
+  void theMetricsOfAStartingNodeShowItAsNotReadyAndAsNotLiveOnceItHangs() throws Exception {
+    PaxosNode.Builder<?, ?> node = PaxosNode.witness();
+    OperationsOptions options = OperationsOptions.onPort(Loopback.freePort());
+    Runnable close = OperationsServer.whileStarting(node, options);
+    try {
+      BuilderAccess.progressOf(node).begin("shop", 3);
+      URI page = URI.create("http://127.0.0.1:" + options.listen().getPort() + "/metrics");
+      try (InputStream in = page.toURL().openStream()) {
+        assertThat(new String(in.readAllBytes(), UTF_8).lines())
+            .contains(
+                "paxos_ready{cluster=\"shop\",node=\"3\"} 0.0",
+                "paxos_live{cluster=\"shop\",node=\"3\"} 1.0");
+      }
+    } finally {
+      close.run();
+    }
+
+    StartProgress start = new StartProgress(() -> nanos);
+    start.begin("shop", 3);
+    nanos += Duration.ofDays(2).toNanos();
+    assertThat(new StartingRoutes(start).metrics())
+        .contains("paxos_live{cluster=\"shop\",node=\"3\"} 0.0");
   }
 }

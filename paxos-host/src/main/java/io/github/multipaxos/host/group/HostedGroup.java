@@ -11,6 +11,7 @@ import io.github.multipaxos.host.platform.Platform;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.StartProgress;
 import io.github.multipaxos.node.host.BuilderAccess;
 import io.github.multipaxos.node.host.Guest;
 import io.github.multipaxos.node.host.NodeSlot;
@@ -129,7 +130,9 @@ public final class HostedGroup implements Guest<PaxosNode<?, ?>> {
   @Override
   public void starting() throws IOException {
     replicas.reserve(group);
-    replicas.showStart(group, BuilderAccess.progressOf(builder));
+    StartProgress progress = BuilderAccess.progressOf(builder);
+    progress.begin(options.clusterOf(group).name(), options.id()); // The metrics need the name.
+    replicas.showStart(group, progress);
     try {
       configure(starts.decide(group));
     } catch (IOException | RuntimeException e) {

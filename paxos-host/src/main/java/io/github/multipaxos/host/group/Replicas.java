@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,8 @@ public final class Replicas {
   private final SortedMap<String, PaxosNode<?, ?>> nodes = new TreeMap<>(MAIN_FIRST);
   private final SortedMap<String, StartProgress> starts = new TreeMap<>(MAIN_FIRST);
   private final List<BiConsumer<String, PaxosNode<?, ?>>> listeners = new ArrayList<>();
+  private final List<BiConsumer<String, Optional<StartProgress>>> startListeners =
+      new ArrayList<>();
 
   private boolean isClosed;
 
@@ -68,6 +71,21 @@ public final class Replicas {
   /** Shows the progress of a group that has been reserved, until it is added or removed. */
   synchronized void showStart(String group, StartProgress progress) {
     starts.put(group, progress);
+    startListeners.forEach(it -> it.accept(group, Optional.of(progress)));
+  }
+
+  /**
+   * Tells a listener of each start that has no node yet, and with an empty value of each removal.
+   * It is called with the lock, so it learns of a start before anybody learns of its node.
+   */
+  public synchronized void listenToStarts(BiConsumer<String, Optional<StartProgress>> listener) {
+    startListeners.add(listener);
+    starts.forEach(
+        (group, progress) -> {
+          if (!nodes.containsKey(group)) {
+            listener.accept(group, Optional.of(progress));
+          }
+        });
   }
 
   /** Returns a copy of the starts that are under way, with the main group first. */
@@ -94,6 +112,7 @@ public final class Replicas {
     nodes.remove(group);
     taken.remove(group);
     starts.remove(group);
+    startListeners.forEach(it -> it.accept(group, Optional.empty()));
   }
 
   public void listen(BiConsumer<String, PaxosNode<?, ?>> listener) {

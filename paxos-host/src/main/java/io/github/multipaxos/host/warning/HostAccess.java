@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public abstract class HostAccess {
 
   /** Returns the groups whose start is under way, by name. */
   public abstract SortedMap<String, StartProgress> startsOf(Object host);
+
+  /** Tells a listener of each start of a group, and with an empty value when a group is gone. */
+  public abstract void onStart(Object host, BiConsumer<String, Optional<StartProgress>> listener);
 
   /**
    * Keeps the host from being ready until the result is run. For whoever opens the status port

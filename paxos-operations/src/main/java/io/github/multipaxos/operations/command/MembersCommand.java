@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
       "",
       "All edits of one command are one change. Start new nodes first, with an empty data directory"
           + " and an id that no node has had. The command ends when the new members hold"
-          + " everything.",
+          + " everything. It is rejected if it adds a voter that is listed already and"
+          + " does not connect.",
       "",
       "A host has a member id of its own in each group: the host 3 may be the member 10003. With --group, use the ids that 'paxos members --group NAME' prints.",
       ""

@@ -18,12 +18,16 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,7 +109,7 @@ class HostedGroupsTest {
   }
 
   @Test
-  void warnsWhenTheAddedHostIsAMemberThatHasLostItsData() throws IOException {
+  void failsWhenTheAddedHostIsAMemberThatHasLostItsData() throws IOException {
     String founder = "1=" + address(1);
     PaxosHost host = keep(builder(1).self(1).members(founder).start());
     OperationsServer page =
@@ -127,11 +131,56 @@ class HostedGroupsTest {
         .atMost(MAX_WAIT)
         .until(() -> terminal.ask(page, "members") == 0 && terminal.out().contains("refused"));
 
+    assertThat(terminal.ask(page, "members", "add", 3, address(3))).isEqualTo(Endpoint.REJECTED);
     assertThat(terminal.ask(page, "members", "--all", "add", 3, address(3)))
+        .isEqualTo(Endpoint.REJECTED);
+    assertThat(terminal.err()).contains("takes no part", "replace the member by one with a new id");
+    assertThat(terminal.ask(page, "members", "--all", "add", 2, address(2)))
         .as(terminal.err())
         .isZero();
     assertThat(terminal.out())
         .contains("3 (voter)\nwarning: ", address(3), "replace the member by one with a new id");
+    assertThat(terminal.ask(page, "members", "--all", "learner", 3, address(3)))
+        .as(terminal.err())
+        .isZero();
+  }
+
+  @Test
+  void aHostAndItsGroupAreShownAsNotReadyUntilTheGroupHasStarted() throws IOException {
+    PaxosHost host = keep(builder(1).self(1).members("1=" + address(1)).start());
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    keep(HostMetrics.bind(host, registry));
+    assertThat(registry.get("paxos.ready").tags("cluster", "shop").gauge().value()).isZero();
+    List<Meter.Id> ids = new CopyOnWriteArrayList<>();
+    List<Double> values = new CopyOnWriteArrayList<>();
+    registry
+        .config()
+        .onMeterRemoved(
+            it -> {
+              if (it.getId().getName().equals("paxos.ready")) {
+                ids.add(it.getId());
+                values.add(((Gauge) it).value());
+              }
+            });
+
+    keep(Coordination.start(host.main()));
+
+    await().atMost(MAX_WAIT).until(() -> registry.get("paxos.ready").gauge().value() == 1);
+    assertThat(values).as("of the host, and then of the start").containsExactly(0.0, 0.0);
+    assertThat(registry.get("paxos.ready").gauges())
+        .extracting(Gauge::getId)
+        .containsExactly(ids.get(1));
+  }
+
+  @Test
+  void addsALearnerThatHasNotStartedYet() throws IOException {
+    PaxosHost host = keep(builder(1).self(1).members("1=" + address(1)).start());
+    keep(Coordination.start(host.main()));
+    OperationsServer page =
+        keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
+    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+
+    assertThat(terminal.ask(page, "members", "learner", 2, address(2))).as(terminal.err()).isZero();
   }
 
   private PaxosHost.Builder builder(int id) {
