@@ -6,7 +6,7 @@ module io.github.multipaxos.replica {
   requires transitive io.github.multipaxos.host;
   requires org.slf4j;
   requires static io.github.multipaxos.testkit; // only for TestCluster
-  requires static java.management; // optional: saves collections when the heap is measured
+  requires static java.management; // optional: tells how full the heap is
   requires static org.jspecify;
 
   exports io.github.multipaxos.replica;

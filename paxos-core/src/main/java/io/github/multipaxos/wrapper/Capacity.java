@@ -1,6 +1,7 @@
 package io.github.multipaxos.wrapper;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a node tells those who try commands before they propose them (rule BD5). Thread-safe. */
@@ -17,6 +18,12 @@ public interface Capacity {
      * @param isInForce false if the call only tells the other groups of the process the size
      */
     long reachedDefaultLimit(boolean isInForce);
+
+    /**
+     * Returns why tables could exhaust the heap before they reach that limit, if they could. Only
+     * the first caller in a process gets the answer, because all groups share the heap.
+     */
+    Optional<String> takeBlindSpot();
   }
 
   /** Returns which member is full, and what to do about it; null if all have room. */

@@ -121,11 +121,14 @@ import org.jspecify.annotations.Nullable;
  * program keeps a version of a table.
  *
  * <p>By default, the tables are full when the heap is still about 85 % full after a garbage
- * collection, or about 65 % with the parallel collector. All groups of a process are then full
- * together, unless all their tables take less than 5 % of the heap. Near that limit, the member
- * calls {@code System.gc()} to tell garbage from live objects. The setting {@code tables.max-bytes}
- * replaces this with a fixed limit on the estimated size for one state machine. Tables on disk are
- * full when the disk is short of room.
+ * collection, or about 65 % with the parallel collector and Shenandoah. All groups of a process are
+ * then full together, unless all their tables take less than a quarter of the heap. So smaller
+ * tables are not protected from other data that fills the heap. The member never asks for a
+ * collection, so garbage can make large tables full until the collector has removed it. The setting
+ * {@code tables.max-bytes} replaces this with a fixed limit on the estimated size for one state
+ * machine. A member asks for that setting at its start if it cannot rely on the collector's
+ * reports: with Shenandoah, with ZGC in a heap below 256 MiB, and without the module {@code
+ * java.management}. Tables on disk are full when the disk is short of room.
  *
  * <p>While the tables of a voter are full, a member tries each command before it proposes it: it
  * runs {@code apply}, and undoes the call. If the tables had grown, by even one byte, the command

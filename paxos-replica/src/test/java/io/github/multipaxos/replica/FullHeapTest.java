@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +31,7 @@ class FullHeapTest {
 
   private static final int HEAP_MIB = 64;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String WARNING = "set tables.max-bytes";
 
   record State(Table<Long, String> rows) {}
 
@@ -86,6 +92,97 @@ class FullHeapTest {
     }
   }
 
+  /**
+   * One member beside other data. Its arguments end with the percent of the heap that it holds
+   * strongly and softly, and with the most rows of 600 kB that it adds.
+   */
+  static final class Neighbor {
+    private static final int PIECE = 10_000;
+    private static final List<Object> KEPT = new ArrayList<>();
+
+    public static void main(String[] args) throws IOException {
+      String text = "x".repeat(600_000);
+      try (var replica = AsyncLogger.diverted(System.out::println, () -> start(args))) {
+        replica.whenReady().join();
+        for (long i = pieces(args[2]); i > 0; i--) {
+          KEPT.add(new byte[PIECE]);
+        }
+        for (long i = pieces(args[3]); i > 0; i--) {
+          KEPT.add(new SoftReference<>(new byte[PIECE]));
+        }
+        int rows = 0;
+        try {
+          while (rows < Integer.parseInt(args[4])) {
+            rows = replica.propose(new Change(rows, 1, text), TIMEOUT).join();
+          }
+        } catch (CompletionException e) {
+          System.out.println(((RejectedException) e.getCause()).code());
+          replica.propose(new Change(0, rows / 2, ""), TIMEOUT).join();
+          replica.propose(new Change(0, 1, text), TIMEOUT).join();
+        }
+        System.out.println("rows=" + rows + " pieces=" + KEPT.size());
+      }
+    }
+
+    private static Replica<State, Change, Integer> start(String[] args) {
+      try {
+        return Replica.start(new Rows(), 1, args[0], Path.of(args[1]));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private static long pieces(String percent) {
+      return Runtime.getRuntime().maxMemory() / 100 * Integer.parseInt(percent) / PIECE;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Serial, 128, DisableExplicitGC, false",
+    "Parallel, 128, DisableExplicitGC, false",
+    "G1, 128, DisableExplicitGC, false",
+    "G1, 128, ExplicitGCInvokesConcurrent, false",
+    "Z, 256, DisableExplicitGC, false",
+    "Shenandoah, 128, ExplicitGCInvokesConcurrent, true"
+  })
+  void refusesBesideDataOfTheApplicationAndAsksForNoCollection(
+      String collector, int heapMib, String option, boolean warns, @TempDir Path directory)
+      throws IOException {
+    Jvm jvm = jvm(collector, heapMib).add("-XX:+" + option, "-Xlog:gc");
+
+    String output = runNeighbor(jvm, directory, 25, 0, Integer.MAX_VALUE);
+
+    assertThat(output).contains(ErrorCodes.STATE_FULL).doesNotContain("System.gc()");
+    assertThat(output.contains(WARNING)).as(output).isEqualTo(warns);
+  }
+
+  @Test
+  void aCacheOfSoftReferencesRefusesNoRowOfSmallTables(@TempDir Path directory) throws IOException {
+    String output = runNeighbor(jvm("Serial", 128), directory, 0, 80, 45);
+
+    assertThat(rows(output)).isEqualTo(45);
+  }
+
+  @Test
+  void warnsOfASmallHeapWithZgc(@TempDir Path directory) throws IOException {
+    assertThat(runNeighbor(jvm("Z", 128), directory, 0, 0, 0)).contains(WARNING, "ZGC");
+  }
+
+  private static Jvm jvm(String collector, int heapMib) {
+    return Jvm.with(List.of("-Xmx" + heapMib + "m", "-XX:+Use" + collector + "GC"))
+        .add("-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
+  }
+
+  private static String runNeighbor(Jvm jvm, Path directory, int strong, int soft, int rows)
+      throws IOException {
+    return run(
+        jvm.main(Neighbor.class)
+            .add("1=127.0.0.1:" + Loopback.freePort(), directory.resolve("data"))
+            .add(strong, soft, rows),
+        directory.resolve("output"));
+  }
+
   /** G1 gives a row of 600,000 bytes a region of 1 MiB. */
   @ParameterizedTest
   @CsvSource({
@@ -99,8 +196,7 @@ class FullHeapTest {
   void aFullMemberRestartsWithTheSameHeapAndTakesDeletions(
       String collector, int length, int leastRows, @TempDir Path directory) throws IOException {
     Jvm member =
-        Jvm.with(List.of("-Xmx" + HEAP_MIB + "m", "-XX:+Use" + collector + "GC"))
-            .add("-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1")
+        jvm(collector, HEAP_MIB)
             .main(Member.class)
             .add("1=127.0.0.1:" + Loopback.freePort(), directory.resolve("data"), length);
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -12,12 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Knows whether the tables of this member or of another voter are full (rule BD5). That decides
  * only what is proposed, so it is no part of the replicated state.
  */
 public final class Fullness implements Capacity {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private static final Duration REPEAT = Duration.ofSeconds(3);
   private static final Duration FRESH = Duration.ofSeconds(10);
@@ -50,6 +54,16 @@ public final class Fullness implements Capacity {
     this.userCode = userCode;
     this.tables = settings.part(Gauge.class).orElse(null);
     this.maxBytes = settings.attachments().tables().maxBytes();
+    if (tables != null && maxBytes == TableLimits.BY_HEAP && settings.diskTables().isEmpty()) {
+      tables.takeBlindSpot().ifPresent(Fullness::warnOfBlindSpot);
+    }
+  }
+
+  private static void warnOfBlindSpot(String cause) {
+    LOG.warn(
+        "this member may run out of memory before it finds its tables full, because {}; set"
+            + " tables.max-bytes to at most a third of the heap, or a tenth if rows exceed 256 KiB",
+        cause);
   }
 
   void onNote(NodeId origin, ClusterNote note, long slotMillis) {
@@ -181,8 +195,9 @@ public final class Fullness implements Capacity {
           + ((missing >> 20) + 1)
           + " MiB of the room that it keeps for snapshots, so remove rows or enlarge the disk";
     } else if (isOwn && maxBytes == TableLimits.BY_HEAP) {
-      return "; its heap is nearly full after a collection, so remove rows, or raise -Xmx on one"
-          + " member after the other. The setting tables.max-bytes replaces this limit";
+      return "; its heap is nearly full after a collection, and tables take a large part of it, so"
+          + " remove rows, or raise -Xmx on one member after the other. The setting"
+          + " tables.max-bytes replaces this limit";
     }
     String heap = settings.diskTables().isPresent() ? "" : " and the heap";
     return "; remove rows, or raise tables.max-bytes"

@@ -1,15 +1,15 @@
 package io.github.multipaxos.replica.capacity;
 
-import java.util.function.LongSupplier;
+import java.util.Optional;
 
 /**
- * Decides whether the heap has room for more rows (rule BD5). Thread-safe.
+ * Derives the limit of all tables of a process from what ordinary collections report (rule BD5). It
+ * never asks for a collection, because all members would pause at the same moment. Thread-safe.
  *
- * <p>What ordinary collections leave behind includes the garbage of the old generation, so it can
- * show that there is room, but not that there is none. Only a collection of the whole heap shows
- * that. A member that refuses work allocates too little to cause one, so the gauge asks for it.
- * That pauses the process, and therefore the gauge extrapolates its last measurement by the
- * estimated size of the tables for as long as that is safe.
+ * <p>A report may include garbage, so it can prove that there is room, but not that there is none.
+ * A report that shows room therefore raises the limit. One that shows little room lowers the limit,
+ * but lets the tables take a part of what is still free. That growth makes the collector work, and
+ * if the heap was full of garbage, a later report raises the limit again.
  */
 public final class HeapGauge {
 
@@ -24,14 +24,16 @@ public final class HeapGauge {
     /** Returns what is in use, with all garbage. */
     long usedBytes();
 
-    /** Returns what has survived the collections so far, which may have become garbage since. */
+    /** Returns what has survived the collections so far, which may include garbage. */
     long survivingBytes();
 
-    /** Returns a number that changes with each collection. */
+    /** Returns a number that changes with each collection that {@link #survivingBytes} reflects. */
     long collections();
 
-    /** Collects the whole heap, and returns false if the JVM does not do that on request. */
-    boolean collect();
+    /** Returns why tables could exhaust this heap before the gauge notices, if they could. */
+    default Optional<String> blindSpot() {
+      return Optional.empty();
+    }
   }
 
   /** The rest is for commands under way, snapshots, a restart, and the collector itself. */
@@ -40,43 +42,23 @@ public final class HeapGauge {
   /** Those need about this much even in a small heap, unless it is more than a third of it. */
   private static final long MIN_RESERVE_BYTES = 16 << 20;
 
-  /** Smaller tables have not filled the heap, and to refuse their commands would not save it. */
-  private static final int BLAMELESS_PERCENT = 5;
+  /** Beside smaller tables, other data fills the heap, and may be a cache that gives way. */
+  private static final int BLAMELESS_PERCENT = 25;
 
   /** A row may take this many times its estimate, as when G1 gives it a region of its own. */
   private static final int WORST_FACTOR = 2;
 
-  /** Tables must grow by the heap divided by this before their growth causes a collection. */
-  private static final int STEPS = 200;
-
-  private static final long MIN_WAIT_NANOS = 1_000_000_000;
-  private static final long MAX_WAIT_NANOS = 64 * MIN_WAIT_NANOS;
-
-  /** A measurement is not repeated for this many times its duration, unless growth demands it. */
-  private static final int WAIT_PER_PAUSE = 50;
+  /** After any report, the tables may still grow by what is free, divided by this. */
+  private static final int PARTS_OF_FREE = 3;
 
   private final Heap heap;
-  private final LongSupplier nanos;
   private volatile boolean isFull;
-
-  /** What is alive while the tables have the size {@link #measuredTables}. */
-  private long liveBytes;
-
-  private long measuredTables;
-
-  /** Whether the last measurement found the heap full, and little has been removed since. */
-  private boolean wasFoundFull;
-
-  private long dueNanos;
-  private long waitNanos = MIN_WAIT_NANOS;
+  private long limit;
   private long collections;
   private long tablesAtCollection;
-  private long lastTables;
 
-  HeapGauge(Heap heap, LongSupplier nanos) {
+  HeapGauge(Heap heap) {
     this.heap = heap;
-    this.nanos = nanos;
-    this.dueNanos = nanos.getAsLong();
   }
 
   /** Returns whether the last call of {@link #reachedLimit} has found no room. */
@@ -86,60 +68,30 @@ public final class HeapGauge {
 
   /** Returns the limit that all tables of the process have reached, or 0 if they have room. */
   synchronized long reachedLimit(long tables) {
-    if (tables < measuredTables) {
-      liveBytes -= measuredTables - tables;
-      measuredTables = tables;
-    }
     long blameless = heap.maxBytes() * BLAMELESS_PERCENT / 100;
-    long excess = tables < blameless ? -1 : excess(tables);
-    lastTables = tables;
-    isFull = excess >= 0;
-    return isFull ? Math.max(blameless, tables - excess) : 0;
+    // Small tables may double, so that garbage does not stop them at their first report.
+    limit = Math.max(blameless, tables < blameless ? 2 * tables : reportedLimit(tables));
+    isFull = tables >= limit;
+    return isFull ? limit : 0;
   }
 
-  /** Returns by how much the heap is too full, which is negative if it has room. */
-  private long excess(long tables) {
+  private long reportedLimit(long tables) {
     long max = heap.maxBytes();
     long reserve = Math.max(max * (100 - FULL_PERCENT) / 100, Math.min(MIN_RESERVE_BYTES, max / 3));
-    long full = Math.min(max - reserve, heap.workableBytes());
-    if (wasFoundFull && liveBytes < full - reserve / 2) {
-      // A snapshot or a reader may still hold the removed rows, so the next doubt is settled anew.
-      wasFoundFull = false;
-      dueNanos = nanos.getAsLong();
-    }
-    long growth = tables - measuredTables;
-    long atMost = liveAtMost(tables);
-    if (atMost < full) {
-      liveBytes = Math.min(liveBytes, atMost - growth);
-      return -1;
-    }
-    boolean hasGrown = growth >= max / STEPS;
-    boolean isDue = nanos.getAsLong() - dueNanos >= 0;
-    if (isDue
-        ? hasGrown || liveBytes + growth >= full
-        : hasGrown && !wasFoundFull && liveBytes + WORST_FACTOR * growth >= full) {
-      measure(tables, full);
-    }
-    return liveBytes + (tables - measuredTables) - full;
+    long room = Math.min(max - reserve, heap.workableBytes()) - occupiedBytes(tables);
+    long atLeast = tables + (room > 0 ? room / WORST_FACTOR : room);
+    long atMost = tables + (room + reserve) / PARTS_OF_FREE;
+    return Math.max(atLeast, Math.min(limit, atMost));
   }
 
-  /** Rows that were added after the last collection have not survived one yet. */
-  private long liveAtMost(long tables) {
+  /** Returns the last report, corrected by the rows that were added or removed since. */
+  private long occupiedBytes(long tables) {
     long count = heap.collections();
-    tablesAtCollection = Math.min(tables, count != collections ? lastTables : tablesAtCollection);
-    collections = count;
-    return Math.min(
-        heap.usedBytes(), heap.survivingBytes() + WORST_FACTOR * (tables - tablesAtCollection));
-  }
-
-  private void measure(long tables, long full) {
-    long began = nanos.getAsLong();
-    // Without a collection, garbage cannot be told from the rest, so only the estimate counts.
-    liveBytes = heap.collect() ? heap.survivingBytes() : tables + tables / 4;
-    long ended = nanos.getAsLong();
-    measuredTables = tables;
-    waitNanos = wasFoundFull ? Math.min(2 * waitNanos, MAX_WAIT_NANOS) : MIN_WAIT_NANOS;
-    wasFoundFull = liveBytes >= full;
-    dueNanos = ended + Math.max(waitNanos, WAIT_PER_PAUSE * (ended - began));
+    if (count != collections) {
+      collections = count;
+      tablesAtCollection = tables;
+    }
+    long rest = Math.max(0, heap.survivingBytes() - tablesAtCollection);
+    return Math.min(heap.usedBytes(), tables + rest);
   }
 }

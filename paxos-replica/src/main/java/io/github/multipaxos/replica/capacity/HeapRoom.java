@@ -40,7 +40,7 @@ final class HeapRoom {
    * Returns the limit that tables of this size have reached, or 0 if they have room.
    *
    * @param isInForce false if the tables have a limit of their own, so that they only count for the
-   *     other groups and cause no collection
+   *     other groups
    */
   long reachedLimit(long bytes, boolean isInForce) {
     long step = Math.min(STEP_BYTES, MIN_STEP_BYTES + bytes / 16);

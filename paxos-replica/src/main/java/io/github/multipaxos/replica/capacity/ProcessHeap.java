@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,7 @@ public final class ProcessHeap {
   private final HeapGauge.Heap heap;
   private final HeapGauge gauge;
   private final LongSupplier nanos;
+  private final AtomicBoolean hasToldBlindSpot = new AtomicBoolean();
 
   /**
    * Every group asks for the size of all, so the answer holds for a millisecond per other group.
@@ -38,13 +40,17 @@ public final class ProcessHeap {
   /** Creates the heap of a process. A simulator has one for each of its members. */
   public ProcessHeap(HeapGauge.Heap heap, LongSupplier nanos) {
     this.heap = heap;
-    this.gauge = new HeapGauge(heap, nanos);
+    this.gauge = new HeapGauge(heap);
     this.nanos = nanos;
     this.sized = new Sized(Optional.empty(), nanos.getAsLong());
   }
 
   HeapRoom newRoom() {
     return new HeapRoom(gauge, this::bytesOfAll);
+  }
+
+  Optional<String> takeBlindSpot() {
+    return hasToldBlindSpot.getAndSet(true) ? Optional.empty() : heap.blindSpot();
   }
 
   private long bytesOfAll() {

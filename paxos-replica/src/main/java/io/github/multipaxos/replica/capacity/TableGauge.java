@@ -2,16 +2,19 @@ package io.github.multipaxos.replica.capacity;
 
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.Capacity;
+import java.util.Optional;
 
 /** Tells the node how large the tables of one group are, and whether they are full. */
 public final class TableGauge implements Capacity.Gauge {
 
   private final Store<?> store;
   private final HeapRoom room;
+  private final ProcessHeap heap;
 
   public TableGauge(Store<?> store, TableWarnings warnings) {
     this.store = store;
     this.room = warnings.room();
+    this.heap = warnings.heap();
   }
 
   @Override
@@ -23,5 +26,10 @@ public final class TableGauge implements Capacity.Gauge {
   public long reachedDefaultLimit(boolean isInForce) {
     store.checkIntact(); // The session catches all while it encodes a result.
     return store.backing().isOnDisk() ? 0 : room.reachedLimit(bytes(), isInForce);
+  }
+
+  @Override
+  public Optional<String> takeBlindSpot() {
+    return heap.takeBlindSpot();
   }
 }

@@ -71,6 +71,10 @@ public final class TableWarnings {
     this.sizes = sizes;
   }
 
+  ProcessHeap heap() {
+    return heap;
+  }
+
   HeapRoom room() {
     return room;
   }

@@ -2,9 +2,9 @@ package io.github.multipaxos.replica.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,8 +15,7 @@ class HeapRoomTest {
   private static final long MIB = 1 << 20;
 
   private final FakeHeap heap = new FakeHeap();
-  private Duration now = Duration.ZERO;
-  private final HeapGauge gauge = new HeapGauge(heap, () -> now.toNanos());
+  private final HeapGauge gauge = new HeapGauge(heap);
   private final List<Group> groups = new ArrayList<>();
   private final Group main = new Group();
 
@@ -26,20 +25,21 @@ class HeapRoomTest {
     long youngGarbage;
     long workable = 1000;
     double bytesPerEstimatedByte = 1;
-    boolean obeys = true;
-    Duration pause = Duration.ZERO;
-    int requests;
+    long collections;
 
-    /**
-     * Rows that no collection has seen. They stay in the young generation until one is asked for.
-     */
-    long youngRows;
+    /** Whether the collector runs after each change. It leaves the old garbage alone. */
+    boolean collects = true;
 
-    boolean keepsRowsYoung;
+    long reported;
 
     long live() {
       long rows = groups.stream().mapToLong(it -> it.size).sum();
       return application + (long) (rows * bytesPerEstimatedByte);
+    }
+
+    void collect() {
+      collections++;
+      reported = live() + oldGarbage;
     }
 
     @Override
@@ -59,24 +59,17 @@ class HeapRoomTest {
 
     @Override
     public long survivingBytes() {
-      return (live() + oldGarbage - youngRows) * MIB;
+      return reported * MIB;
     }
 
     @Override
     public long collections() {
-      return keepsRowsYoung ? requests : live();
+      return collections;
     }
 
     @Override
-    public boolean collect() {
-      requests++;
-      if (obeys) {
-        now = now.plus(pause);
-        oldGarbage = 0;
-        youngGarbage = 0;
-        youngRows = 0;
-      }
-      return obeys;
+    public Optional<String> blindSpot() {
+      return Optional.of("it is a fake");
     }
   }
 
@@ -97,8 +90,10 @@ class HeapRoomTest {
     /** Removed rows stay in the heap as garbage. */
     boolean isFullAt(long newSize) {
       heap.oldGarbage += Math.max(0, size - newSize);
-      heap.youngRows += heap.keepsRowsYoung ? Math.max(0, newSize - size) : 0;
       size = newSize;
+      if (heap.collects) {
+        heap.collect();
+      }
       return limit() > 0;
     }
 
@@ -118,12 +113,12 @@ class HeapRoomTest {
     main.fill();
 
     assertThat(heap.live()).isBetween(845L, 860L);
-    assertThat(heap.requests).isBetween(1, 3);
   }
 
   @Test
   void countsRowsThatNoCollectionHasSeen() {
-    heap.keepsRowsYoung = true;
+    main.isFullAt(300);
+    heap.collects = false;
 
     assertThat(main.fill()).isEqualTo(840);
   }
@@ -136,55 +131,84 @@ class HeapRoomTest {
   }
 
   @Test
-  void youngGarbageCausesNoCollection() {
-    for (int size = 1; size < 800; size++) {
+  void youngGarbageMakesNobodyFull() {
+    for (int size = 1; size < 830; size++) {
       heap.youngGarbage = 990L - size;
       assertThat(main.isFullAt(size)).isFalse();
     }
-    assertThat(heap.requests).isZero();
   }
 
   @Test
-  void oldGarbageMakesNobodyFullAndCausesFewCollections() {
-    for (int size = 1; size < 830; size++) {
-      heap.oldGarbage = 990L - size;
+  void oldGarbageThatTheCollectorRemovesInTimeMakesNobodyFull() {
+    for (int size = 1; size < 800; size++) {
+      heap.oldGarbage = heap.live() + heap.oldGarbage >= 950 ? 0 : heap.oldGarbage + 10;
       assertThat(main.isFullAt(size)).isFalse();
     }
-    assertThat(heap.requests).isBetween(1, 8);
   }
 
   @Test
-  void tablesThatDoNotGrowCauseNoMoreCollections() {
+  void garbageDoesNotStopTablesThatHaveJustBecomeLarge() {
+    heap.oldGarbage = 650;
+
+    assertThat(main.fill()).isEqualTo(280);
+  }
+
+  @Test
+  void tablesThatDoNotGrowDoNotBecomeFull() {
     for (int i = 0; i < 100; i++) {
-      heap.oldGarbage = 150;
-      now = now.plusMinutes(1);
       assertThat(main.isFullAt(800 + i % 3)).isFalse();
+      heap.oldGarbage = 150;
     }
-    assertThat(heap.requests).isOne();
   }
 
   @Test
-  void aRemovalMakesRoomAtOnceWithoutACollection() {
-    long full = main.fill();
-    int requests = heap.requests;
+  void noticesThatTheApplicationHasTakenTheRoom() {
+    main.isFullAt(300);
+    heap.application = 610;
 
-    for (int i = 0; i < 10; i++) {
-      assertThat(main.isFullAt(full - 20)).isFalse();
-      assertThat(main.isFullAt(full)).isTrue();
-    }
+    main.fill();
 
+    assertThat(heap.live()).isBetween(930L, 945L);
+  }
+
+  @Test
+  void fullTablesGetNoMoreRoomByARestart() {
+    assertThat(main.isFullAt(0)).isFalse();
+    assertThat(main.isFullAt(845)).isTrue();
     assertThat(main.limit()).isEqualTo(840 * MIB);
-    assertThat(heap.requests).isEqualTo(requests);
+    assertThat(main.isFullAt(839)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRemovalMakesRoomAtOnceAlthoughTheRowsAreStillInTheHeap(boolean collects) {
+    long full = main.fill();
+    heap.collects = collects;
+
+    assertThat(main.isFullAt(full - 20)).isFalse();
+    assertThat(main.isFullAt(full - 1)).isFalse();
+    assertThat(main.isFullAt(full)).isTrue();
+    assertThat(main.limit()).isEqualTo(840 * MIB);
+  }
+
+  @Test
+  void removedRowsCanAllBeReplacedOnceTheyAreCollected() {
+    long full = main.fill();
+    main.isFullAt(400);
+    assertThat(main.isFullAt(440)).isFalse();
+    heap.oldGarbage = 0;
+
+    assertThat(main.fill()).isEqualTo(full);
   }
 
   @Test
   void noticesThatRemovedRowsAreStillHeld() {
     main.fill();
-    main.isFullAt(100);
+    main.isFullAt(300);
     heap.application += heap.oldGarbage;
     heap.oldGarbage = 0;
 
-    assertThat(main.fill()).isLessThanOrEqualTo(105);
+    assertThat(main.fill()).isLessThanOrEqualTo(350);
   }
 
   @Test
@@ -193,35 +217,21 @@ class HeapRoomTest {
     assertThat(main.fill()).isEqualTo(350);
 
     heap.application = 10;
-    heap.oldGarbage = 490;
-    now = now.plusSeconds(1);
+    heap.collect();
 
     assertThat(main.limit()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {10, 5000})
-  void aMemberThatStaysFullCollectsRarely(int pauseMillis) {
-    heap.pause = Duration.ofMillis(pauseMillis);
-    main.fill();
-    heap.requests = 0;
-
-    for (int second = 0; second < 3600; second++) {
-      now = now.plusSeconds(1);
-      assertThat(main.limit()).isPositive();
-    }
-
-    assertThat(heap.requests).isBetween(10, Math.min(65, 3600_000 / 50 / pauseMillis));
-  }
-
   @Test
-  void smallTablesAreNotBlamedForAnApplicationThatFillsTheHeap() {
-    heap.application = 920;
+  void smallTablesAreNotBlamedForACacheThatFillsTheHeap() {
+    for (int size = 1; size < 250; size++) {
+      heap.application = 1000L - size;
+      assertThat(main.isFullAt(size)).isFalse();
+    }
+    heap.application = 750;
 
-    assertThat(main.isFullAt(49)).isFalse();
-    assertThat(heap.requests).isZero();
-    assertThat(main.isFullAt(50)).isTrue();
-    assertThat(main.isFullAt(49)).isFalse();
+    assertThat(main.isFullAt(250)).isTrue();
+    assertThat(main.isFullAt(249)).isFalse();
   }
 
   @Test
@@ -239,22 +249,27 @@ class HeapRoomTest {
   }
 
   @Test
-  void aGroupWithItsOwnLimitCountsForTheOthersButCausesNoCollection() {
+  void aGroupWithItsOwnLimitCountsForTheOthers() {
     Group limited = new Group();
     limited.hasOwnLimit = true;
 
     assertThat(limited.isFullAt(900)).isFalse();
-    assertThat(heap.requests).isZero();
     assertThat(main.isFullAt(1)).isTrue();
   }
 
   @Test
-  void goesByTheEstimateIfTheJvmDoesNotCollectOnRequest() {
-    heap.obeys = false;
-    heap.oldGarbage = 850;
-    assertThat(main.isFullAt(100)).isFalse();
+  void onlyTheFirstGroupOfAProcessLearnsOfABlindSpot() {
+    ProcessHeap process = new ProcessHeap(heap, () -> 0);
 
-    heap.oldGarbage = 300;
-    assertThat(main.fill()).isBetween(680L, 685L);
+    assertThat(process.takeBlindSpot()).contains("it is a fake");
+    assertThat(process.takeBlindSpot()).isEmpty();
+  }
+
+  @Test
+  void goesByTheEstimateIfNothingIsReported() {
+    heap.collects = false;
+    heap.workable = 600;
+
+    assertThat(main.fill()).isEqualTo(600);
   }
 }

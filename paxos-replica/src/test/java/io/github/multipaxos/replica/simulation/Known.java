@@ -6,7 +6,6 @@ package io.github.multipaxos.replica.simulation;
  * used.
  */
 enum Known {
-  FOREIGN_HEAP("V3", "the data of one member's application makes the cluster refuse commands"),
   REMOVED_TABLE("V2", "a removed empty table ends the comparison of values"),
   ADDED_COMMAND("V1", "an added command ends the comparison of results"),
   REUSED_KEY("V1", "a reused key gets the code of a command that has run");

@@ -54,9 +54,4 @@ final class ModelHeap implements HeapGauge.Heap {
   public long collections() {
     return collections++;
   }
-
-  @Override
-  public boolean collect() {
-    return true;
-  }
 }

@@ -45,7 +45,6 @@ final class Rates {
   private final Deque<Step> steps = new ArrayDeque<>();
   private final Deque<Step> timers = new ArrayDeque<>();
   private final Deque<Long> electionNanos = new ArrayDeque<>();
-  private long cacheNanos = -AFTERMATH;
   private Ballot ballot = Ballot.NONE;
   private long excusedNanos;
   private long largeTablesNanos = -AFTERMATH;
@@ -111,17 +110,9 @@ final class Rates {
   }
 
   void onStateFull(Throwable failure) {
-    if (cluster.nanos() - largeTablesNanos <= AFTERMATH || hasLargeTables()) {
-      return;
-    } else if (cluster.nanos() - cacheNanos <= AFTERMATH || hasCache()) {
-      cluster.story.violate(Known.FOREIGN_HEAP, failure.getMessage());
-    } else {
+    if (cluster.nanos() - largeTablesNanos > AFTERMATH && !hasLargeTables()) {
       cluster.story.violate("V3", "no tables are large, and a command fails with " + failure);
     }
-  }
-
-  private boolean hasCache() {
-    return cluster.replicas().stream().anyMatch(it -> it.hasCache);
   }
 
   private boolean hasLargeTables() {
@@ -201,8 +192,7 @@ final class Rates {
 
   private void noteCauses(long now) {
     noteElection(now);
-    cacheNanos = hasCache() ? now : cacheNanos;
-    boolean mayBeFull = now - Math.max(largeTablesNanos, cacheNanos) <= AFTERMATH;
+    boolean mayBeFull = now - largeTablesNanos <= AFTERMATH;
     if (cluster.shows(NodeWarning.STATE_DISPUTED)
         || (mayBeFull && cluster.shows(NodeWarning.STATE_FULL))) {
       excuse();
