@@ -59,7 +59,7 @@ record AddedMembers(
       if (peer != null
           && !peer.isConnected()
           && (peer.isRefused() || member.kind() == Kind.VOTER) // A learner may be started later.
-          && additions.stream().anyMatch(it -> repeats(it, id, member))) {
+          && additions.stream().anyMatch(it -> repeats(it, id, member, peer))) {
         return peer.describeProblem(id)
             .or(() -> Optional.of("node " + id + " (" + peer.address() + ") is not connected"));
       }
@@ -68,9 +68,9 @@ record AddedMembers(
   }
 
   /** A member that is down may get another role or address, and its removal may be cancelled. */
-  private boolean repeats(Addition addition, NodeId id, ConfiguredMember member) {
+  private boolean repeats(Addition addition, NodeId id, ConfiguredMember member, PeerStatus peer) {
     return (addition.id() == id.value() || addition.id() == hostOf.applyAsInt(id))
-        && addition.address().equals(member.address())
+        && addition.address().equals(peer.address()) // The configuration has none for a founder.
         && member.kind() == (addition.isLearner() ? Kind.LEARNER : Kind.VOTER);
   }
 }

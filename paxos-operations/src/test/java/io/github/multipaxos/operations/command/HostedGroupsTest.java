@@ -173,6 +173,25 @@ class HostedGroupsTest {
   }
 
   @Test
+  void rejectsAddingAFounderThatIsGone() throws IOException {
+    PaxosHost host = keep(builder(1).self(1).members(members.toString()).start());
+    keep(Coordination.start(host.main()));
+    keep(Coordination.start(keep(builder(2).self(2).members(members.toString()).start()).main()));
+    OperationsServer page =
+        keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
+    try (PaxosHost third = builder(3).self(3).members(members.toString()).start()) {
+      keep(Coordination.start(third.main()));
+      await().atMost(MAX_WAIT).until(() -> HostHealth.of(third).health().isReady());
+    }
+    await()
+        .atMost(MAX_WAIT)
+        .until(() -> terminal.ask(page, "members") == 0 && terminal.out().contains("unreachable"));
+
+    assertThat(terminal.ask(page, "members", "add", 3, address(3))).isEqualTo(Endpoint.REJECTED);
+    assertThat(terminal.err()).contains("takes no part", "node 3");
+  }
+
+  @Test
   void addsALearnerThatHasNotStartedYet() throws IOException {
     PaxosHost host = keep(builder(1).self(1).members("1=" + address(1)).start());
     keep(Coordination.start(host.main()));
