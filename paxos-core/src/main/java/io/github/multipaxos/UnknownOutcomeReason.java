@@ -16,8 +16,8 @@ public enum UnknownOutcomeReason {
   /**
    * The command has run, but its result is not available: the result is too large to send, this
    * node caught up from a snapshot, or the session no longer caches the result. Do not retry. Read
-   * the state, because the lost result may have been a refusal. With an idempotency key, the
-   * command that has run is the first one with that key, which may differ from this one.
+   * the state, because the lost result may have been a refusal. With the code {@code KEY_USED},
+   * only an earlier command with the same idempotency key has run.
    */
   RESULT_LOST,
   /**

@@ -62,5 +62,15 @@ public final class ClientCodes {
    */
   public static final String KEY_REUSED = "KEY_REUSED";
 
+  /**
+   * This call has changed nothing, because its idempotency key was first used with a command that
+   * has run and is encoded differently. That was another operation, or the same one before a
+   * deployment. So the outcome of the operation is unknown, with the reason {@code RESULT_LOST}.
+   * Neither repeat the call nor change its key. Read the state to learn what the first command did.
+   *
+   * @since 0.1.0
+   */
+  public static final String KEY_USED = "KEY_USED";
+
   private ClientCodes() {}
 }

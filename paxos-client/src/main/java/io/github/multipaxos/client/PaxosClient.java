@@ -123,10 +123,11 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
    *
    * <p>A deployment can give the same command other components. So if a command has the name of the
    * first one but other components or floating-point numbers, it does not run either, and fails
-   * with {@code RESULT_LOST}, or with the code of the first one's failure. An empty or default
-   * component counts as absent, and the keys of a map count as components. For a key from below
-   * level 13, every other command gets {@code KEY_REUSED}. A remote client also gets {@code
-   * RESULT_LOST} if the member's constructors or converters alter what it has sent.
+   * with {@link ClientCodes#KEY_USED}. The first one may have been the same operation, so do not
+   * send it with a new key. An empty or default component counts as absent, and the keys of a map
+   * count as components. For a key from below level 13, every other command gets {@code
+   * KEY_REUSED}. A remote client also gets {@code KEY_USED} if the member's constructors or
+   * converters alter what it has sent.
    *
    * <p>A command that was rejected, or was refused by a validator or an authorizer, stores nothing,
    * so its repeat is a normal run.

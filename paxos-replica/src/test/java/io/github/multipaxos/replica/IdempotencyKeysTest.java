@@ -8,6 +8,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.Tokens;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
@@ -260,17 +261,51 @@ class IdempotencyKeysTest {
     StoredResults.current().setRepeated(false);
 
     assertThat(send("k9", new WithoutNote.Pay(9)))
-        .startsWith("RESULT_LOST")
+        .startsWith("KEY_USED")
         .contains("OutcomeUnknown", "has run, and was applied")
         .doesNotContain("new key");
-    assertThat(send("k0", new WithoutNote.Pay(0))).startsWith("DENIED").contains("has run");
-    assertThat(send("k-1", new WithoutNote.Pay(-1))).startsWith("APPLY_FAILED");
+    assertThat(send("k0", new WithoutNote.Pay(0))).startsWith("KEY_USED").contains("code DENIED");
+    assertThat(send("k-1", new WithoutNote.Pay(-1)))
+        .startsWith("KEY_USED")
+        .contains("code APPLY_FAILED");
     // Earlier releases refuse it as KEY_REUSED, and hash that as a failure that is no repeat.
     Object reply = served.apply(logged("k9", new WithoutNote.Pay(9)), new Moment(1, now));
     assertThat(reply).isInstanceOf(Undone.class);
     assertThat(StoredResults.current().isRepeated()).isFalse();
     assertThat(ApplyFailure.failureOf(reply)).isInstanceOf(OutcomeUnknownException.class);
     assertThat(served.digest()).isEqualTo(digest);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {9, 0, -1})
+  void aUsedKeyIsALostResultForEarlierClientsAndPrograms(int firstAmount) {
+    served = serve(new WithNote());
+    send("k", new WithNote.Pay(firstAmount, Optional.of("rent")));
+
+    Object reply =
+        served.apply(logged("k", new WithNote.Pay(5, Optional.empty())), new Moment(1, now));
+
+    RefusedException sent = ((ApplyFailure) reply).asRefusal();
+    assertThat(sent.code()).isEqualTo("PAXOS_RESULT_LOST");
+    assertThat(ApplyFailure.failureOf(sent))
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class,
+            it -> {
+              assertThat(it.code()).isEqualTo("KEY_USED");
+              assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+            });
+  }
+
+  @Test
+  void aUsedKeyIsRecognizedInTheAnswerOfAnEarlierMember() {
+    var sent =
+        new RefusedException(
+                "the first command with this idempotency key has run, and was refused. This one differs from it, and has not run")
+            .withCode("LOUD");
+
+    assertThat(ApplyFailure.failureOf(sent))
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class, it -> assertThat(it.code()).isEqualTo("KEY_USED"));
   }
 
   @Test
@@ -282,7 +317,7 @@ class IdempotencyKeysTest {
     assertThat(send("k", new WithNote.Pay(900, Optional.of("tea")))).startsWith("KEY_REUSED");
     assertThat(send("k", new WithNote.Book(0))).startsWith("KEY_REUSED");
     assertThat(send("k", new WithNote.Pay(9, Optional.empty())))
-        .startsWith("RESULT_LOST")
+        .startsWith("KEY_USED")
         .contains("has not run", "the key was reused");
   }
 
@@ -356,7 +391,7 @@ class IdempotencyKeysTest {
 
       Tidy.strips = true;
 
-      assertThat(Desk.codeOf(client.call("k", DAY, greet))).isEqualTo("RESULT_LOST");
+      assertThat(Desk.codeOf(client.call("k", DAY, greet))).isEqualTo("KEY_USED");
       assertThat(Desk.codeOf(client.call("k", DAY, new Tidy.Greet("Bob")))).isEqualTo("KEY_REUSED");
     } finally {
       Tidy.strips = false;

@@ -25,8 +25,14 @@ public final class ApplyFailure implements Undone {
   private static final String LOST_TEXT =
       "the command with this idempotency key was applied, but its result was too large to keep, has been erased, or is that of another release; read the state instead";
 
-  private static final String OTHER_FORM =
-      "the first command with this idempotency key has run, and was %s. This one differs from it, and has not run. Either the key was reused for another operation, or a deployment has changed the command; read the state to learn which";
+  /**
+   * Clients recognize {@link ClientCodes#KEY_USED} by this start of a text, so it never changes.
+   */
+  private static final String USED =
+      "the first command with this idempotency key has run, and was ";
+
+  private static final String NOT_RUN =
+      ". This one differs from it, and has not run. Either the key was reused for another operation, or a deployment has changed the command; read the state to learn which";
 
   private final Throwable cause;
 
@@ -60,22 +66,22 @@ public final class ApplyFailure implements Undone {
 
   /**
    * Returns the reply to a command that may be another release's encoding of the first one with its
-   * key (rule SV6). It has a code that earlier clients know.
+   * key (rule SV6). Earlier clients take it for a lost result, because they might answer a refusal
+   * with a new key.
    *
    * @param code that of the first command's failure, or an empty text
    */
   public static RefusedException ofOtherForm(String code) {
-    if (code.equals(ErrorCodes.APPLY_FAILED)) {
-      return withOnly(code);
-    }
-    return code.isEmpty()
-        ? refusal(LOST, OTHER_FORM.formatted("applied"))
-        : refusal(code, OTHER_FORM.formatted("refused"));
+    return used(code.isEmpty() ? "applied" : "undone with the code " + code);
   }
 
   /** Returns such a reply where the outcome of the first command is not at hand. */
   public static RefusedException ofRewritten() {
-    return refusal(LOST, OTHER_FORM.formatted("applied or refused"));
+    return used("applied or refused");
+  }
+
+  private static RefusedException used(String outcome) {
+    return refusal(LOST, USED + outcome + NOT_RUN);
   }
 
   private static RefusedException refusal(String code, String text) {
@@ -92,10 +98,12 @@ public final class ApplyFailure implements Undone {
           : unknown("the state machine has thrown " + failure.cause + hint(failure.cause))
               .withCause(failure.cause);
     } else if (reply instanceof RefusedException refusal) {
-      if (refusal.code().equals(LOST)) {
-        return new OutcomeUnknownException(
-            UnknownOutcomeReason.RESULT_LOST,
-            Objects.requireNonNullElse(refusal.getMessage(), LOST_TEXT));
+      String text = Objects.requireNonNullElse(refusal.getMessage(), LOST_TEXT);
+      if (text.startsWith(USED)) { // An earlier member sends it with the first refusal's code.
+        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, text)
+            .withCode(ClientCodes.KEY_USED);
+      } else if (refusal.code().equals(LOST)) {
+        return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, text);
       }
       boolean isFailure =
           refusal.code().equals(ErrorCodes.APPLY_FAILED) && TEXT.equals(refusal.getMessage());

@@ -209,7 +209,7 @@ final class Answers {
   static boolean isAnswer(Throwable failure) {
     Throwable cause = causeOf(failure);
     return cause instanceof OutcomeUnknownException unknown
-        ? unknown.code().equals("APPLY_FAILED") || unknown.code().equals("RESULT_LOST")
+        ? Set.of("APPLY_FAILED", "RESULT_LOST", "KEY_USED").contains(unknown.code())
         : !(cause instanceof RejectedException);
   }
 
@@ -234,18 +234,14 @@ final class Answers {
     }
     boolean isLost = outcome.equals(new Model.Failure("RESULT_LOST"));
     String what = sent.order + " got " + outcome + ", and the model has " + possible;
-    if (possible.contains(outcome)) {
+    boolean isUsed = outcome.equals(new Model.Failure("KEY_USED"));
+    if (possible.contains(isUsed ? Model.OTHER_COMMAND : outcome)) {
       return;
-    } else if (possible.contains(Model.OTHER_COMMAND) && isCodeOfARun(outcome)) {
-      story.violate(Known.REUSED_KEY, what);
-    } else if (!isLost || (erasures == 0 && erasedNanos < fate.sentNanos) || possible.isEmpty()) {
+    }
+    boolean hasRun = possible.stream().anyMatch(it -> !it.equals(Model.OTHER_COMMAND));
+    if (!isLost || (erasures == 0 && erasedNanos < fate.sentNanos) || !hasRun) {
       story.violate("V1", what);
     }
-  }
-
-  private static boolean isCodeOfARun(Object outcome) {
-    return outcome instanceof Model.Failure it
-        && Set.of("RESULT_LOST", "BAD_AMOUNT", "APPLY_FAILED").contains(it.code());
   }
 
   /** Checks the answer to a query, which must have seen a slot. */

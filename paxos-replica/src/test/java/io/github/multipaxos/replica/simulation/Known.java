@@ -7,8 +7,7 @@ package io.github.multipaxos.replica.simulation;
  */
 enum Known {
   REMOVED_TABLE("V2", "a removed empty table ends the comparison of values"),
-  ADDED_COMMAND("V1", "an added command ends the comparison of results"),
-  REUSED_KEY("V1", "a reused key gets the code of a command that has run");
+  ADDED_COMMAND("V1", "an added command ends the comparison of results");
 
   private final String invariant;
   private final String what;

@@ -70,6 +70,7 @@ class ServiceSimulationTest {
           "DEADLINE",
           "DUPLICATE",
           "KEY_REUSED",
+          "KEY_USED",
           "OVERLOADED",
           "RESULT_LOST",
           "STATE_FULL",

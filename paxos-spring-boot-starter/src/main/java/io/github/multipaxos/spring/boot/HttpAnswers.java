@@ -8,6 +8,7 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.NotHeldException;
 import java.util.Set;
@@ -69,10 +70,15 @@ final class HttpAnswers {
       String detail =
           "The application has failed on a command of the request. Do not repeat it unchanged.";
       return problem(HttpStatus.INTERNAL_SERVER_ERROR, detail, failed).build();
+    } else if (failure instanceof OutcomeUnknownException used
+        && used.code().equals(ClientCodes.KEY_USED)) {
+      String detail =
+          "A command of the request has changed nothing, because an earlier one with its idempotency key has run. That may have been the same operation, so check what it did. Do not repeat the request.";
+      return problem(HttpStatus.CONFLICT, detail, used).build();
     } else if (failure instanceof OutcomeUnknownException unknown) {
       String detail =
           unknown.reason() == UnknownOutcomeReason.RESULT_LOST
-              ? "A command of the request, or an earlier one with its idempotency key, was applied, but its result is lost, and may have been a refusal. Do not repeat it unchecked."
+              ? "A command of the request was applied, now or at an earlier attempt, but its result is lost, and may have been a refusal. Do not repeat it unchecked."
               : "The request may have taken effect, or may still do so. Repeat it only if it is idempotent.";
       return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
     } else if (failure instanceof RefusedException refused
