@@ -359,6 +359,7 @@ final class RecordType implements StoredType {
     for (RecordField field : fields) {
       if (values[field.index()] == null) {
         if (!field.isOptional()) {
+          path.onMissing(TypeGraph.useWithout(typeName(), field.name()));
           throw path.error(
               "the stored value has no "
                   + field.place()

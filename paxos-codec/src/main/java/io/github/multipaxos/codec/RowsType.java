@@ -80,7 +80,11 @@ final class RowsType implements StoredType {
   public Object read(CborReader in) {
     StoredRows.Loader rows = empty.loader();
     if (codec.kind() == Kind.CELL) {
-      rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
+      try {
+        rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(e.getMessage() + " (in " + codec.place() + ")", e);
+      }
     } else {
       for (int left = in.startMap(); left > 0; left--) {
         Object key = present(codec.key(), in);
@@ -95,8 +99,8 @@ final class RowsType implements StoredType {
     return rows.build(key -> in.path().error(KeyOrder.SAME_KEYS + inRow(key))).asComponent();
   }
 
-  private static String inRow(Object key) {
-    return " (in the row " + Difference.text(key) + ")";
+  private String inRow(Object key) {
+    return " (in the row " + Difference.text(key) + " of " + codec.place() + ")";
   }
 
   private static Object present(StoredType type, CborReader in) {

@@ -292,6 +292,13 @@ final class ValuePath {
     return skipped;
   }
 
+  /** Tells the node that a stored record lacks a required component. */
+  void onMissing(String use) {
+    if (context != null) {
+      context.onMissing(use);
+    }
+  }
+
   /** Tells the node that the entries of a removed table are skipped. */
   void onRemovedTable(String name, int entries) {
     if (context != null && entries > 0) {

@@ -67,7 +67,7 @@ public record MigrationName(int version, String table) implements Comparable<Mig
   /** Returns the oldest command version that the names of a state give, or 1. */
   public static int oldestIn(Collection<String> names) {
     return names.stream()
-        .filter(it -> it.matches("0 " + OLDEST + "[0-9]{1,9}"))
+        .filter(it -> it.contains(OLDEST) && it.matches("(0 )?" + OLDEST + "[0-9]{1,9}"))
         .mapToInt(it -> Integer.parseInt(it.substring(it.lastIndexOf(' ') + 1)))
         .max()
         .orElse(1);

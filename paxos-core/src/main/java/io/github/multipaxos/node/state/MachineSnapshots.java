@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -345,10 +346,18 @@ public final class MachineSnapshots {
   private IOException explained(
       IOException failure, Checkpoint.Written written, SnapshotContext context) throws IOException {
     requireSameMeaning(written, context);
-    return StateNames.gaps(written.names(), StateNames.of(context.parts(), Optional.empty()))
-        .stream()
-        .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
-        .min(Comparator.comparing(Gap::kind)) // An optional component is the less likely cause.
+    List<Gap> gaps =
+        StateNames.gaps(written.names(), StateNames.of(context.parts(), Optional.empty()));
+    return gaps.stream()
+        .filter(it -> it.kind() == Kind.UNFILLED && it.use().equals(context.missing()))
+        .findFirst()
+        .or(
+            () ->
+                gaps.stream()
+                    .filter(it -> it.kind() == Kind.UNREADABLE || it.kind() == Kind.NEW_OPTIONAL)
+                    .min(
+                        Comparator.comparing(
+                            Gap::kind))) // An optional component is the less likely cause.
         .map(
             it ->
                 "%s. This release cannot read %s: %s"

@@ -27,6 +27,7 @@ public final class SnapshotContext {
   private final List<Set<String>> parts = new ArrayList<>();
   private final Map<String, Integer> removed = new TreeMap<>();
   private @Nullable String dropped;
+  private @Nullable String missing;
 
   /** Calls the application. */
   interface Call<T, E extends Exception> {
@@ -105,6 +106,15 @@ public final class SnapshotContext {
 
   Map<String, Integer> removed() {
     return removed;
+  }
+
+  /** Notes the use of a record without a required component, on which the restore fails. */
+  public void onMissing(String use) {
+    missing = use;
+  }
+
+  @Nullable String missing() {
+    return missing;
   }
 
   /** Returns one of the components that were left out, if any. */

@@ -79,6 +79,23 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
             .map(this::withAdviceOnRestore);
   }
 
+  /**
+   * Returns what to do if a replay differs because the log leaves a component empty that this
+   * release requires. Only a snapshot can show such a row (rule RL13).
+   */
+  public Optional<String> adviceOnUnfilled(MemberNames known) {
+    return known.releases().values().stream()
+        .flatMap(it -> StateNames.gaps(it.state, state).stream())
+        .filter(it -> it.kind() == TypeGaps.Kind.UNFILLED)
+        .findFirst()
+        .map(
+            it ->
+                "This release cannot write "
+                    + it.what()
+                    + ". If the previous one still does, "
+                    + it.repair());
+  }
+
   /** Tables have no restore() of their own, so a restored backup never excuses their types. */
   private boolean mayConvert(boolean converts) {
     return converts && !StateNames.hasTables(state);

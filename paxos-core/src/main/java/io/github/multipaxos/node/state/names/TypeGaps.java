@@ -41,6 +41,12 @@ public final class TypeGaps {
   private static final String NEW_KEY =
       "move the values to a new table, set or map with another type of key";
 
+  private static final String FILL =
+      "start this node with the previous release, in which the component may be empty; the data is"
+          + " intact. Let the migration finish, fill or remove each row that still lacks the"
+          + " component, and correct any code that leaves it empty. Then run 'paxos snapshot' on every"
+          + " member, take a new backup, and deploy this release again";
+
   private static final String IN_KEY = " in the key of a table or a map, or the element of a set";
 
   /** What a gap means. */
@@ -51,6 +57,11 @@ public final class TypeGaps {
     NEW_OPTIONAL,
     /** The reader fails, and has declared that it wants to. */
     GIVEN_UP,
+    /**
+     * The reader requires a component that a migration of the writer should have filled, and fails
+     * on a row that lacks it.
+     */
+    UNFILLED,
     /** The writer has removed a component, which the reader would take for empty. */
     EMPTIED,
     /** The reader does not fail, but takes the same bytes for another value. */
@@ -75,6 +86,7 @@ public final class TypeGaps {
   private final TypeGraph writer;
   private final TypeGraph reader;
   private final boolean areBytesCompared;
+  private final boolean isCleanUp;
   private final Set<List<String>> compared = new HashSet<>();
   private final List<Gap> gaps = new ArrayList<>();
 
@@ -82,6 +94,7 @@ public final class TypeGaps {
     this.writer = writer;
     this.reader = reader;
     this.areBytesCompared = haveOneDigest && writer.isHashed() && reader.isHashed();
+    this.isCleanUp = reader.hasGivenUpAMigrationOf(writer);
   }
 
   /** Returns the gaps, except for those that only queries reach (rule RL2). */
@@ -355,14 +368,31 @@ public final class TypeGaps {
   private void compareRequired(Composite from, Composite to, String name) {
     if (!from.required.contains(name)) {
       boolean isWritten = !from.parts.getOrDefault(name, ANY).equals(ANY);
+      boolean mayBeFilled = isWritten && from.storesEveryValueOf(name);
+      boolean isFilled = mayBeFilled && isCleanUp;
+      String keep =
+          "keep the @DefaultValue, Optional, @Nullable or collection that it had"
+              + (mayBeFilled ? wayToRequire() : "");
       gaps.add(
           new Gap(
-              Kind.UNREADABLE,
+              isFilled ? Kind.UNFILLED : Kind.UNREADABLE,
               isWritten ? TypeGraph.useWithout(from.name, name) : TypeGraph.use(from.name, ""),
               to.name + " without the component " + TypeGraph.use(to.name, name),
               isWritten
-                  ? "keep the @DefaultValue, Optional, @Nullable or collection that it had"
+                  ? (isFilled ? FILL : keep)
                   : "give it a @DefaultValue, or declare it as Optional or @Nullable"));
     }
+  }
+
+  /** Returns the end of the advice to keep a component optional. */
+  private String wayToRequire() {
+    if (reader.hasTables()) {
+      return ", or fill it"
+          + BY_MIGRATION
+          + ", and require it in the release that deletes that migration";
+    }
+    return reader.statesQueries()
+        ? ", because callers may leave it empty. If rows have the same record, give the request a record of its own"
+        : "";
   }
 }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state.names;
 
 import io.github.multipaxos.wrapper.CodecNames;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,6 +89,8 @@ public final class TypeGraph {
   private final Map<String, Map<Integer, String>> indexOrders = new TreeMap<>();
   private final Map<String, String> kinds = new TreeMap<>();
   private final Set<String> queries = new TreeSet<>();
+  private final Set<MigrationName> migrations;
+  private final int oldestVersion;
   private String root = ANY;
   private boolean hasQueries;
   private boolean hasMeanings;
@@ -142,6 +145,15 @@ public final class TypeGraph {
       return defaults;
     }
 
+    /**
+     * Returns whether a component is left out only if it has no value. Each value then has the
+     * bytes that it would have in a required component.
+     */
+    boolean storesEveryValueOf(String part) {
+      return !meanings.getOrDefault(part, "").startsWith(DEFAULT)
+          && !EMPTY.equals(absences.get(part));
+    }
+
     /** Returns whether a part decides the order of a sorted set or map. */
     boolean sortsBy(String part) {
       return isSorted && !(kind.equals("map") && part.equals("value"));
@@ -175,6 +187,8 @@ public final class TypeGraph {
   }
 
   public TypeGraph(Collection<String> names) {
+    migrations = MigrationName.listedIn(names);
+    oldestVersion = MigrationName.oldestIn(names);
     Set<String> keys = new TreeSet<>();
     Set<String> sorted = new TreeSet<>();
     for (String name : names) {
@@ -309,6 +323,12 @@ public final class TypeGraph {
 
   boolean hasTables() {
     return hasTables;
+  }
+
+  /** Returns whether this release has deleted a migration of another one (rule RL10). */
+  boolean hasGivenUpAMigrationOf(TypeGraph earlier) {
+    return earlier.migrations.stream()
+        .anyMatch(it -> it.version() <= oldestVersion && !migrations.contains(it));
   }
 
   /** Returns whether the release states that its digest is a hash of the stored bytes. */
