@@ -148,6 +148,21 @@ class TimerTurnsTest {
     assertThat(Duration.ofNanos(longestGapNanos)).isLessThan(Duration.ofMillis(600));
   }
 
+  @ParameterizedTest
+  @CsvSource({"NOTHING, 600, 1", "NOW, 1, 600"})
+  void timersKeepATenthOfTheTimeBehindALongQueueOfCommands(Then then, int count, long times) {
+    start(1);
+    for (int callers = 0; callers < 400; callers++) {
+      keepCalling();
+    }
+
+    cluster.propose(1, new Start(1, count, 5, then, 1000, times));
+
+    assertThat(answersInThreeSeconds()).as("commands of a millisecond").isGreaterThan(1500);
+    assertThat(answersInThreeSeconds()).isGreaterThan(1500);
+    assertThat(cluster.propose(1, new Count())).isEqualTo(0);
+  }
+
   @Test
   void aFiniteJobGetsMuchOfAnIdleMember() {
     start(1);

@@ -3,6 +3,7 @@ package io.github.multipaxos.replica.run;
 import io.github.multipaxos.wrapper.TimerTurn;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sizes and spaces the turns of timers by what they have cost this replica (rule BD12). None of
@@ -35,6 +36,14 @@ final class TimerPace {
   /** A turn should take this long, because commands wait behind it. */
   private static final long TURN_NANOS = 10 * MILLISECOND;
 
+  /** Behind a long queue of commands, a turn takes half of its wait instead, up to this time. */
+  private static final long QUEUED_TURN_NANOS = 250 * MILLISECOND;
+
+  private static final long MAX_TURN_NANOS = 1000 * MILLISECOND;
+
+  /** A process may have been suspended in a turn, and no tick is proposed during the rest. */
+  private static final long MAX_REST_NANOS = 10_000 * MILLISECOND;
+
   /** This bounds the first turn that meets costly timers after cheap ones. */
   private static final int MAX_TIMERS = 1000;
 
@@ -57,6 +66,11 @@ final class TimerPace {
   private long excessNanos;
   private long excessMillis;
   private int doublings;
+  private long turnNanos = TURN_NANOS;
+
+  /** When the next turn could begin; null if no timer was soon due after the last one. */
+  private @Nullable Long wantedNanos;
+
   private long lastCount;
   private long lastNextMillis;
 
@@ -89,9 +103,15 @@ final class TimerPace {
       holdUntilMillis = millis + HOLD_MILLIS; // Commands would soon be held up again.
     }
     adaptToBacklog(work, /* isBehind= */ gapMillis <= 0);
+    long waited = wantedNanos == null || !hasSeenCommand ? 0 : nowNanos - work.nanos - wantedNanos;
+    turnNanos = Math.max(TURN_NANOS, Math.min(waited / 2, QUEUED_TURN_NANOS));
     resize(work);
     // Without commands, the short rest is for the reads.
-    restUntilNanos = nowNanos + ((hasSeenCommand ? 2 * work.nanos : work.nanos / 2) >> doublings);
+    long rest = (hasSeenCommand ? 2 * work.nanos : work.nanos / 2) >> doublings;
+    rest = Math.min(rest, MAX_REST_NANOS);
+    restUntilNanos = nowNanos + rest;
+    long pause = Math.max(rest, Math.max(0, gapMillis) * MILLISECOND);
+    wantedNanos = gapMillis < HOLD_MILLIS ? nowNanos + pause : null;
     hasRested = true;
     hasSeenCommand = false;
   }
@@ -113,7 +133,8 @@ final class TimerPace {
   }
 
   private void resize(Work work) {
-    long fitting = work.fired * (TURN_NANOS << doublings) / Math.max(1, work.nanos);
+    long wanted = Math.min(turnNanos << doublings, MAX_TURN_NANOS);
+    long fitting = work.fired * wanted / Math.max(1, work.nanos);
     long grown = 4L * work.fired;
     timers = (int) Math.max(1, Math.min(fitting, Math.min(grown, MAX_TIMERS << doublings)));
   }
