@@ -164,6 +164,17 @@ class TimerTurnsTest {
   }
 
   @Test
+  void timersGoOnSoonAfterATurnInWhichTheProcessWasSuspended() {
+    start(1);
+    cluster.propose(1, new Start(1, 1, 100, Then.NOTHING, 60_000_000, 1));
+    cluster.propose(1, new Start(2, 1, 5000, Then.NOTHING, 10, 1));
+
+    cluster.driver.advance(Duration.ofSeconds(75));
+
+    assertThat(cluster.<State>replica(1).read(it -> it.timers().size()).join()).isZero();
+  }
+
+  @Test
   void aFiniteJobGetsMuchOfAnIdleMember() {
     start(1);
 
