@@ -43,7 +43,7 @@ record AddedMembers(
     } else if (pausesLeft == 0) {
       return CompletableFuture.failedFuture(
           new IllegalStateException(
-              "nothing was changed, because an added member is listed already, but takes no part; repair or replace it: "
+              "nothing was changed, because an added member is listed already, but takes no part; start it with its data, or replace it: "
                   + problem.get()));
     }
     return new CompletableFuture<Long>()
@@ -67,10 +67,18 @@ record AddedMembers(
     return Optional.empty();
   }
 
-  /** A member that is down may get another role or address, and its removal may be cancelled. */
+  /**
+   * A member that is down may get another role, and its removal may be cancelled. A learner may
+   * also get another address, because its first one may be wrong. A voter that has moved with its
+   * data connects by itself, so a new address does not excuse it.
+   */
   private boolean repeats(Addition addition, NodeId id, ConfiguredMember member, PeerStatus peer) {
-    return (addition.id() == id.value() || addition.id() == hostOf.applyAsInt(id))
-        && addition.address().equals(peer.address()) // The configuration has none for a founder.
-        && member.kind() == (addition.isLearner() ? Kind.LEARNER : Kind.VOTER);
+    if (addition.id() != id.value() && addition.id() != hostOf.applyAsInt(id)) {
+      return false;
+    } else if (addition.isLearner()) {
+      return member.kind() == Kind.LEARNER && addition.address().equals(peer.address());
+    }
+    return member.kind() == Kind.VOTER
+        && (peer.isRefused() || addition.isWitness() == member.isWitness());
   }
 }

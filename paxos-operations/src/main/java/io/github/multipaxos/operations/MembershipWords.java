@@ -24,7 +24,7 @@ public final class MembershipWords {
   private static final int MAX_NUMBER = 999_999_999;
 
   /** A member that an edit names together with its address. */
-  record Addition(int id, String address, boolean isLearner) {}
+  record Addition(int id, String address, boolean isLearner, boolean isWitness) {}
 
   private final Iterator<String> words;
   private final List<Addition> added = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class MembershipWords {
         int oldId = id();
         int newId = id();
         String address = address();
-        added.add(new Addition(newId, address, false));
+        added.add(new Addition(newId, address, /* isLearner= */ false, /* isWitness= */ false));
         yield to -> to.replace(oldId, newId, address);
       }
       case "add", "learner", "witness" -> newMember(edit, id(), address());
@@ -92,7 +92,7 @@ public final class MembershipWords {
   }
 
   private Consumer<MembershipEdit> newMember(String kind, int id, String address) {
-    added.add(new Addition(id, address, kind.equals("learner")));
+    added.add(new Addition(id, address, kind.equals("learner"), kind.equals("witness")));
     return switch (kind) {
       case "add" -> to -> to.add(id, address);
       case "learner" -> to -> to.addLearner(id, address);

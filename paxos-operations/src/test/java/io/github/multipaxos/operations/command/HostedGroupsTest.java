@@ -173,7 +173,7 @@ class HostedGroupsTest {
   }
 
   @Test
-  void rejectsAddingAFounderThatIsGone() throws IOException {
+  void rejectsAddingAFounderThatIsGoneAtAnyAddress() throws IOException {
     PaxosHost host = keep(builder(1).self(1).members(members.toString()).start());
     keep(Coordination.start(host.main()));
     keep(Coordination.start(keep(builder(2).self(2).members(members.toString()).start()).main()));
@@ -189,6 +189,32 @@ class HostedGroupsTest {
 
     assertThat(terminal.ask(page, "members", "add", 3, address(3))).isEqualTo(Endpoint.REJECTED);
     assertThat(terminal.err()).contains("takes no part", "node 3");
+
+    String elsewhere = Loopback.members(1).get(NodeId.of(1)).orElseThrow().address();
+    PaxosHost emptied = keep(builder(3).data(data.resolve("empty")).joinsAs(3, elsewhere).start());
+    keep(Coordination.start(emptied.main()));
+
+    assertThat(terminal.ask(page, "members", "add", 3, elsewhere)).isEqualTo(Endpoint.REJECTED);
+    assertThat(terminal.err()).contains("takes no part", "node 3");
+    assertThat(terminal.ask(page, "members", "witness", 3, address(3))).as(terminal.err()).isZero();
+  }
+
+  @Test
+  void takesTheNewAddressOfAVoterThatHasMovedWithItsData() throws IOException {
+    PaxosHost host = keep(builder(1).self(1).members("1=" + address(1)).start());
+    keep(Coordination.start(host.main()));
+    OperationsServer page =
+        keep(HostOperations.start(host, OperationsOptions.onPort(0).withChanges()));
+    await().atMost(MAX_WAIT).until(() -> HostHealth.of(host).health().isReady());
+    try (PaxosHost second = builder(2).joinsAs(2, address(2)).start()) {
+      keep(Coordination.start(second.main()));
+      assertThat(terminal.ask(page, "members", "add", 2, address(2))).as(terminal.err()).isZero();
+    }
+    PaxosHost moved = keep(builder(2).joinsAs(2, address(3)).start());
+    keep(Coordination.start(moved.main()));
+    await().atMost(MAX_WAIT).until(() -> HostHealth.of(moved).health().isReady());
+
+    assertThat(terminal.ask(page, "members", "add", 2, address(3))).as(terminal.err()).isZero();
   }
 
   @Test
