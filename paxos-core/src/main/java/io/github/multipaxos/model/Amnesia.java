@@ -34,8 +34,9 @@ public enum Amnesia {
   private static final String REMEDY =
       ". With this directory the node must not vote again. Check which directory the node was"
           + " started with, and start it with"
-          + " its own latest directory, or leave it stopped and replace it by a new member. The"
-          + " replacement needs a quorum of the other members; if that is permanently lost, see"
+          + " its own latest directory, or leave it stopped and replace it by a new member: start"
+          + " one with a new id, an empty directory and the setting join-as, and run 'paxos members"
+          + " replace'. The replacement needs a quorum of the other members; if that is permanently lost, see"
           + " 'paxos recover'";
 
   /**
@@ -58,8 +59,7 @@ public enum Amnesia {
                   + Long.toHexString(recorded.incarnation())
                   + "), so its earlier promises and votes are lost, unless the two nodes belong to"
                   + " different clusters with the same name: then correct the addresses and restart"
-                  + " it. If this cluster has never served a client, stop all nodes, empty all data"
-                  + " directories and start again";
+                  + " it";
           case OLDER_DIRECTORY ->
               node
                   + " has an older copy of its data directory (boot "
@@ -88,7 +88,11 @@ public enum Amnesia {
                   + " votes of that process are missing in it";
           case SHORTER_LOG -> node + shorterLog(detectedBy, recorded, presented);
         }
-        + REMEDY;
+        + REMEDY
+        + (this == OTHER_DIRECTORY
+            ? ". Only if this cluster has never served a client, stop all nodes, empty all data"
+                + " directories and start again"
+            : "");
   }
 
   private static String shorterLog(NodeId detectedBy, KnownPeer recorded, Identity presented) {

@@ -710,7 +710,12 @@ public final class PaxosHost implements AutoCloseable {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
-                          "host " + id + " is not among the members " + all)),
+                          "host %s is not among the members %s; to join a running cluster, set %s in place of %s"
+                              .formatted(
+                                  id,
+                                  all,
+                                  settings.nameOf("join-as"),
+                                  settings.nameOf("members")))),
           all,
           joins,
           mustExist(joins),

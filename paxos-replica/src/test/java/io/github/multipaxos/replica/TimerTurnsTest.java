@@ -8,6 +8,9 @@ import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.testkit.simulation.engine.OpenLoad;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -244,6 +247,29 @@ class TimerTurnsTest {
 
     assertThat(cluster.failed()).isEmpty();
     assertThat(cluster.propose(2, new Count())).isEqualTo(0);
+  }
+
+  @Test
+  void aReplayDoesNotWarnOfATimerThatWasCancelledSince() {
+    start(1);
+    var withoutSnapshots = Map.of("snapshot-bytes", "2GiB");
+    cluster.start(1, () -> new Jobs(nanos -> cluster.process(1).spend(nanos)), withoutSnapshots);
+    cluster.rest();
+    cluster.propose(1, new Start(42, 1, 0, Then.NOW, 50_000, Long.MAX_VALUE));
+    cluster.driver.advance(Duration.ofSeconds(70));
+    cluster.propose(1, new Cancel(42));
+    cluster.driver.advance(Duration.ofSeconds(40));
+    List<Boolean> warns = new ArrayList<>();
+
+    cluster.start(1, () -> new Jobs(nanos -> warns.add(isStalled())), withoutSnapshots);
+    cluster.rest();
+
+    assertThat(warns.size()).isGreaterThan(500);
+    assertThat(warns.contains(true)).isFalse();
+  }
+
+  private boolean isStalled() {
+    return !cluster.warnings(1, NodeWarning.TIMER_STALLED).isEmpty();
   }
 
   @ParameterizedTest

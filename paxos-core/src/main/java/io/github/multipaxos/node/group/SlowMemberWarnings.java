@@ -131,8 +131,9 @@ final class SlowMemberWarnings {
       return "The writers are not slowed for it, because the time for its start is over; check its"
           + " machine for a lack of CPU, or lower the load";
     }
-    return "The writers are not slowed for it; check its status for a command that hangs, and its"
-        + " machine for a lack of CPU, or lower the load";
+    return "The writers are not slowed for it; they are only for a start or a majority, and never"
+        + " below a third. Check its status for a command that hangs, and its machine for a lack"
+        + " of CPU, or lower the load";
   }
 
   private String describe(Spell spell) {

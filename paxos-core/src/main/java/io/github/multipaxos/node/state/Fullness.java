@@ -199,9 +199,10 @@ public final class Fullness implements Capacity {
           + " remove rows, or raise -Xmx on one member after the other. The setting"
           + " tables.max-bytes replaces this limit";
     }
-    String heap = settings.diskTables().isPresent() ? "" : " and the heap";
-    return "; remove rows, or raise tables.max-bytes"
-        + heap
+    return "; remove rows, or raise "
+        + (settings.diskTables().isPresent()
+            ? "tables.max-bytes"
+            : "-Xmx, and tables.max-bytes if it is set,")
         + " on one member after the other"
         + (isOwn ? "" : ". The status of that member says if its heap or its disk is the cause");
   }

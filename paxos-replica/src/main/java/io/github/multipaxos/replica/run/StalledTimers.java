@@ -21,6 +21,9 @@ final class StalledTimers {
   /** The warning names the oldest timer, so later ones may wait for a place. */
   private static final int MAX_WATCHED = 1000;
 
+  /** What was seen longer ago than this comes from a replay, and may have ended since. */
+  private static final long RECENT_MILLIS = 30_000;
+
   private record Name(String component, Object key) {}
 
   /**
@@ -33,6 +36,7 @@ final class StalledTimers {
   private final Store<?> store;
   private final Map<Name, Watched> watched = new LinkedHashMap<>();
   private volatile @Nullable Name stalled;
+  private volatile long seenMillis;
 
   StalledTimers(Store<?> store) {
     this.store = store;
@@ -73,11 +77,13 @@ final class StalledTimers {
       }
       all.remove();
     }
+    seenMillis = at.timeMillis();
     stalled = found;
   }
 
-  Optional<NodeWarning> warning() {
+  Optional<NodeWarning> warning(long wallMillis) {
     return Optional.ofNullable(stalled)
+        .filter(it -> wallMillis - seenMillis < RECENT_MILLIS)
         .map(
             it ->
                 NodeWarning.of(

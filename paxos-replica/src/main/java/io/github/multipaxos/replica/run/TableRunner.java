@@ -25,6 +25,7 @@ import io.github.multipaxos.wrapper.Calls;
 import io.github.multipaxos.wrapper.Capacity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -268,7 +269,9 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
         .store()
         .silentChanges()
         .ifPresent(it -> all.add(NodeWarning.of(NodeWarning.UNSAFE_STATE, it)));
-    transactions.stalledTimers().warning().ifPresent(all::add);
+    Optional.ofNullable(capacity)
+        .flatMap(it -> transactions.stalledTimers().warning(it.wallMillis()))
+        .ifPresent(all::add);
     transactions.store().findings().forEach(it -> all.add(transactions.warnings().of(it)));
     return all;
   }
