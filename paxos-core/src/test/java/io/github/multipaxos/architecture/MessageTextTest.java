@@ -33,6 +33,8 @@ class MessageTextTest {
           Map.entry("ApplyFailure.java", 1L),
           Map.entry("Messages.java", 1L),
           Map.entry("ProgressText.java", 2L),
+          // Format 1 of a saved release marks a failed command only by these words.
+          Map.entry("ResultTexts.java", 1L),
           // A benchmark times a line of the log, and its test fails if that line changes.
           Map.entry("MemberProcess.java", 1L),
           // Puts the name of a flag before a message that begins with the name of its setting.

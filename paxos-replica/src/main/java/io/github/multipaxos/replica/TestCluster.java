@@ -273,8 +273,12 @@ public final class TestCluster<S, C, R> implements AutoCloseable {
    *
    * <p>The types are checked as a member checks them, whatever the saved tests have done. Then each
    * saved log is replayed. The values in the state must be the saved ones, whatever {@code
-   * digestVersion()} returns. Results must be the saved ones if members would compare them. So a
-   * change of behavior is found only if a saved test has run into it.
+   * digestVersion()} returns. So must the result or the code of each command, and no saved event
+   * may be missing. A change of behavior is thus found only if a saved test has run into it. The
+   * types of results and events are checked like those of commands.
+   *
+   * <p>If this code has deleted a command version or a migration, the replay begins after the last
+   * slot that needs it. Some saved test of an earlier release must have a command after that slot.
    *
    * <p>Hidden files, {@code README*}, {@code *.md}, {@code Thumbs.db} and {@code desktop.ini} are
    * ignored. Every other file must be a saved release of this state machine.

@@ -293,6 +293,41 @@ class SavedReleasesTest {
   }
 
   @Test
+  void refusesAUniqueIndexThatIsReplacedByOneOnOtherValues() throws IOException {
+    class Indexed extends SecondBank {
+      Indexed(List<Index<Long, Long>> indexes) {
+        indexes.forEach(it -> declareIndex(State::balances, it));
+      }
+    }
+    Index<Long, Long> tens = Index.of("tens", Long.class, it -> it / 10);
+    Index<Long, Long> sameName = Index.of("amount", Long.class, it -> it / 10);
+    Index<Long, Long> renamed = Index.of("balance", Long.class, it -> it);
+    try (var cluster = TestCluster.start(() -> new Indexed(List.of(AMOUNT.unique())), 1)) {
+      cluster.propose(new Deposit("ann", 50)).join();
+      cluster.propose(new Close("ann")).join();
+      cluster.saveRelease(other.resolve("1.0"));
+    }
+
+    refusalOf(other, () -> new Indexed(List.of(tens.unique())))
+        .hasMessageContainingAll("tens has the value 5", "amount had 50", "version < 3");
+    refusalOf(other, () -> new Indexed(List.of(sameName.unique())))
+        .hasMessageContaining("amount has the value 5");
+    List<String> warnings = new ArrayList<>();
+    var withNewName =
+        new SavedReleases<>(() -> new Indexed(List.of(renamed.unique())), warnings::add);
+    withNewName.checkAll(other);
+    assertThat(warnings).isEmpty();
+    TestCluster.checkReleases(
+        other,
+        () ->
+            new Indexed(List.of(AMOUNT.uniqueWhen(it -> it < 2), tens.uniqueWhen(it -> it >= 2))));
+
+    EarlierFormat.rewrite(other.resolve("1.0"));
+    withNewName.checkAll(other);
+    assertThat(warnings).singleElement().asString().contains("unique index amount", "[balance]");
+  }
+
+  @Test
   void refusesAnotherName() {
     refusalOf(
             () ->
@@ -393,7 +428,7 @@ class SavedReleasesTest {
     crc.update(bytes, 0, bytes.length - 4);
     Files.write(
         file, ByteBuffer.wrap(bytes).putInt(bytes.length - 4, (int) crc.getValue()).array());
-    failureOf(other).hasMessageContainingAll("format 2.", "later release of the library");
+    failureOf(other).hasMessageContainingAll("format 3.", "later release of the library");
   }
 
   @Test
@@ -535,9 +570,56 @@ class SavedReleasesTest {
     }
 
     refusalOf(other, Forgetful::new).hasMessageContaining("@RemovedComponents(\"Fill\")");
-    refusalOf(other, WithoutClear::new).hasMessageContainingAll("given up", "delete " + file);
+    refusalOf(other, WithoutClear::new)
+        .hasMessageContainingAll("given up", "previous release")
+        .hasMessageNotContaining("delete " + file);
     refusalOf(other, () -> new Counts(Map.of(1, "one")))
         .hasMessageContainingAll("initial state", "not deterministic");
+
+    try (var cluster = TestCluster.start(Counts::new)) {
+      cluster.propose(new Counts.Fill(0, 0)).join();
+      cluster.saveRelease(other.resolve("1.0-without-clear"));
+    }
+    refusalOf(other, WithoutClear::new).hasMessageContainingAll("given up", "delete " + file);
+  }
+
+  @Test
+  void checksARecordMachineFromTheOldestVersionThatItStillHas() {
+    class Versioned extends Counts {
+      private final int oldest;
+      private final String row;
+
+      Versioned(int oldest, String row) {
+        this.oldest = oldest;
+        this.row = row;
+      }
+
+      @Override
+      public int oldestCommandVersion() {
+        return oldest;
+      }
+
+      @Override
+      public int newestCommandVersion() {
+        return 2;
+      }
+
+      @Override
+      public Integer apply(Counts.Order order, Moment at) {
+        state().rows().put(state().rows().size(), at.commandVersion() >= 2 ? row : "old");
+        return state().rows().size();
+      }
+    }
+    try (var cluster = TestCluster.start(() -> new Versioned(1, "new"), 1)) {
+      cluster.propose(new Counts.Clear()).join();
+      cluster.upgrade();
+      cluster.propose(new Counts.Fill(0, 1)).join();
+      cluster.saveRelease(other.resolve("2.0"));
+    }
+
+    assertThat(TestCluster.checkReleases(other, () -> new Versioned(2, "new")))
+        .containsExactly("Clear");
+    refusalOf(other, () -> new Versioned(2, "old")).hasMessageContaining("rows[1] is new");
   }
 
   @Test

@@ -39,6 +39,7 @@ public final class DeletedCode {
   private final @Nullable MigrationState tables;
   private MemberNames checkedNames = MemberNames.NONE;
   private @Nullable Need need;
+  private boolean isUnneeded;
 
   /** The highest command version at which the state may have been changed. */
   private volatile int usedVersion;
@@ -65,11 +66,16 @@ public final class DeletedCode {
     return Optional.ofNullable(need);
   }
 
+  /** Says whether commands bypass the application, as only the check of a saved release does. */
+  public void setUnneeded(boolean isUnneeded) {
+    this.isUnneeded = isUnneeded;
+  }
+
   /** Checks the state before a run of the application's commands. */
   @SuppressWarnings("ReferenceEquality") // the names are immutable, and replaced when they change
   void beforeRun(MemberNames names, ClusterConfiguration members) throws StateMachineFailure {
     int version = members.versions().commands();
-    if (version != usedVersion || names != checkedNames) {
+    if ((version != usedVersion || names != checkedNames) && !isUnneeded) {
       requireVersion(version, "the log has a command");
       boolean endsMigrations =
           members.versions().hasReleaseChecks() && tables != null && tables.isEmpty();

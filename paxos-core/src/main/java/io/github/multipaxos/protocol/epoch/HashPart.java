@@ -26,6 +26,10 @@ public enum HashPart {
   /** Every release computes it alike, so its basis only says that it is present. */
   KEYS("the keys of the tables", 0b100, OrderComparison.ORDER_BITS);
 
+  /** A command version alone would leave the stored rows where the new code does not look. */
+  private static final String MOVED_ROWS =
+      " If stored rows of a table must move or get a new form, as when a record is split, also use declareMigration(…).";
+
   private static final long LAYOUT_BITS = 0b11;
   private static final long HAS_ROOM = 0b10;
 
@@ -119,14 +123,18 @@ public enum HashPart {
     if (differing.contains(KEYS)) {
       return "it adds or removes other rows than the previous release. A command or a timer may"
           + " change its effect only from a new command version on: raise newestCommandVersion(),"
-          + " and test at.commandVersion(). Make an index unique with uniqueWhen(…). Give a renamed"
+          + " and test at.commandVersion()."
+          + MOVED_ROWS
+          + " Make an index unique with uniqueWhen(…). Give a renamed"
           + " table its old name with @StoredName. Keep a table until it is empty, or list it in"
           + " @RemovedComponents(discard = …). If a removed table has affected other tables, as in a"
           + " migration or through its timers, first run 'paxos snapshot' on every member with the"
           + " previous release";
     }
     return "an existing command may change its effect or its result only from a new command"
-        + " version on: raise newestCommandVersion(), and test at.commandVersion(). The initial"
+        + " version on: raise newestCommandVersion(), and test at.commandVersion()."
+        + MOVED_ROWS
+        + " The initial"
         + " state may never change. If only digest() or the stored form of rows has changed, raise"
         + " digestOnlyVersion()";
   }

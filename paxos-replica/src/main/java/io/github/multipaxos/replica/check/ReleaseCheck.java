@@ -2,18 +2,25 @@ package io.github.multipaxos.replica.check;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replay;
+import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.testkit.replay.HashCheck;
+import io.github.multipaxos.testkit.replay.SavedDetails;
+import io.github.multipaxos.testkit.replay.SavedDetails.Event;
+import io.github.multipaxos.testkit.replay.SavedDetails.IndexSample;
+import io.github.multipaxos.testkit.replay.SavedDetails.Outcome;
 import io.github.multipaxos.testkit.replay.SavedNames;
 import io.github.multipaxos.testkit.replay.SavedRelease;
 import io.github.multipaxos.testkit.replay.TestLog;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,28 +42,35 @@ final class ReleaseCheck<S, C, R> {
 
   private static final int SHOWN_CALLS = 3;
 
-  /** Follows a refusal of what the code does, as opposed to what it declares. */
-  private static final String IF_UNCHANGED =
-      "\n  note:    if the code is unchanged, it is not deterministic";
-
   /**
    * What a check that has passed has covered.
    *
    * @param commands the classes of the commands that have succeeded
    * @param hasSameTypes whether the code has the saved types and versions
    * @param otherResults for each class of commands, the first result that has another text
+   * @param isResumed whether the replay has left out slots whose code has been deleted
+   * @param isOfThisCode whether the file may be one that the running code has saved itself
+   * @param doubts what the file could not decide
    */
   record Passed(
       Set<Class<?>> commands,
       boolean hasSameTypes,
       boolean hasComparedResults,
-      List<String> otherResults) {}
+      List<String> otherResults,
+      boolean isResumed,
+      boolean isOfThisCode,
+      List<String> doubts) {}
 
-  private final Path file;
+  private final Supplier<? extends RecordMachine<S, C, R>> machines;
+  private final TestLog data;
   private final SavedRelease saved;
   private final int freeVersion;
-  private final TracedRelease<S, C, R> replayed;
   private final SavedNames names;
+  private final Remedies remedies;
+  private TracedRelease<S, C, R> replayed;
+
+  /** Null for a file of format 1. */
+  private final @Nullable AnswerCheck answers;
 
   /** Restores the last snapshot, as a member that restarts does. */
   private final TracedRelease<S, C, R> restarted;
@@ -65,7 +79,9 @@ final class ReleaseCheck<S, C, R> {
   private final ReplayedMachine<S, C, R> expected;
 
   private final Map<Class<?>, String> otherResults = new LinkedHashMap<>();
+  private final List<String> doubts = new ArrayList<>();
   private boolean hasComparedResults;
+  private boolean isResumed;
 
   /**
    * Prepares a check.
@@ -78,35 +94,64 @@ final class ReleaseCheck<S, C, R> {
       Supplier<? extends RecordMachine<S, C, R>> machines,
       int freeVersion)
       throws IOException {
-    this.file = file;
+    this.machines = machines;
     this.saved = saved;
     this.freeVersion = freeVersion;
-    TestLog data = TestLog.of(file, saved);
+    data = TestLog.of(file, saved);
     replayed = new TracedRelease<>(machines.get(), data);
     restarted = new TracedRelease<>(machines.get(), data);
     expected = new ReplayedMachine<>(machines.get(), null);
     names = new SavedNames(saved, restarted.log());
+    int oldest = replayed.machine().oldestCommandVersion();
+    boolean statesOldest = replayed.machine() instanceof TableMachine;
+    remedies = new Remedies(freeVersion, statesOldest && oldest > names.oldestCommandVersion());
+    SavedDetails details = saved.details();
+    answers =
+        details == null
+            ? null
+            : new AnswerCheck(details, replayed.resultNames(), replayed.eventNames());
+    hasComparedResults = details != null;
   }
 
-  /** Throws an {@link AssertionError} for the first harmful difference. */
-  Passed run() throws IOException {
+  /** Throws an {@link Objection} for the first harmful difference. */
+  Passed run() throws IOException, Objection {
     checkName();
     checkTypes();
+    if (answers != null) {
+      answers.checkResultTypes(names::bothHaveRequest);
+      answers.checkEventType();
+    }
     checkUniqueness();
     try {
-      replay();
+      replayWhatIsPossible();
     } catch (StateMachineFailure e) {
       throw stoppedBy(e);
     }
-    boolean isSame = names.areEqual() && replayed.newestCommandVersion() == saved.newestVersion();
+    SavedDetails details = saved.details();
+    boolean isSame =
+        names.areEqual()
+            && replayed.newestCommandVersion() == saved.newestVersion()
+            && (details == null
+                || (details.resultNames().equals(replayed.resultNames())
+                    && details.eventNames().equals(replayed.eventNames())));
+    // Only the names of a TableMachine show whether it has given up a version since.
     return new Passed(
-        replayed.succeeded(), isSame, hasComparedResults, List.copyOf(otherResults.values()));
+        replayed.succeeded(),
+        isSame,
+        hasComparedResults,
+        List.copyOf(otherResults.values()),
+        isResumed,
+        isSame
+            && !isResumed
+            && (replayed.machine() instanceof TableMachine
+                || replayed.machine().oldestCommandVersion() == 1),
+        doubts);
   }
 
-  private void checkName() {
+  private void checkName() throws Objection {
     String name = replayed.machine().name();
     if (!name.equals(saved.name())) {
-      throw refusal(
+      throw Objection.of(
           "name() returns '%s' in place of '%s', which keeps members and clients out"
               .formatted(name, saved.name()),
           "keep the name. If the file is that of another state machine, give each its own directory",
@@ -114,9 +159,9 @@ final class ReleaseCheck<S, C, R> {
     }
   }
 
-  private void checkTypes() throws IOException {
+  private void checkTypes() throws IOException, Objection {
     if (replayed.newestCommandVersion() < names.commandVersion()) {
-      throw refusal(
+      throw Objection.of(
           "newestCommandVersion() returns %d, but the saved release has used version %d"
               .formatted(replayed.newestCommandVersion(), names.commandVersion()),
           "keep that version and its behavior, because a cluster never goes back to a lower one. If you have deleted its migration, override oldestCommandVersion(), and return that version",
@@ -136,14 +181,14 @@ final class ReleaseCheck<S, C, R> {
       refusal = restarted.log().need().isPresent() ? Optional.empty() : names.refusal();
     }
     if (refusal.isPresent()) {
-      throw ofMember(refusal.get(), null);
+      throw Objection.ofMember(refusal.get(), null);
     } else if (failure != null) {
-      throw givenUp(failure).orElse(ofMember(failure.summary(), failure.getCause()));
+      throw givenUp(failure).orElse(Objection.ofMember(failure.summary(), failure.getCause()));
     }
   }
 
   /** The saved test need not have a duplicate that shows the change. */
-  private void checkUniqueness() {
+  private void checkUniqueness() throws Objection {
     int version = names.commandVersion();
     for (var table : replayed.uniqueIndexes(version).entrySet()) {
       List<String> now = table.getValue();
@@ -154,7 +199,7 @@ final class ReleaseCheck<S, C, R> {
               .filter(it -> now.contains(it) != before.contains(it))
               .anyMatch(it -> names.bothHaveIndex(table.getKey(), it));
       if (now.size() != before.size() || hasMoved) {
-        throw refusal(
+        throw Objection.of(
             ("at command version %d, the table %s has the unique indexes %s in place of %s, so"
                     + " commands in the log can have another effect")
                 .formatted(version, table.getKey(), now, before),
@@ -162,14 +207,85 @@ final class ReleaseCheck<S, C, R> {
                 .formatted(freeVersion, now.size() >= before.size() ? ">=" : "<", freeVersion),
             null);
       }
+      for (String index : before) {
+        checkValues(table.getKey(), index, now);
+      }
     }
   }
 
-  private void replay() throws IOException, StateMachineFailure {
+  /** Checks that one of the unique indexes has the values that a saved one had. */
+  private void checkValues(String table, String index, List<String> unique) throws Objection {
+    IndexSample sample =
+        Stream.ofNullable(saved.details())
+            .flatMap(it -> it.indexes().stream())
+            .filter(it -> it.table().equals(table) && it.index().equals(index))
+            .findFirst()
+            .orElse(null);
+    if (sample == null || sample.rows().isEmpty()) {
+      if (!unique.contains(index)) {
+        doubts.add(
+            ("the unique index %s of the table %s is gone, and %s has no row that shows whether one"
+                    + " of %s has the same values. If none has, keep it, and switch with uniqueWhen(…)")
+                .formatted(index, table, data.path(), unique));
+      }
+      return;
+    }
+    IndexSamples own = replayed.indexSamples().orElseThrow();
+    List<String> differences =
+        unique.stream().flatMap(it -> own.difference(sample, it).stream()).toList();
+    if (differences.size() == unique.size()) {
+      throw Objection.of(
+          ("the unique index %s of the table %s is replaced by one on other values, so commands in"
+                  + " the log can have another effect: %s")
+              .formatted(index, table, String.join(", and ", differences)),
+          ("let newestCommandVersion() return %d. Keep the function of %s, and declare it with"
+                  + " uniqueWhen(version -> version < %d). Declare the new index under another name"
+                  + " with uniqueWhen(version -> version >= %d)")
+              .formatted(freeVersion, index, freeVersion, freeVersion),
+          null);
+    }
+  }
+
+  /** Replays the whole log, or else the part that needs no deleted code (rule RL10). */
+  private void replayWhatIsPossible() throws IOException, StateMachineFailure, Objection {
     replayed.log().restore(0);
+    try {
+      replay(0);
+    } catch (StateMachineFailure e) {
+      if (replayed.log().givenUp().isEmpty()) {
+        throw e;
+      }
+      int slot = endOfDeletedCode();
+      while (slot < saved.steps().size() && saved.steps().get(slot - 1).state() == null) {
+        slot++;
+      }
+      Bytes state = saved.steps().get(slot - 1).state();
+      isResumed = true;
+      replayed = new TracedRelease<>(machines.get(), data);
+      if (state != null) { // A file of format 1 may have had no room for it.
+        replayed.log().restore(0);
+        replayed.resumeAfter(slot, state);
+        replay(slot);
+      }
+    }
+  }
+
+  /** Returns the slot after which the version is supported, and no deleted migration is left. */
+  private int endOfDeletedCode() {
+    int oldest = replayed.machine().oldestCommandVersion();
+    int slot = 1;
+    while (slot < saved.steps().size()
+        && !(saved.steps().get(slot - 1).decree() instanceof Decree.StopSign sign
+            && sign.next().versions().commands() >= oldest)) {
+      slot++;
+    }
+    return Math.max(slot, Math.toIntExact(restarted.endOfMigrations(/* onlyDeleted= */ true)));
+  }
+
+  private void replay(int afterSlot) throws IOException, StateMachineFailure, Objection {
     Bytes restored = null;
-    AssertionError withoutValues = null;
-    for (SavedRelease.Step step : saved.steps()) {
+    Objection withoutValues = null;
+    for (SavedRelease.Step step : saved.steps().subList(afterSlot, saved.steps().size())) {
       replayed.step();
       Bytes state = step.state();
       if (state != null) {
@@ -179,7 +295,11 @@ final class ReleaseCheck<S, C, R> {
         }
         compareRows(expected, afterSlot());
       }
-      noteOtherResults(step);
+      compareResults(step);
+      compareEvents();
+      if (isResumed) { // The hash also covers the results of the slots that were left out.
+        continue;
+      }
       StateHash own = replayed.log().hash();
       hasComparedResults |= HashCheck.comparesResults(own, step.hash());
       if (withoutValues == null && HashCheck.resultsDiffer(own, step.hash())) {
@@ -205,24 +325,26 @@ final class ReleaseCheck<S, C, R> {
     }
   }
 
-  private void compareRows(ReplayedMachine<S, C, R> restored, String when) {
+  private void compareRows(ReplayedMachine<S, C, R> restored, String when) throws Objection {
     Optional<String> difference = replayed.differenceFrom(restored);
     if (difference.isPresent() && replayed.log().moment().slot() == 1) {
-      throw refusal(
+      throw Objection.of(
           "the initial state has changed: " + difference.get(),
-          "keep the initial state, and make the change with a new command" + IF_UNCHANGED,
+          "keep the initial state, and make the change with a new command" + Remedies.IF_UNCHANGED,
           null);
     } else if (difference.isPresent()) {
       Replay.Failure undone = replayed.firstUndone();
       boolean isCause = undone != null && undone.slot() == replayed.log().moment().slot();
-      throw refusal(
+      throw Objection.of(
           when + ", " + difference.get() + (isCause ? ". Also, " + undone : ""),
-          newVersion("behavior") + IF_UNCHANGED,
+          replayed.machine() instanceof TableMachine
+              ? remedies.ofChangedRows(/* hasOtherTypes= */ !names.haveOneState())
+              : remedies.ofChanged("behavior"),
           undone != null && isCause ? undone.exception() : null);
     }
   }
 
-  private AssertionError otherResult(SavedRelease.Step step) {
+  private Objection otherResult(SavedRelease.Step step) {
     List<TracedRelease.Applied> applied = replayed.applied();
     String problem = afterSlot() + ", the members' hash of the results has changed";
     for (int i = Math.min(applied.size(), step.results().size()) - 1; i >= 0; i--) {
@@ -230,17 +352,57 @@ final class ReleaseCheck<S, C, R> {
         problem = atSlot() + ", " + difference(applied.get(i), step.results().get(i));
       }
     }
-    return refusal(problem, newVersion("result") + IF_UNCHANGED, null);
+    return Objection.of(problem, remedies.ofChanged("result"), null);
   }
 
-  /** Another text is no reason to refuse, because a harmless new name or component has one too. */
-  private void noteOtherResults(SavedRelease.Step step) {
+  private void compareResults(SavedRelease.Step step) throws Objection {
     List<TracedRelease.Applied> applied = replayed.applied();
     for (int i = 0; i < Math.min(applied.size(), step.results().size()); i++) {
       TracedRelease.Applied now = applied.get(i);
-      if (now.hasSucceeded() && !now.result().equals(step.results().get(i))) {
-        otherResults.putIfAbsent(now.type(), difference(now, step.results().get(i)));
+      String text = step.results().get(i);
+      if (answers != null) {
+        Outcome before = answers.outcomesOf(step.hash().slot()).get(i);
+        if (!answers.isSame(before, now)) {
+          throw otherOutcome(now, before, text);
+        }
+      } else if (ResultTexts.provesChange(text, now)) {
+        throw Objection.of(
+            atSlot() + ", " + difference(now, text), remedies.ofChanged("result"), null);
+      } else if (now.hasSucceeded() && !now.result().equals(text)) {
+        otherResults.putIfAbsent(now.type(), difference(now, text));
       }
+    }
+  }
+
+  private Objection otherOutcome(TracedRelease.Applied now, Outcome before, String text) {
+    if (now.hasSucceeded() || before.code().isEmpty()) {
+      return Objection.of(
+          atSlot() + ", " + difference(now, text), remedies.ofChanged("result"), null);
+    }
+    return Objection.of(
+        "%s, the command %s fails with the code %s, where the saved release had the code %s"
+            .formatted(atSlot(), now.command(), now.outcome().code(), before.code()),
+        remedies.ofChanged("code"),
+        null);
+  }
+
+  private void compareEvents() throws Objection {
+    List<Event> own = replayed.events();
+    Optional<Event> missing =
+        answers == null
+            ? Optional.empty()
+            : answers.missingEvent(replayed.log().moment().slot(), own);
+    if (missing.isPresent()) {
+      throw Objection.of(
+          "%s, watches miss the event %s. This code publishes %s"
+              .formatted(
+                  afterSlot(),
+                  missing.get().text(),
+                  own.isEmpty()
+                      ? "none"
+                      : own.stream().limit(SHOWN_CALLS).map(Event::text).toList()),
+          remedies.ofChanged("events"),
+          null);
     }
   }
 
@@ -249,47 +411,34 @@ final class ReleaseCheck<S, C, R> {
         .formatted(now.command(), now.result(), savedResult);
   }
 
-  private AssertionError otherHash(String advice, boolean hasSameValues) {
-    return ofMember(
+  private Objection otherHash(String advice, boolean hasSameValues) {
+    return Objection.ofMember(
         afterSlot()
             + ", the hash of the state has changed"
             + (hasSameValues ? ", although the values that this code reads are the same: " : ": ")
             + advice
-            + IF_UNCHANGED,
+            + Remedies.IF_UNCHANGED,
         null);
   }
 
-  private AssertionError stoppedBy(StateMachineFailure failure) {
+  private Objection stoppedBy(StateMachineFailure failure) {
     Replay.Failure thrown = replayed.fatal();
     if (thrown != null) {
-      return refusal(
+      return Objection.of(
           thrown + ", which stops a member",
-          "correct that call. If it is to fail, " + newVersion("behavior") + IF_UNCHANGED,
+          "correct that call. If it is to fail, " + remedies.ofChanged("behavior"),
           thrown.exception());
     }
-    return givenUp(failure).orElse(ofMember(failure.summary(), failure.getCause()));
+    return givenUp(failure).orElse(Objection.ofMember(failure.summary(), failure.getCause()));
   }
 
-  private Optional<AssertionError> givenUp(StateMachineFailure failure) {
+  private Optional<Objection> givenUp(StateMachineFailure failure) {
     return restarted
         .log()
         .givenUp()
         .or(replayed.log()::givenUp)
         .or(() -> names.givenUpIn(failure.summary() + " " + failure.getCause()))
-        .map(
-            it ->
-                refusal(
-                    "this release has given up " + it + ", which the saved release has used",
-                    "make sure that no state, log or backup in production has it any more; of a"
-                        + " migration, 'paxos status' says when its code may be deleted. Then"
-                        + " save this release under a new name, and delete "
-                        + file,
-                    failure.getCause()));
-  }
-
-  private String newVersion(String subject) {
-    return "let newestCommandVersion() return %d, and use the new %s only if at.commandVersion() >= %d"
-        .formatted(freeVersion, subject, freeVersion);
+        .map(it -> Objection.givenUp(it, failure.getCause()));
   }
 
   private String atSlot() {
@@ -303,24 +452,5 @@ final class ReleaseCheck<S, C, R> {
         + (calls.isEmpty() ? "" : ", after ")
         + String.join(" and ", calls.subList(0, Math.min(calls.size(), SHOWN_CALLS)))
         + (calls.size() > SHOWN_CALLS ? " and further calls" : "");
-  }
-
-  /** The message of a member has the remedy. */
-  private AssertionError ofMember(String message, @Nullable Throwable cause) {
-    return error("  problem: a member would stop: " + message, cause);
-  }
-
-  private AssertionError refusal(String problem, String remedy, @Nullable Throwable cause) {
-    return error("  problem: " + problem + "\n  remedy:  " + remedy, cause);
-  }
-
-  private AssertionError error(String lines, @Nullable Throwable cause) {
-    return new AssertionError(
-        "This code must not be deployed after the release in "
-            + file
-            + ".\n"
-            + lines
-            + "\n  note:    delete the file only if no member, log or backup has data of its release",
-        cause);
   }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,20 @@ public record SavedReleases<S, C, R>(
           + " without a required component, although the command is applied. For such a change,"
           + " keep this command as it was, and add one with the new result";
 
+  private static final String KEEP_UNTIL_UNUSED =
+      "\n  remedy:  make sure that no state, log or backup in production has it any more; of a"
+          + " migration, 'paxos status' says when its code may be deleted. Then ";
+
+  private static final String SAVE_THE_PREVIOUS =
+      "go back to the code of the previous release, and save it under a new name, in a test that"
+          + " sends each remaining command at the newest command version, after upgrade() and"
+          + " finishMigrations(). Commit that file, and check this code again";
+
+  private static final String NEEDS_A_RELEASE =
+      KEEP_UNTIL_UNUSED
+          + SAVE_THE_PREVIOUS
+          + "\n  note:    keep this file until then, because this code has no other to be checked against";
+
   /** Saves the running code, or checks it against the file if that exists. */
   public void save(Path file, Supplier<TestLog> log) throws IOException {
     if (Files.isDirectory(file)) {
@@ -55,7 +70,7 @@ public record SavedReleases<S, C, R>(
           "checkReleases(…) would ignore " + file + "; choose a name such as 1.0");
     } else if (Files.exists(file)) {
       SavedRelease saved = read(file);
-      if (!check(file, saved, saved.newestVersion() + 1).hasSameTypes()) {
+      if (!checkOne(file, saved).hasSameTypes()) {
         warnings.accept(
             ("%s has other types or versions than this code, and stays as it is. The changes are"
                     + " safe. Before you deploy them, pass a new name to saveRelease(…)")
@@ -63,16 +78,25 @@ public record SavedReleases<S, C, R>(
       }
       return;
     }
+    var traced = new TracedRelease<S, C, R>(machines.get(), log.get());
     SavedRelease release;
     try {
-      release = new TracedRelease<S, C, R>(machines.get(), log.get()).record();
+      release = traced.record();
     } catch (StateMachineFailure e) {
       throw new AssertionError("the log of this test cannot be replayed: " + e.summary(), e);
     }
     // A file that its own release fails would fail every later build.
-    var unused = check(file, release, release.newestVersion() + 1);
+    var unused = checkOne(file, release);
     create(file, release.encode());
     warnings.accept("saved the release in " + file + "; commit that file");
+    List<String> unchecked = commandsBeside(traced.succeededWhenMigrated());
+    if (traced.hasMigrations() && !unchecked.isEmpty()) {
+      warnings.accept(
+          ("in %s, the commands %s have not succeeded after the end of the migrations, so it cannot"
+                  + " check them in the release that deletes the old code. Unless another file"
+                  + " does, send them after finishMigrations(), and save that test under a new name")
+              .formatted(file, unchecked));
+    }
   }
 
   /** Other tests may read the directory meanwhile, so the file appears only when it is whole. */
@@ -118,33 +142,80 @@ public record SavedReleases<S, C, R>(
     int own = machines.get().newestCommandVersion();
     var newerFirst = new ArrayList<>(releases.entrySet());
     newerFirst.sort(Comparator.comparing(it -> it.getValue().newestVersion() <= own));
+    Map<Path, ReleaseCheck.Passed> passed = new LinkedHashMap<>();
+    Map<Path, Objection> objections = new LinkedHashMap<>();
     for (var release : newerFirst) {
-      ReleaseCheck.Passed passed = check(release.getKey(), release.getValue(), newest + 1);
-      covered.addAll(passed.commands());
-      if (!passed.hasComparedResults()) {
-        withoutResults.add(release.getKey());
-        otherResults.addAll(passed.otherResults());
+      try {
+        passed.put(release.getKey(), check(release.getKey(), release.getValue(), newest + 1));
+      } catch (Objection e) {
+        objections.put(release.getKey(), e);
       }
     }
+    requirePassed(passed, objections);
+    passed.forEach(
+        (file, it) -> {
+          covered.addAll(it.commands());
+          it.doubts().forEach(warnings);
+          if (!it.hasComparedResults()) {
+            withoutResults.add(file);
+            otherResults.addAll(it.otherResults());
+          }
+        });
     if (withoutResults.size() == releases.size()) {
       warnings.accept(
-          "results were not compared with %s, because their types or digestVersion() have changed; save this release too"
+          "not all results were compared with %s, which an earlier release of the library has saved, because their types or digestVersion() have changed; save this release too"
               .formatted(withoutResults));
       otherResults.forEach(it -> warnings.accept(it + OLD_CLIENTS));
     }
     return uncovered(covered, directory);
   }
 
-  private List<String> uncovered(Set<Class<?>> covered, Path directory) {
+  /** A file may be deleted only if another one still shows what an earlier release did. */
+  private static void requirePassed(
+      Map<Path, ReleaseCheck.Passed> passed, Map<Path, Objection> objections) {
+    boolean hasOther =
+        passed.values().stream().anyMatch(it -> !it.commands().isEmpty() && !it.isOfThisCode());
+    var first =
+        objections.entrySet().stream().min(Comparator.comparing(it -> it.getValue().isGivenUp()));
+    if (first.isPresent()) {
+      Path file = first.get().getKey();
+      Objection objection = first.get().getValue();
+      if (objection.isGivenUp()) {
+        throw objection.toError(
+            file, hasOther ? KEEP_UNTIL_UNUSED + "delete " + file : NEEDS_A_RELEASE);
+      }
+      throw objection.toError(
+          file,
+          hasOther
+              ? "\n  note:    delete the file only if no member, log or backup has data of its release"
+              : "");
+    }
+    for (var release : passed.entrySet()) {
+      if (!hasOther && release.getValue().isResumed()) {
+        throw Objection.of(
+                "this release has deleted old code, and no saved test has a command that it can"
+                    + " replay without that code. A wrong branch would go unnoticed",
+                SAVE_THE_PREVIOUS,
+                null)
+            .toError(release.getKey(), "");
+      }
+    }
+  }
+
+  /** Returns the simple names of the commands that are not among some classes. */
+  private List<String> commandsBeside(Set<Class<?>> covered) {
     Class<?> root =
         Generics.erased(
             Generics.argumentsOf(machines.get().getClass(), RecordMachine.class).get(1));
-    List<String> names =
-        commandsOf(root)
-            .filter(it -> covered.stream().noneMatch(it::isAssignableFrom))
-            .map(Class::getSimpleName)
-            .sorted()
-            .toList();
+    return commandsOf(root)
+        .filter(it -> covered.stream().noneMatch(it::isAssignableFrom))
+        .map(Class::getSimpleName)
+        .sorted()
+        .toList();
+  }
+
+  private List<String> uncovered(Set<Class<?>> covered, Path directory) {
+    List<String> names = commandsBeside(covered);
     if (!names.isEmpty()) {
       warnings.accept(
           "no release in %s covers the commands %s; let them succeed in the test that saves the next one"
@@ -160,8 +231,20 @@ public record SavedReleases<S, C, R>(
     return Query.class.isAssignableFrom(type) ? Stream.empty() : Stream.of(type);
   }
 
+  private ReleaseCheck.Passed checkOne(Path file, SavedRelease saved) throws IOException {
+    try {
+      return check(file, saved, saved.newestVersion() + 1);
+    } catch (Objection e) {
+      throw e.toError(
+          file,
+          e.isGivenUp()
+              ? "\n  remedy:  pass a new name to saveRelease(…), and keep this file for checkReleases(…)"
+              : "");
+    }
+  }
+
   private ReleaseCheck.Passed check(Path file, SavedRelease saved, int freeVersion)
-      throws IOException {
+      throws IOException, Objection {
     return new ReleaseCheck<S, C, R>(file, saved, machines, freeVersion).run();
   }
 

@@ -1,7 +1,11 @@
 package io.github.multipaxos.replica.check;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.envelope.Keyed;
+import io.github.multipaxos.client.envelope.MigrationStep;
+import io.github.multipaxos.client.envelope.Removal;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.client.logic.TypedReply;
 import io.github.multipaxos.model.Bytes;
@@ -11,12 +15,19 @@ import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.replica.replay.ReplayedMachine;
 import io.github.multipaxos.replica.run.Transactions;
+import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.ValueText;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.testkit.replay.LogReplay;
+import io.github.multipaxos.testkit.replay.SavedDetails;
+import io.github.multipaxos.testkit.replay.SavedDetails.Event;
+import io.github.multipaxos.testkit.replay.SavedDetails.Outcome;
 import io.github.multipaxos.testkit.replay.SavedRelease;
 import io.github.multipaxos.testkit.replay.TestLog;
+import io.github.multipaxos.wrapper.BoundedCodec;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +36,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,20 +51,51 @@ import org.jspecify.annotations.Nullable;
  */
 final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
 
-  /** The states after the first slots are saved until they have this size together. */
+  /**
+   * From the start and from each milestone, states are saved until they have this size together.
+   */
   private static final int MAX_STATE_BYTES = 512 << 10;
+
+  /** Of a larger result or event, only the text is saved. */
+  private static final int MAX_ANSWER_BYTES = 1 << 20;
+
+  private static final int MAX_KEY_CHARS = 10_000;
 
   private final TestLog data;
   private final LogReplay<?, ?> log;
   private final List<String> calls = new ArrayList<>();
   private final List<Applied> applied = new ArrayList<>();
   private final Set<Class<?>> succeeded = new HashSet<>();
+  private final Set<Class<?>> succeededWhenMigrated = new HashSet<>();
+  private final MachineTypes<S, C, R> types;
+  private final @Nullable Transactions<S> tables;
+  private final TracedEvents events;
+  private boolean isPassingOver;
 
-  /** The class of a command, and the command and its result as texts. */
-  record Applied(Class<?> type, String command, String result, boolean hasSucceeded) {}
+  /**
+   * A command and its outcome.
+   *
+   * @param request the stored name of its class
+   * @param command the command as a text
+   * @param result its result or failure as a text
+   */
+  record Applied(
+      Class<?> type,
+      String request,
+      String command,
+      Class<?> resultType,
+      String result,
+      Outcome outcome) {
+
+    boolean hasSucceeded() {
+      return outcome.code().isEmpty();
+    }
+  }
 
   TracedRelease(RecordMachine<S, C, R> machine, TestLog data) throws IOException {
     super(machine, null);
+    types = MachineTypes.of(machine);
+    tables = machine instanceof TableMachine<S, C, R> own ? Transactions.of(own) : null;
     this.data = data;
     log =
         LogReplay.of(
@@ -59,6 +103,8 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
             place -> start(SessionLimits.defaults(), place).close(),
             List.of(),
             this::commands);
+    events = new TracedEvents(feed());
+    ReplicaAccess.get().observe(machine, types, this::onEvent);
   }
 
   LogReplay<?, ?> log() {
@@ -69,11 +115,60 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
   void step() throws IOException, StateMachineFailure {
     calls.clear();
     applied.clear();
+    events.beforeSlot();
     runner().setRunning(true);
     try {
       log.applyThrough(log.moment().slot() + 1);
     } finally {
       runner().setRunning(false);
+    }
+  }
+
+  /**
+   * Passes the slots through one for which the application's state is known, without calling the
+   * application. The sessions, the clock and the versions follow the log as usual.
+   */
+  void resumeAfter(long slot, Bytes state) throws IOException, StateMachineFailure {
+    isPassingOver = true;
+    log.setWithoutCode(true);
+    while (log.moment().slot() < slot) {
+      step();
+    }
+    log.setWithoutCode(false);
+    isPassingOver = false;
+    restore(new ByteArrayInputStream(state.toArray()));
+  }
+
+  @Override
+  public void onTime(Moment at) {
+    if (!isPassingOver) {
+      super.onTime(at);
+    }
+  }
+
+  @Override
+  public void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {
+    if (!isPassingOver) {
+      super.onSessionEnd(session, hasExpired, at);
+    }
+  }
+
+  private void onEvent(String key, @Nullable Object event) {
+    events.add(
+        new Event(
+            key.substring(0, Math.min(key.length(), MAX_KEY_CHARS)),
+            encoded(types.service().events(), event),
+            ValueText.quote(textOf(event) + " with the key " + key)));
+  }
+
+  /** Is empty if the value is too large, or if no client would get it either. */
+  @SuppressWarnings("NullAway") // the codecs of results and events take a null
+  private static Bytes encoded(Codec<Object> codec, @Nullable Object value) {
+    try {
+      byte[] bytes = BoundedCodec.tryEncode(codec, value, MAX_ANSWER_BYTES);
+      return bytes == null ? Bytes.EMPTY : Bytes.wrap(bytes);
+    } catch (RuntimeException e) {
+      return Bytes.EMPTY;
     }
   }
 
@@ -84,21 +179,42 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
 
   @Override
   public Object run(C command, @Nullable SessionId session, Moment at) {
+    if (isPassingOver) {
+      return new RefusedException("the code of this command has been deleted");
+    }
     String before = ValueText.quote(command); // A RecordMachine may change its collections.
     Object reply = super.run(command, session, at);
+    Object request = Keyed.inner(command);
+    Class<?> type = request instanceof Enum<?> it ? it.getDeclaringClass() : request.getClass();
     RuntimeException failure = ApplyFailure.failureOf(reply);
-    if (failure == null) {
-      succeeded.add(Keyed.inner(command).getClass());
+    Object result = reply instanceof TypedReply typed ? typed.resultOf(command) : reply;
+    Outcome outcome;
+    if (failure != null) {
+      RefusedException refusal =
+          reply instanceof ApplyFailure undone ? undone.asRefusal() : (RefusedException) reply;
+      outcome = new Outcome(refusal.code(), Bytes.EMPTY);
+    } else if (request instanceof Removal || request instanceof MigrationStep) {
+      outcome = new Outcome("", Bytes.EMPTY);
+    } else {
+      outcome = new Outcome("", encoded(types.results().codec(), reply));
+      succeeded.add(type);
+      if (tables != null && tables.migrations().due(Integer.MAX_VALUE).isEmpty()) {
+        succeededWhenMigrated.add(type);
+      }
     }
-    String result = failure == null ? textOf(reply, command) : "a failure: " + failure.getMessage();
     applied.add(
         new Applied(
-            Keyed.inner(command).getClass(), before, ValueText.quote(result), failure == null));
+            type,
+            MachineTypes.storedNameOf(type),
+            before,
+            result == null ? Void.class : result.getClass(),
+            ValueText.quote(
+                failure == null ? textOf(result) : ResultTexts.FAILURE + failure.getMessage()),
+            outcome));
     return reply;
   }
 
-  private static String textOf(@Nullable Object reply, Object command) {
-    Object result = reply instanceof TypedReply typed ? typed.resultOf(command) : reply;
+  private static String textOf(@Nullable Object result) {
     String inBrackets = Arrays.deepToString(new Object[] {result}); // It may be an array.
     return inBrackets.substring(1, inBrackets.length() - 1);
   }
@@ -118,11 +234,56 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     return succeeded;
   }
 
+  /** Returns those of them that have succeeded after all declared migrations had finished. */
+  Set<Class<?>> succeededWhenMigrated() {
+    return succeededWhenMigrated;
+  }
+
+  /** Returns the events of the last slot. */
+  List<Event> events() {
+    return events.ofSlot();
+  }
+
+  /** Returns the names of the results, as {@link SavedDetails} has them. */
+  Map<String, Set<String>> resultNames() {
+    Map<String, Set<String>> names = new TreeMap<>();
+    types
+        .results()
+        .namesByRequest()
+        .forEach((request, its) -> names.put(MachineTypes.storedNameOf(request), its));
+    return names.isEmpty()
+        ? Map.of(SavedDetails.ALL_REQUESTS, types.results().codec().names())
+        : names;
+  }
+
+  Set<String> eventNames() {
+    return types.service().events().names();
+  }
+
   /** Returns for the stored name of each table the indexes that are unique in a version. */
   Map<String, List<String>> uniqueIndexes(int commandVersion) {
-    return machine() instanceof TableMachine<S, C, R> tables
-        ? Transactions.of(tables).store().uniqueIndexes(commandVersion)
-        : Map.of();
+    return tables == null ? Map.of() : tables.store().uniqueIndexes(commandVersion);
+  }
+
+  /** Returns what examines the indexes; empty if the state has no tables. */
+  Optional<IndexSamples> indexSamples() {
+    return Optional.ofNullable(tables).map(it -> new IndexSamples(it.store()));
+  }
+
+  boolean hasMigrations() {
+    return tables != null && !tables.migrations().declared().isEmpty();
+  }
+
+  /** Returns the last slot in which a migration has finished, among all or the deleted ones. */
+  long endOfMigrations(boolean onlyDeleted) {
+    if (tables == null) {
+      return 0;
+    }
+    var finished = tables.migrations().begun();
+    if (onlyDeleted) {
+      tables.migrations().declared().forEach(finished::remove);
+    }
+    return finished.values().stream().max(Long::compare).orElse(0L);
   }
 
   /** Applies the whole log, and returns what has happened. */
@@ -131,23 +292,46 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     List<SavedRelease.Step> steps = new ArrayList<>();
     Bytes state = null;
     long room = MAX_STATE_BYTES;
+    List<SavedDetails.Answers> answers = new ArrayList<>();
+    Optional<IndexSamples> indexes = indexSamples();
     for (Decree decree : data.decrees()) {
+      int earlierVersion = log.moment().commandVersion();
       step();
+      int version = log.moment().commandVersion();
+      // A release that has deleted the earlier code begins its replay with the state of this slot.
+      boolean isMilestone =
+          version != earlierVersion
+              || endOfMigrations(/* onlyDeleted= */ false) == log.moment().slot();
+      if (isMilestone) {
+        room = MAX_STATE_BYTES;
+        indexes.ifPresent(IndexSamples::clear);
+      }
+      indexes.ifPresent(it -> it.collect(version));
       if (room >= 0) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         snapshot().writeTo(bytes);
         Bytes next = Bytes.wrap(bytes.toByteArray());
         room -= Objects.equals(next, state) ? 0 : bytes.size();
-        state = room >= 0 ? next : null;
+        state = room >= 0 || isMilestone ? next : null;
+      } else {
+        state = null;
       }
+      answers.add(
+          new SavedDetails.Answers(applied.stream().map(Applied::outcome).toList(), events()));
       List<String> results = applied.stream().map(Applied::result).toList();
       steps.add(new SavedRelease.Step(decree, log.hash(), results, state));
     }
+    int last = log.moment().commandVersion();
     return new SavedRelease(
         machine().name(),
         newestCommandVersion(),
-        uniqueIndexes(log.moment().commandVersion()),
+        uniqueIndexes(last),
         steps,
-        log.snapshot());
+        log.snapshot(),
+        new SavedDetails(
+            resultNames(),
+            eventNames(),
+            answers,
+            indexes.map(it -> it.samples(last)).orElse(List.of())));
   }
 }

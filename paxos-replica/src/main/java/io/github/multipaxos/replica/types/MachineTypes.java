@@ -5,6 +5,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.failure.UnstorableTypeException;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.TableMachine;
@@ -15,6 +16,7 @@ import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +108,12 @@ public record MachineTypes<S, C, R>(
     };
   }
 
+  /** Returns the name under which the commands or queries of a class are stored. */
+  public static String storedNameOf(Class<?> request) {
+    StoredName name = request.getAnnotation(StoredName.class);
+    return name == null ? request.getSimpleName() : name.value();
+  }
+
   /** Returns the bytes of an event, or null if they exceed all that a feed keeps (rule BD3). */
   public byte @Nullable [] encodeEvent(Object event) {
     return BoundedCodec.tryEncode(service.events(), event, FEED_BYTES);
@@ -127,6 +135,11 @@ public record MachineTypes<S, C, R>(
     @Override
     public Object decode(ByteBuffer bytes) {
       return events.decode(bytes);
+    }
+
+    @Override
+    public Set<String> names() {
+      return events.names();
     }
 
     private void requireType(@Nullable Object event) {

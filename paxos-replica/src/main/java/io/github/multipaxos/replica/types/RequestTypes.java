@@ -1,7 +1,6 @@
 package io.github.multipaxos.replica.types;
 
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
@@ -42,11 +41,7 @@ final class RequestTypes {
   List<String> queries() {
     return results.keySet().stream()
         .filter(Query.class::isAssignableFrom)
-        .map(
-            it ->
-                it.isAnnotationPresent(StoredName.class)
-                    ? it.getAnnotation(StoredName.class).value()
-                    : it.getSimpleName())
+        .map(MachineTypes::storedNameOf)
         .toList();
   }
 

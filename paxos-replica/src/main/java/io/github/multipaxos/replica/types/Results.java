@@ -5,7 +5,9 @@ import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
 import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Encodes and compares the results of a state machine. Thread-safe. */
 public interface Results {
@@ -16,6 +18,11 @@ public interface Results {
   /** Returns the reply that carries the result of a request. */
   default Object reply(Object request, Object result) {
     return result;
+  }
+
+  /** Returns the names of each request's result; empty if the requests share one type. */
+  default Map<Class<?>, Set<String>> namesByRequest() {
+    return Map.of();
   }
 
   /** Describes the first difference of two replies to the same request. */

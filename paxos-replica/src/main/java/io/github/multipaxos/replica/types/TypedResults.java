@@ -116,6 +116,12 @@ final class TypedResults implements Results, BoundedCodec<Object> {
   }
 
   @Override
+  public Map<Class<?>, Set<String>> namesByRequest() {
+    return byRequest.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().codec().names()));
+  }
+
+  @Override
   public Set<String> names() {
     return byRequest.values().stream()
         .distinct()

@@ -10,10 +10,12 @@ import io.github.multipaxos.codec.Converter;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.IndexRule;
+import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.table.schema.Schema;
+import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.io.IOException;
@@ -281,6 +283,32 @@ public final class Store<S> {
               .toList());
     }
     return names;
+  }
+
+  /** Returns the first encoded rows of a table with this stored name. Called between two calls. */
+  public List<byte[]> firstRows(String table, int most) {
+    List<byte[]> rows = new ArrayList<>();
+    Tree.Cursor row = slotNamed(table).live().tree().scan(KeyRange.ALL, false);
+    while (rows.size() < most && row.advance()) {
+      rows.add(row.value());
+    }
+    return rows;
+  }
+
+  /** Returns what the function of an index gives for an encoded row, and passes on its failure. */
+  public @Nullable Object indexedValue(String table, String index, byte[] row) {
+    Slot slot = slotNamed(table);
+    return slot.live().indexes().stream()
+        .map(it -> it.function().rule())
+        .filter(it -> it.name().equals(index))
+        .findFirst()
+        .orElseThrow()
+        .function()
+        .apply(slot.format().decodeValue(row));
+  }
+
+  private Slot slotNamed(String name) {
+    return slots.stream().filter(it -> it.part().name().equals(name)).findFirst().orElseThrow();
   }
 
   /** Returns the stored name of a component of the live state; empty for anything else. */

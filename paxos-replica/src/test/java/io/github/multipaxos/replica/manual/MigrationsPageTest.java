@@ -238,7 +238,7 @@ class MigrationsPageTest {
   }
 
   @Test
-  void migratesEveryRowWhileCommandsRun() {
+  void migratesEveryRowWhileCommandsRun(@TempDir Path releases) {
     try (var cluster = TestCluster.start(Shop::new, 1)) {
       var shop = cluster.replica(1).client();
       var held = new HashMap<String, Integer>();
@@ -262,7 +262,9 @@ class MigrationsPageTest {
       assertEquals(3, state.items().size());
       assertEquals(3, state.itemExpiries().size());
       assertEquals(0, state.cents().size() + state.holds().size() + state.expiries().size());
+      cluster.saveRelease(releases.resolve("2.0"));
     }
+    assertThat(TestCluster.checkReleases(releases, Last.Shop::new)).isEmpty();
   }
 
   @Test
@@ -312,7 +314,8 @@ class MigrationsPageTest {
     }
 
     assertThatThrownBy(() -> TestCluster.checkReleases(releases, Last.Shop::new))
-        .hasMessageContaining("delete " + releases.resolve("1"));
+        .hasMessageContaining("go back to the code of the previous release")
+        .hasMessageNotContaining("delete " + releases.resolve("1"));
     assertThatThrownBy(() -> TestCluster.from(before, Last.Shop::new).close())
         .hasMessageContaining("oldestCommandVersion() returns 2");
     try (var cluster = TestCluster.from(after, Last.Shop::new)) {

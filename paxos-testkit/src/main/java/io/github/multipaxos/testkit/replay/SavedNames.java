@@ -9,6 +9,7 @@ import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.names.StateNames;
 import io.github.multipaxos.node.state.names.TypeGaps;
 import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.wrapper.MigrationName;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -71,6 +72,24 @@ public final class SavedNames {
   /** Returns whether the running code has exactly the saved types. */
   public boolean areEqual() {
     return release.equals(running.names().in(saved.configuration()));
+  }
+
+  /** Returns whether the running code has exactly the saved types of the state. */
+  public boolean haveOneState() {
+    return release.state().equals(running.names().in(saved.configuration()).state());
+  }
+
+  /** Returns the oldest command version that the saved release states, or 1. */
+  public int oldestCommandVersion() {
+    return MigrationName.oldestIn(release.state());
+  }
+
+  /** Returns whether the saved release and the running code both have a request. */
+  public boolean bothHaveRequest(String storedName) {
+    return Stream.of(release, running.names())
+        .map(names -> new TypeGraph(names.commands()))
+        .map(types -> types.type(types.root()))
+        .allMatch(root -> root != null && root.parts.containsKey(storedName));
   }
 
   /** Returns whether the saved release and the running code both declare an index. */

@@ -31,15 +31,17 @@ import org.jspecify.annotations.Nullable;
  * @param uniqueIndexes for the stored name of each table, the indexes that are unique at the end
  * @param steps one for each slot, from slot 1 on
  * @param snapshot that of a member after the last slot, which has the names of the release
+ * @param details null in a file of format 1
  */
 public record SavedRelease(
     String name,
     int newestVersion,
     Map<String, List<String>> uniqueIndexes,
     List<Step> steps,
-    Bytes snapshot) {
+    Bytes snapshot,
+    @Nullable SavedDetails details) {
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   /**
    * Git takes a file with a zero byte for binary, and leaves its line ends alone. The two line ends
@@ -83,6 +85,7 @@ public record SavedRelease(
       previous = step.state;
     }
     writeBytes(snapshot.toArray(), out);
+    Objects.requireNonNull(details, "format 1 is only read").writeTo(out);
     out.writeInt(checksumOf(bytes.toByteArray(), bytes.size()));
     return bytes.toByteArray();
   }
@@ -106,14 +109,14 @@ public record SavedRelease(
     }
   }
 
-  private static void writeTexts(List<String> texts, DataOutputStream out) throws IOException {
+  static void writeTexts(List<String> texts, DataOutputStream out) throws IOException {
     out.writeInt(texts.size());
     for (String text : texts) {
       out.writeUTF(text);
     }
   }
 
-  private static void writeBytes(byte[] bytes, DataOutputStream out) throws IOException {
+  static void writeBytes(byte[] bytes, DataOutputStream out) throws IOException {
     out.writeInt(bytes.length);
     out.write(bytes);
   }
@@ -153,7 +156,14 @@ public record SavedRelease(
       steps.add(step);
       previous = step.state;
     }
-    return new SavedRelease(name, newestVersion, uniqueIndexes, steps, readBytes(in));
+    Bytes snapshot = readBytes(in);
+    return new SavedRelease(
+        name,
+        newestVersion,
+        uniqueIndexes,
+        steps,
+        snapshot,
+        format == 1 ? null : SavedDetails.readFrom(in));
   }
 
   /** Every format keeps the magic at the start and the checksum at the end. */
@@ -196,7 +206,7 @@ public record SavedRelease(
     return new Step(learnt.decree(), hash, results, state);
   }
 
-  private static List<String> readTexts(DataInputStream in) throws IOException {
+  static List<String> readTexts(DataInputStream in) throws IOException {
     List<String> texts = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
       texts.add(in.readUTF());
@@ -204,7 +214,7 @@ public record SavedRelease(
     return texts;
   }
 
-  private static Bytes readBytes(DataInputStream in) throws IOException {
+  static Bytes readBytes(DataInputStream in) throws IOException {
     return Bytes.wrap(in.readNBytes(in.readInt()));
   }
 }

@@ -67,7 +67,7 @@ public final class RemovedTables {
 
   private static String remedy(List<String> tables) {
     return "If a table was only renamed, give it its old name with @StoredName. Otherwise, to keep"
-        + " the rows, start the previous release, let it move or delete them, and run"
+        + " the rows, start the previous release, let it delete them or move them with declareMigration(…), and run"
         + " 'paxos snapshot' on every member before you deploy this release. To give them up,"
         + " write @RemovedComponents(discard = {\""
         + String.join("\", \"", tables)

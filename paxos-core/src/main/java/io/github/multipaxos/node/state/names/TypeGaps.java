@@ -331,14 +331,22 @@ public final class TypeGaps {
   }
 
   /** Returns the end of the advice to remove something, which says what becomes of its data. */
-  private static String lossByRemoval(Composite from, String name) {
+  private String lossByRemoval(Composite from, String name) {
     String form = from.forms.getOrDefault(name, "");
     if (form.startsWith("Table") || form.startsWith("Deadlines")) {
       return " once it is empty, or @RemovedComponents(discard = \""
           + name
-          + "\") to delete its rows";
+          + "\") to delete its rows. To keep them, first move them"
+          + BY_MIGRATION;
     }
-    return from.kind.equals("record") ? ", which discards its stored values" : "";
+    if (!from.kind.equals("record")) {
+      return "";
+    }
+    return ", which discards its stored values"
+        + (reader.hasTables()
+            ? ". If they move elsewhere, as when a record is split, keep it until you have moved them"
+                + BY_MIGRATION
+            : "");
   }
 
   private void comparePart(

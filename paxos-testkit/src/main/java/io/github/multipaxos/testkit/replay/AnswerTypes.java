@@ -1,0 +1,152 @@
+package io.github.multipaxos.testkit.replay;
+
+import io.github.multipaxos.node.state.names.TypeGaps;
+import io.github.multipaxos.node.state.names.TypeGraph;
+import io.github.multipaxos.node.state.names.TypeGraph.Composite;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The type of a result or of the events, in a saved release and in the running code (rule RL7). */
+public final class AnswerTypes {
+
+  /** The name under which a value that is no record is stored. */
+  private static final String BARE = "Value";
+
+  private static final String VARIANT = "$type";
+  private static final String PAIRS = "$map";
+
+  private final TypeGraph saved;
+  private final TypeGraph own;
+  private final boolean isChanged;
+  private final boolean hasSets;
+
+  /**
+   * Something in the saved type that the running code cannot read, or would misread.
+   *
+   * @param repair the change that closes the gap; empty if the whole value has another type
+   */
+  public record Mistake(String what, Optional<String> repair) {}
+
+  public AnswerTypes(Set<String> savedNames, Set<String> ownNames) {
+    saved = new TypeGraph(savedNames);
+    own = new TypeGraph(ownNames);
+    isChanged = !savedNames.equals(ownNames);
+    hasSets = ownNames.stream().anyMatch(it -> it.matches(TypeGraph.FORM + " \\S+ \\S*Set.*"));
+  }
+
+  /** Compares the types like those of a command (rule C7). */
+  public Optional<Mistake> mistake() {
+    return TypeGaps.between(saved, own).stream()
+        .filter(it -> it.kind() != TypeGaps.Kind.GIVEN_UP && it.kind() != TypeGaps.Kind.EMPTIED)
+        .findFirst()
+        .map(this::describe);
+  }
+
+  private Mistake describe(TypeGaps.Gap gap) {
+    if (isBare(saved) != isBare(own)) {
+      return new Mistake("it, because it has another type", Optional.empty());
+    }
+    String bare = TypeGraph.use(BARE, "value");
+    return isBare(saved) && gap.what().contains(bare)
+        ? new Mistake(gap.what().replace(bare, "its value"), Optional.empty())
+        : new Mistake(gap.what(), Optional.of(gap.repair()));
+  }
+
+  private static boolean isBare(TypeGraph types) {
+    Composite root = types.type(types.root());
+    return root != null && root.parts.keySet().equals(Set.of(BARE));
+  }
+
+  /**
+   * Returns whether two values are equal in the components that both releases have. Each value has
+   * the form that a {@code CborView} of its release gives it.
+   */
+  public boolean areEqual(Object savedValue, Object ownValue) {
+    return Objects.equals(
+        common(savedValue, saved.root(), own.root()), common(ownValue, saved.root(), own.root()));
+  }
+
+  private @Nullable Object common(@Nullable Object value, String savedLabel, String ownLabel) {
+    Composite one = saved.type(savedLabel);
+    Composite other = own.type(ownLabel);
+    if (one == null || other == null) {
+      return isChanged && value instanceof Double wide ? (Object) wide.floatValue() : value;
+    } else if (value instanceof List<?> elements) {
+      List<@Nullable Object> all = new ArrayList<>();
+      elements.forEach(it -> all.add(commonPart(it, one, other, "element")));
+      if (isChanged && hasSets) { // A new component can reorder a set, which is sorted by bytes.
+        all.sort(Comparator.comparing(Objects::toString));
+      }
+      return all;
+    } else if (value instanceof Map<?, ?> map) {
+      return switch (one.kind) {
+        case "map" -> entries(map, one, other);
+        case "sealed" -> variant(map, one, other);
+        default -> components(map, one, other);
+      };
+    }
+    return value;
+  }
+
+  private @Nullable Object commonPart(
+      @Nullable Object value, Composite one, Composite other, String part) {
+    return common(value, labelOf(one, part), labelOf(other, part));
+  }
+
+  private static String labelOf(Composite type, String part) {
+    return type.parts.getOrDefault(part, TypeGraph.ANY);
+  }
+
+  private Object entries(Map<?, ?> map, Composite one, Composite other) {
+    Map<String, @Nullable Object> all = new TreeMap<>();
+    if (map.get(PAIRS) instanceof List<?> pairs) {
+      for (Object each : pairs) {
+        List<?> pair = (List<?>) each;
+        all.put(
+            Objects.toString(commonPart(pair.get(0), one, other, "element")),
+            commonPart(pair.get(1), one, other, "value"));
+      }
+    } else {
+      map.forEach((key, it) -> all.put(key.toString(), commonPart(it, one, other, "value")));
+    }
+    return all;
+  }
+
+  private Object variant(Map<?, ?> map, Composite one, Composite other) {
+    String name = String.valueOf(map.get(VARIANT));
+    Composite oneVariant = saved.type(labelOf(one, name));
+    Composite otherVariant = own.type(labelOf(other, name));
+    return oneVariant == null || otherVariant == null || !oneVariant.kind.equals("record")
+        ? map
+        : List.of(name, components(map, oneVariant, otherVariant));
+  }
+
+  /** A release may store an empty component that the other one leaves out. */
+  private Object components(Map<?, ?> map, Composite one, Composite other) {
+    Map<String, Object> all = new TreeMap<>();
+    for (String name : one.parts.keySet()) {
+      if (!labelOf(one, name).equals(TypeGraph.ANY)
+          && !labelOf(other, name).equals(TypeGraph.ANY)) {
+        Object value =
+            commonPart(map.get(name.startsWith("$") ? "$" + name : name), one, other, name);
+        if (value != null && !(isChanged && isEmpty(value))) {
+          all.put(name, value);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static boolean isEmpty(Object value) {
+    return (value instanceof Collection<?> elements && elements.isEmpty())
+        || (value instanceof Map<?, ?> entries && entries.isEmpty());
+  }
+}
