@@ -3,6 +3,7 @@ package io.github.multipaxos.replica;
 import static io.github.multipaxos.replica.JobReleases.deploy;
 import static io.github.multipaxos.replica.JobReleases.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
@@ -10,11 +11,13 @@ import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -140,6 +143,27 @@ class MigrationFilledTest {
     deploy(cluster, release, id);
     assertThat(cluster.failed()).containsExactly(id);
     return cluster.failure(id).orElseThrow();
+  }
+
+  @Test
+  void theBuildChecksARequiredComponentAgainstTheRehearsal(@TempDir Path releases) {
+    class Wrong extends Clean {
+      @Override
+      String domainOf(String name) {
+        return "";
+      }
+    }
+    try (var cluster = TestCluster.start(Filling::new, 1)) {
+      cluster.propose("ann").join();
+      cluster.upgrade();
+      cluster.finishMigrations();
+      cluster.propose("bob").join();
+      cluster.saveRelease(releases.resolve("2"));
+    }
+
+    assertThat(TestCluster.checkReleases(releases, Clean::new)).isEmpty();
+    assertThatThrownBy(() -> TestCluster.checkReleases(releases, Wrong::new))
+        .hasMessageContainingAll("customers[bob].domain", "wrong branch");
   }
 
   @Test
