@@ -39,9 +39,10 @@ import java.util.TreeSet;
  * <h2>During an upgrade</h2>
  *
  * <p>Old and new members cannot compare their states if a release changes {@code digestVersion()},
- * or removes a component from the state of a {@code Replica}. They are {@linkplain
- * Remainder#BLOCKED blocked} until the deployment is complete. A large {@code RecordMachine} also
- * waits until a majority has a library that can erase.
+ * or removes a component from the state of a {@code RecordMachine}. With tables, a removal has that
+ * effect only in the rows of an outbox, or below level 14. They are {@linkplain Remainder#BLOCKED
+ * blocked} until the deployment is complete. A large {@code RecordMachine} also waits until a
+ * majority has a library that can erase.
  *
  * <p>An erasure needs level 7 or higher. At levels 7 to 9, a member that restarts may forget an
  * unfinished erasure, so erase again until the answer is complete.

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.format.Keys;
 import java.util.Collections;
@@ -133,7 +134,7 @@ final class TypeNames {
   }
 
   void onRemoved(String component) {
-    removals += 31 * component.hashCode() + 1;
+    removals += TableForms.removalOf(component);
   }
 
   boolean isState() {

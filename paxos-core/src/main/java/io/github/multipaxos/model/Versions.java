@@ -26,7 +26,8 @@ public record Versions(int level, int commands) {
    * #hasOrderChecks checks of the order} and {@linkplain #hasAnyText any text in a state}, level 10
    * {@linkplain #hasErasures erasures in snapshots}, level 11 {@linkplain #hasBounds bounds}, level
    * 12 {@linkplain #hasReleaseChecks checks of releases}, level 13 {@linkplain #hasKeyRows one row
-   * for an idempotency key}, and level 14 turns of timers.
+   * for an idempotency key}, and level 14 turns of timers and the separate comparison of each table
+   * and command.
    */
   public static final int NEWEST_LEVEL = 14;
 

@@ -62,6 +62,16 @@ public interface Sampler {
     return null;
   }
 
+  /** Returns what each component adds to the digest, if the state has tables. */
+  default List<TableValues> values() {
+    return List.of();
+  }
+
+  /** Returns whether the table with a stored name is an outbox. */
+  default boolean isOutbox(String table) {
+    return false;
+  }
+
   /** Returns whether equal states are known to have the same digest in every process. */
   boolean isPortable();
 

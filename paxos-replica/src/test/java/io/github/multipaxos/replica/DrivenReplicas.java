@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.run.Transactions;
@@ -11,6 +12,7 @@ import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.table.store.Stores;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.simulation.engine.DrivenCluster;
 import io.github.multipaxos.testkit.simulation.engine.DrivenNode;
 import io.github.multipaxos.testkit.simulation.engine.Driver;
@@ -30,8 +32,10 @@ final class DrivenReplicas implements AutoCloseable {
 
   final Driver driver = new Driver();
   private final int size;
+  private final int level;
   private final Map<String, String> settings;
   private final Map<Integer, MemoryDisk> disks = new HashMap<>();
+  private final Map<Integer, MemoryLog> logs = new HashMap<>();
   private final Map<Integer, DrivenNode> processes = new HashMap<>();
   private final Map<Integer, Replica<?, ?, ?>> replicas = new TreeMap<>();
   private final Map<Integer, ServedMachine<?, ?, ?>> machines = new HashMap<>();
@@ -42,6 +46,17 @@ final class DrivenReplicas implements AutoCloseable {
   }
 
   DrivenReplicas(int size, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> settings) {
+    this(size, release, settings, Versions.NEWEST_LEVEL);
+  }
+
+  /** Returns replicas that support only the features up to a level. */
+  static DrivenReplicas atLevel(int level, int size, Supplier<RecordMachine<?, ?, ?>> release) {
+    return new DrivenReplicas(size, release, Map.of(), level);
+  }
+
+  private DrivenReplicas(
+      int size, Supplier<RecordMachine<?, ?, ?>> release, Map<String, String> settings, int level) {
+    this.level = level;
     this.size = size;
     this.settings = settings;
     for (int id = 1; id <= size; id++) {
@@ -90,13 +105,20 @@ final class DrivenReplicas implements AutoCloseable {
   /** A member whose id is above the size of the cluster joins. */
   private void place(int id, PaxosNode.Builder<?, ?> node) {
     node.self(id).members(DrivenCluster.members(Math.max(id, size)));
-    node.log(driver.newLog(id, disk(id))).transport(driver.newTransport());
+    logs.put(id, driver.newLog(id, disk(id)));
+    node.log(logs.get(id)).transport(driver.newTransport());
     processes.put(id, driver.place(id > size ? node.joins() : node));
     processes.get(id).stopOn(SafetyViolation.class);
+    processes.get(id).supportOnly(level);
   }
 
   MemoryDisk disk(int id) {
     return disks.computeIfAbsent(id, any -> new MemoryDisk(id));
+  }
+
+  /** Makes a local fact of a running member unreadable. */
+  void voidFact(int id, String name) {
+    logs.get(id).facts().orElseThrow().put(name, new byte[0]);
   }
 
   DrivenNode process(int id) {

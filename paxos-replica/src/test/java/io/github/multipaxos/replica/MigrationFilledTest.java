@@ -9,6 +9,7 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.envelope.MigrationStep;
 import io.github.multipaxos.codec.DefaultValue;
+import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.wrapper.MigrationName;
 import java.nio.file.Path;
@@ -99,6 +100,29 @@ class MigrationFilledTest {
     }
   }
 
+  /** Its removal gives the digest another version. */
+  static class Tidy extends Shop<Tidy.State> {
+    @RemovedComponents("cents")
+    record State(Table<String, Hasty.Customer> customers) {}
+
+    private final String domain;
+
+    Tidy(String domain) {
+      this.domain = domain;
+    }
+
+    @Override
+    public Integer apply(String name, Moment at) {
+      state().customers.put(name, new Hasty.Customer(name, domain, 1));
+      return state().customers.size();
+    }
+
+    @Override
+    public int oldestCommandVersion() {
+      return 2;
+    }
+  }
+
   static class KeepsTheMigration extends Hasty {
     KeepsTheMigration() {
       declareMigration(2, State::customers, (name, row, at) -> {});
@@ -164,6 +188,23 @@ class MigrationFilledTest {
     assertThat(TestCluster.checkReleases(releases, Clean::new)).isEmpty();
     assertThatThrownBy(() -> TestCluster.checkReleases(releases, Wrong::new))
         .hasMessageContainingAll("customers[bob].domain", "wrong branch");
+  }
+
+  @Test
+  void keepsTheValuesComparedBesideARemovedTable() {
+    try (var cluster = migrated(9, "ann")) {
+      cluster.propose(1, "bob");
+      cluster.rest();
+
+      assertThat(failureOf(cluster, 3, () -> new Tidy("other.org")))
+          .contains("other values in customers");
+
+      deploy(cluster, () -> new Tidy(DOMAIN), 3);
+      cluster.propose(3, "cy");
+      cluster.rest();
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(cluster.warnings(3, NodeWarning.NOT_COMPARED)).isEmpty();
+    }
   }
 
   @Test

@@ -3,9 +3,16 @@ package io.github.multipaxos.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.codec.RemovedComponents;
+import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Table;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule RL5: a result that is equal in two releases stops nobody, although its class differs. */
 @SuppressWarnings("SameNameButDifferent") // the releases of an application have the same names
@@ -72,6 +79,127 @@ class ResultTypesTest {
       public Integer applyTo(Wide bank, Moment at) {
         return 0;
       }
+    }
+  }
+
+  record Statement(long balance, Deque<String> lines) {}
+
+  /** Has lost one command of {@link Narrow}, and gained one with a new type of result. */
+  static class Other extends TableMachine<State, Other.Request, Object> {
+    @RemovedComponents("Close")
+    sealed interface Request {}
+
+    record Add(int amount) implements Request, Command<Other, Integer> {
+      @Override
+      public Integer applyTo(Other bank, Moment at) {
+        return bank.shown(bank.state().balances().merge("ann", (long) amount, Long::sum));
+      }
+    }
+
+    record Count() implements Request, Command<Other, Integer> {
+      @Override
+      public Integer applyTo(Other bank, Moment at) {
+        return 0;
+      }
+    }
+
+    record Print() implements Request, Command<Other, Statement> {
+      @Override
+      public Statement applyTo(Other bank, Moment at) {
+        return new Statement(0, new ArrayDeque<>());
+      }
+    }
+
+    int shown(long balance) {
+      return (int) balance;
+    }
+  }
+
+  static class OtherAndWrong extends Other {
+    @Override
+    int shown(long balance) {
+      return 0;
+    }
+  }
+
+  /** Its digest is not comparable, so that the check of the replay turns to the results. */
+  static class OtherDigestAndWrong extends OtherAndWrong {
+    @Override
+    public int digestOnlyVersion() {
+      return 1;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void otherCommandsHideNoChangedResult(boolean hasSnapshot) {
+    try (var cluster = new DrivenReplicas(3, Narrow::new)) {
+      cluster.propose(3, new Narrow.Add(50));
+      if (hasSnapshot) {
+        cluster.node(3).snapshot().join();
+      }
+      cluster.propose(3, new Narrow.Add(1));
+      cluster.rest();
+
+      cluster.start(3, OtherAndWrong::new);
+      cluster.rest();
+
+      assertThat(cluster.failed()).containsExactly(3);
+      assertThat(cluster.failure(3).orElseThrow()).contains("the results");
+    }
+  }
+
+  @Test
+  void otherCommandsHideNoChangedResultFromTheCheckOfTheReplay() {
+    try (var cluster = new DrivenReplicas(1, Narrow::new)) {
+      cluster.propose(1, new Narrow.Add(50));
+      cluster.rest();
+
+      cluster.start(1, OtherDigestAndWrong::new);
+      cluster.rest();
+
+      assertThat(cluster.failure(1).orElseThrow()).contains("the replay", "had in the results");
+    }
+  }
+
+  @Test
+  void aReleaseWithOtherCommandsIsComparedThroughoutItsDeployment() {
+    try (var cluster = new DrivenReplicas(3, Narrow::new)) {
+      for (int id = 3; id > 0; id--) {
+        cluster.propose(id, new Narrow.Add(-9));
+        cluster.node(id).snapshot().join();
+        cluster.start(id, Other::new);
+        cluster.rest();
+        cluster.propose(id, new Other.Add(-9));
+        cluster.rest();
+        assertThat(cluster.warnings(id, NodeWarning.NOT_COMPARED)).isEmpty();
+      }
+      cluster.propose(1, new Other.Print());
+      cluster.rest();
+
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(cluster.warnings(1, NodeWarning.NOT_COMPARED)).isEmpty();
+    }
+  }
+
+  @Test
+  void membersThatHaveWidenedAResultAtDifferentSlotsSoonCompareAgain() {
+    try (var cluster = new DrivenReplicas(3, Narrow::new)) {
+      for (int id = 3; id > 0; id--) {
+        cluster.propose(id, new Narrow.Add(-9));
+        cluster.node(id).snapshot().join();
+        cluster.start(id, Wide::new);
+        cluster.rest();
+      }
+      assertThat(cluster.warnings(1, NodeWarning.NOT_COMPARED)).isNotEmpty();
+
+      for (int i = 0; i < StateHash.EVERY_SLOTS; i++) {
+        cluster.propose(1, new Wide.Add(-9));
+      }
+      cluster.rest();
+
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(cluster.warnings(1, NodeWarning.NOT_COMPARED)).isEmpty();
     }
   }
 

@@ -7,7 +7,9 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.Development;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.KeyComparison;
+import io.github.multipaxos.node.state.ValueComparison;
 import io.github.multipaxos.node.state.hash.KeyCensus;
+import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;
 import io.github.multipaxos.spi.LocalFacts;
@@ -34,7 +36,9 @@ public final class ReplayCheck {
           + " in the constructor of a command. Then let a command fill the collection again in sorted order"
           + " (docs/use/record-machine.md#what-a-restart-changes)";
 
-  /** Only the keys of an orderly stop are checked beyond the slot that a majority has confirmed. */
+  /**
+   * Only the census of an orderly stop is checked beyond the slot that a majority has confirmed.
+   */
   private static final String AFTER_A_ROLLBACK =
       " If you have just rolled this member back, and the others have kept this release and work,"
           + " then its last run was the wrong one: delete the file fact-agreed on this member only.";
@@ -103,10 +107,15 @@ public final class ReplayCheck {
     keys.confirmedBy(stored).ifPresent(storedKeys::rememberAgreed);
   }
 
-  /** Stores the keys at an orderly stop, unless this run has yet to pass its own check. */
-  void rememberStop(KeyCensus last) {
+  /** Stores this node's values in the same way. */
+  public void rememberValues(ValueComparison values) {
+    values.confirmedBy(stored).ifPresent(storedKeys::rememberAgreed);
+  }
+
+  /** Stores the census at an orderly stop, unless this run has yet to pass its own check. */
+  void rememberStop(KeyCensus last, ValueCensus values) {
     if (contradiction == null && last.slot() >= lastSlot()) {
-      storedKeys.rememberStop(last);
+      storedKeys.rememberStop(last, values);
     }
   }
 
@@ -175,6 +184,19 @@ public final class ReplayCheck {
     Optional<String> difference = storedKeys.differenceIn(own, keys.discarded());
     if (difference.isPresent()) {
       contradict(own.slot(), difference.get(), EnumSet.of(HashPart.KEYS), /* isProof= */ true);
+    }
+  }
+
+  /** Checks the values of each table whose form this release has not changed (rule RL4). */
+  void checkValues(ValueCensus own) throws StateMachineFailure {
+    Optional<String> tables = storedKeys.differenceIn(own);
+    if (tables.isPresent() && contradiction == null) {
+      contradict(
+          own.slot(),
+          "it differs from what the cluster had in the digest, with other values in "
+              + tables.get(),
+          EnumSet.of(HashPart.DIGEST),
+          /* isProof= */ true);
     }
   }
 

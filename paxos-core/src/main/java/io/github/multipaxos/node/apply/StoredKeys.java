@@ -1,27 +1,38 @@
 package io.github.multipaxos.node.apply;
 
 import io.github.multipaxos.node.state.hash.KeyCensus;
+import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.spi.LocalFacts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that the tables had before this start, and the local facts that keep them for the next
- * one (rule RL4). There is a census of the slot of the agreed hash, and one of the last orderly
- * stop, which covers the commands that were not compared yet.
+ * The keys and values that the tables had before this start, and the local facts that keep them for
+ * the next one (rule RL4). There is a census of the slot of the agreed hash, and one of the last
+ * orderly stop, which covers the commands that were not compared yet.
  */
 final class StoredKeys {
 
   private static final String AGREED = "keys-";
   private static final String STOPPED = "last-keys-";
 
+  private static final String AGREED_VALUES = "values-";
+  private static final String STOPPED_VALUES = "last-values-";
+
   private final @Nullable LocalFacts facts;
   private final List<KeyCensus> expected = new ArrayList<>();
+  private final List<ValueCensus> agreedValues = new ArrayList<>();
+  private final List<ValueCensus> stoppedValues = new ArrayList<>();
+  private final Set<Long> slots = new HashSet<>();
   private final long lastSlot;
   private long agreedSlot; // used by the protocol thread only
+  private long agreedValuesSlot; // likewise
 
   /**
    * Reads the facts. They count only beside the agreed hash, so that an operator who accepts
@@ -32,24 +43,30 @@ final class StoredKeys {
   StoredKeys(@Nullable LocalFacts facts, long hashedSlot) {
     this.facts = facts;
     if (facts != null && hashedSlot > 0) {
-      read(facts, AGREED, hashedSlot);
-      read(facts, STOPPED, hashedSlot);
+      read(facts, AGREED, KeyCensus::decode, expected);
+      read(facts, STOPPED, KeyCensus::decode, expected);
+      read(facts, AGREED_VALUES, ValueCensus::decode, agreedValues);
+      read(facts, STOPPED_VALUES, ValueCensus::decode, stoppedValues);
+      expected.removeIf(it -> it.slot() < hashedSlot);
+      agreedValues.removeIf(it -> it.slot() != hashedSlot);
+      // A release of the library that stores no values may have run since, and voided the keys.
+      stoppedValues.removeIf(it -> expected.stream().noneMatch(keys -> keys.slot() == it.slot()));
     } else if (facts != null) {
       forget(facts);
     }
-    lastSlot = expected.stream().mapToLong(KeyCensus::slot).max().orElse(0);
+    expected.forEach(it -> slots.add(it.slot()));
+    agreedValues.forEach(it -> slots.add(it.slot()));
+    lastSlot = slots.stream().max(Long::compare).orElse(0L);
   }
 
-  private void read(LocalFacts from, String name, long firstSlot) {
+  private static <T> void read(
+      LocalFacts from, String name, Function<byte[], Optional<T>> decode, List<T> to) {
     for (int page = 0; ; page++) {
       Optional<byte[]> bytes = from.get(name + page);
       if (bytes.isEmpty()) {
         return;
       }
-      bytes
-          .flatMap(KeyCensus::decode)
-          .filter(it -> it.slot() >= firstSlot)
-          .ifPresent(expected::add);
+      bytes.flatMap(decode).ifPresent(to::add);
     }
   }
 
@@ -59,7 +76,7 @@ final class StoredKeys {
   }
 
   boolean expects(long slot) {
-    return slot <= lastSlot && expected.stream().anyMatch(it -> it.slot() == slot);
+    return slot <= lastSlot && slots.contains(slot);
   }
 
   /** Describes tables that have other keys in the replay than they had before the start. */
@@ -67,11 +84,28 @@ final class StoredKeys {
     return expected.stream().flatMap(it -> it.differenceIn(replay, discarded).stream()).findFirst();
   }
 
+  /**
+   * Names tables that have other values in the replay. No majority has confirmed those of a stop,
+   * so they bind only a release with other names: a rollback that changes no name must not fail.
+   */
+  Optional<String> differenceIn(ValueCensus replay) {
+    return Stream.concat(
+            agreedValues.stream(),
+            stoppedValues.stream().filter(it -> it.release() != replay.release()))
+        .flatMap(it -> it.differenceIn(replay).stream())
+        .findFirst();
+  }
+
   /** Voids the facts from before a deleted agreed hash, which would count beside the next one. */
   private static void forget(LocalFacts facts) {
-    for (String name : List.of(AGREED, STOPPED)) {
+    forget(facts, List.of(AGREED, STOPPED), KeyCensus.NONE.encode().get(0));
+    forget(facts, List.of(AGREED_VALUES, STOPPED_VALUES), ValueCensus.NONE.encode().get(0));
+  }
+
+  private static void forget(LocalFacts facts, List<String> names, byte[] none) {
+    for (String name : names) {
       for (int page = 0; facts.get(name + page).isPresent(); page++) {
-        facts.put(name + page, KeyCensus.NONE.encode().get(0));
+        facts.put(name + page, none);
       }
     }
   }
@@ -79,16 +113,23 @@ final class StoredKeys {
   void rememberAgreed(KeyCensus census) {
     if (census.slot() > agreedSlot) {
       agreedSlot = census.slot();
-      write(AGREED, census);
+      write(AGREED, census.encode());
     }
   }
 
-  void rememberStop(KeyCensus census) {
-    write(STOPPED, census);
+  void rememberAgreed(ValueCensus census) {
+    if (census.slot() > agreedValuesSlot) {
+      agreedValuesSlot = census.slot();
+      write(AGREED_VALUES, census.encode());
+    }
   }
 
-  private void write(String name, KeyCensus census) {
-    List<byte[]> pages = census.encode();
+  void rememberStop(KeyCensus keys, ValueCensus values) {
+    write(STOPPED, keys.encode());
+    write(STOPPED_VALUES, values.encode());
+  }
+
+  private void write(String name, List<byte[]> pages) {
     for (int page = 0; facts != null && page < pages.size(); page++) {
       facts.put(name + page, pages.get(page));
     }

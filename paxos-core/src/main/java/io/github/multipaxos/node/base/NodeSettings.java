@@ -134,6 +134,15 @@ public record NodeSettings<C, R>(
             return wall.wallMillis();
           }
         };
+    return with(both, level);
+  }
+
+  /** Returns the settings of a test's node that supports only the features up to a level. */
+  public NodeSettings<C, R> upTo(int newestLevel) {
+    return with(time, Math.min(level, newestLevel));
+  }
+
+  private NodeSettings<C, R> with(TimeSource clock, int newestLevel) {
     return new NodeSettings<>(
         cluster,
         self,
@@ -145,8 +154,8 @@ public record NodeSettings<C, R>(
         transport,
         config,
         listener,
-        both,
-        level,
+        clock,
+        newestLevel,
         isExisting,
         attachments,
         suspectsSilence);

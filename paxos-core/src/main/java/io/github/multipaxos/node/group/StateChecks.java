@@ -5,6 +5,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.apply.ReplayCheck;
+import io.github.multipaxos.node.state.Guards;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import java.util.List;
@@ -24,6 +25,7 @@ final class StateChecks {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final Applier<?, ?> applier;
+  private final Guards<?> guards;
   private final LongConsumer onConfirmed;
   private final int patienceTicks;
   private long slot = -1;
@@ -37,8 +39,10 @@ final class StateChecks {
   private volatile Set<HashPart> uncompared = Set.of();
   private volatile Set<NodeId> otherOrders = Set.of();
 
-  StateChecks(Applier<?, ?> applier, LongConsumer onConfirmed, int patienceTicks) {
+  StateChecks(
+      Applier<?, ?> applier, Guards<?> guards, LongConsumer onConfirmed, int patienceTicks) {
     this.applier = applier;
+    this.guards = guards;
     this.onConfirmed = onConfirmed;
     this.patienceTicks = patienceTicks;
   }
@@ -58,6 +62,7 @@ final class StateChecks {
       rememberTick = tick + patienceTicks;
     }
     applier.replayCheck().rememberKeys();
+    applier.replayCheck().rememberValues(guards.values());
     if (Math.max(core.comparedSlot(), core.confirmedSlot()) >= awaitedSlot) {
       awaitedSlot = core.hashedSlot();
       awaitedTick = tick;
@@ -72,6 +77,7 @@ final class StateChecks {
     }
     // A majority for one part may come a little later than that for another.
     uncompared = tick - comparedTick >= patienceTicks ? parts : Set.of();
+    guards.setResultsUncompared(uncompared.contains(HashPart.RESULTS));
     boolean wasAlike = otherOrders.isEmpty();
     otherOrders = core.otherOrders();
     if (wasAlike) {

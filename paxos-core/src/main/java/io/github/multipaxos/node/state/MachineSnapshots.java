@@ -13,6 +13,7 @@ import io.github.multipaxos.node.state.names.MemberNames;
 import io.github.multipaxos.node.state.names.ReleaseNames;
 import io.github.multipaxos.node.state.names.RemovedTables;
 import io.github.multipaxos.node.state.names.StateNames;
+import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.node.state.names.TypeGaps.Gap;
 import io.github.multipaxos.node.state.names.TypeGaps.Kind;
 import io.github.multipaxos.wrapper.Sampler;
@@ -287,7 +288,10 @@ public final class MachineSnapshots {
       }
       LOG.info(
           "leaves out what a later release has added to the state, such as {}", context.dropped());
-    } else if (!converts && StateNames.haveOneDigest(written.names(), own.state())) {
+    } else if (!converts
+        && (StateNames.haveOneDigest(written.names(), own.state())
+            || (context.removed().isEmpty()
+                && TableForms.hashAlike(written.names(), own.state())))) {
       requireDigest(library);
     }
   }

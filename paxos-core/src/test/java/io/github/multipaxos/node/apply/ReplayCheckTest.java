@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.state.hash.KeyCensus;
+import io.github.multipaxos.node.state.hash.ValueCensus;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.spi.LocalFacts;
 import io.github.multipaxos.wrapper.TableKeys;
@@ -55,7 +56,8 @@ class ReplayCheckTest {
   void forgetsTheKeysForGoodOnceAnOperatorHasDeletedTheAgreedHash() {
     ReplayCheck harmful = new ReplayCheck(facts, /* keys= */ null);
     harmful.remember(hash(100, 1));
-    harmful.rememberStop(new KeyCensus(101, 0, List.of(new TableKeys("users", 1, 7))));
+    harmful.rememberStop(
+        new KeyCensus(101, 0, List.of(new TableKeys("users", 1, 7))), ValueCensus.NONE);
     assertThat(new ReplayCheck(facts, /* keys= */ null).expectsKeysOf(101)).isTrue();
 
     stored.remove("agreed");

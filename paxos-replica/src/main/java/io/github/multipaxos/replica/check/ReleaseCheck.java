@@ -301,7 +301,8 @@ final class ReleaseCheck<S, C, R> {
         continue;
       }
       StateHash own = replayed.log().hash();
-      hasComparedResults |= HashCheck.comparesResults(own, step.hash());
+      // The hashes may be comparable only until the first command with another type of result.
+      hasComparedResults = answers != null || HashCheck.comparesResults(own, step.hash());
       if (withoutValues == null && HashCheck.resultsDiffer(own, step.hash())) {
         throw otherResult(step);
       } else if (withoutValues == null) {

@@ -65,6 +65,7 @@ public class ServedMachine<S, C, R>
       this.tables = new TableParts<>(own, types, this::ownDigest, timed);
       this.runner = tables.runner();
       parts.addAll(tables.all());
+      Optional.ofNullable(types.declaredResults()).ifPresent(parts::add);
     } else {
       RecordRunner<S, C, R> records = new RecordRunner<>(machine, type, this::ownDigest, timed);
       this.tables = null;

@@ -6,6 +6,7 @@ import io.github.multipaxos.replica.migration.MigrationWatch;
 import io.github.multipaxos.replica.outbox.OutboxTables;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
+import io.github.multipaxos.wrapper.TableValues;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -41,6 +42,16 @@ final class TableSampler implements Sampler {
   @Override
   public List<TableKeys> keys() {
     return transactions.store().keys();
+  }
+
+  @Override
+  public List<TableValues> values() {
+    return transactions.store().values();
+  }
+
+  @Override
+  public boolean isOutbox(String table) {
+    return transactions.store().isOutbox(table);
   }
 
   @Override

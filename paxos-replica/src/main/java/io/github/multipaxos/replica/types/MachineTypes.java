@@ -13,6 +13,7 @@ import io.github.multipaxos.replica.keys.IdempotencyKeys;
 import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.store.Store;
 import io.github.multipaxos.wrapper.BoundedCodec;
+import io.github.multipaxos.wrapper.ResultTypes;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -28,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * @param service has the codecs
  * @param tables the components of the state of a {@link TableMachine}; null for another machine
  * @param requests the class of the commands and queries
+ * @param declaredResults the results of typed requests; null if there are none
  */
 public record MachineTypes<S, C, R>(
     CborState<S> state,
     Results results,
     Service<C, R, Object> service,
     @Nullable Schema<S> tables,
-    Class<?> requests) {
+    Class<?> requests,
+    @Nullable ResultTypes declaredResults) {
 
   /** So many bytes of events are kept for watches. */
   public static final int FEED_BYTES = 16 << 20;
@@ -85,7 +88,11 @@ public record MachineTypes<S, C, R>(
             ReplyCodec.around(results.codec()),
             new EventCodec(event, events.withNulls())),
         tables,
-        Generics.erased(types.get(1)));
+        Generics.erased(types.get(1)),
+        typed == null || typed.results().isEmpty()
+            ? null
+            : new DeclaredResults(
+                Generics.erased(types.get(1)), typed.results(), List.of(converters)));
   }
 
   /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */

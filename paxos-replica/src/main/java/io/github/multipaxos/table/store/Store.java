@@ -18,6 +18,7 @@ import io.github.multipaxos.table.schema.Schema;
 import io.github.multipaxos.table.tree.Tree;
 import io.github.multipaxos.wrapper.MigrationName;
 import io.github.multipaxos.wrapper.TableKeys;
+import io.github.multipaxos.wrapper.TableValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
@@ -611,6 +612,24 @@ public final class Store<S> {
       }
     }
     return keys;
+  }
+
+  /** Returns what each component adds to the {@link #digest}. It too reads only counters. */
+  public List<TableValues> values() {
+    acceptTokens();
+    List<TableValues> values = new ArrayList<>();
+    for (Slot slot : slots) {
+      if (isCompared(slot)) {
+        values.add(new TableValues(slot.part().name(), slot.live().hash()));
+      }
+    }
+    tokens.forEach(it -> values.add(new TableValues(it.name(), it.hash())));
+    return values;
+  }
+
+  /** Returns whether the table with a stored name is an outbox. */
+  public boolean isOutbox(String table) {
+    return slots.stream().anyMatch(it -> it.isOutbox() && it.part().name().equals(table));
   }
 
   /** Of each hidden record, only the first table is the same in every release (rule SV7). */

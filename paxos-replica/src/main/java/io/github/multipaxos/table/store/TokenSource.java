@@ -13,17 +13,23 @@ import java.nio.ByteBuffer;
 final class TokenSource {
 
   private final Tokens live = new Tokens();
+  private final String name;
   private final long seed;
   private final String place;
   private long last;
 
   TokenSource(String storedName, String place) {
+    this.name = storedName;
     this.place = place;
     seed = RowHash.seed(storedName);
   }
 
   Tokens live() {
     return live;
+  }
+
+  String name() {
+    return name;
   }
 
   String place() {

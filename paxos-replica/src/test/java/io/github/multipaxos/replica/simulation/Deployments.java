@@ -4,6 +4,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.replica.simulation.shop.Release;
 import io.github.multipaxos.replica.simulation.shop.Release.Mistake;
 import io.github.multipaxos.replica.simulation.shop.Release.Stage;
@@ -83,7 +84,7 @@ final class Deployments {
             onAll(
                 it ->
                     it.status().members().versions().commands() == version
-                        && it.status().members().versions().hasKeyRows());
+                        && it.status().members().versions().level() == Versions.NEWEST_LEVEL);
     if (cluster.plan.finalizesByHand() && !isActive.getAsBoolean()) {
       cluster.story.tell("the operator finalizes", "version " + version);
       hands.insist(
@@ -196,14 +197,8 @@ final class Deployments {
     Optional<String> changedKey = findChangedKey(node, firstAnswers);
     cluster.story.setJudged(true);
     String what = "a majority runs " + wrong + ", and ";
-    boolean isCleanUp = wrong.stage() == Stage.CLEAN && wrong.mistake() != Mistake.LOST_ROWS;
-    if (row.or(() -> changedKey).isPresent() && isCleanUp) {
-      cluster.story.violate(Known.REMOVED_TABLE, what + row.or(() -> changedKey).get());
-    } else if (row.isPresent()) {
+    if (row.isPresent()) {
       cluster.story.violate("V2", what + row.get());
-    } else if (changedKey.isPresent()
-        && wrong.equals(new Release(Stage.WITHDRAWALS, Mistake.CHANGED_RESULT))) {
-      cluster.story.violate(Known.ADDED_COMMAND, what + changedKey.get());
     } else if (changedKey.isPresent()) {
       cluster.story.violate("V1", what + changedKey.get());
     }

@@ -6,12 +6,12 @@ package io.github.multipaxos.replica.simulation;
  * used.
  */
 enum Known {
-  REMOVED_TABLE("V2", "a removed empty table ends the comparison of values"),
-  ADDED_COMMAND("V1", "an added command ends the comparison of results");
+  ;
 
   private final String invariant;
   private final String what;
 
+  @SuppressWarnings("UnusedMethod") // No defect is known at present.
   Known(String invariant, String what) {
     this.invariant = invariant;
     this.what = what;

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * resets, its result hash is therefore invalid until the next reset. After the next reset, the hash
  * is comparable with those of all nodes that run the same version. From level 7 on, a hash of the
  * results since the last multiple of {@link StateHash#EVERY_SLOTS} stands in for it until then.
+ *
+ * <p>From level 14 on, typed requests are hashed <em>by request</em> (rule RL5). The upper half of
+ * the hash then covers the result types of the commands that were applied, and is the basis of the
+ * comparison. A command that was not applied has no effect on it, and it stays valid in a release
+ * with other commands.
  */
 public final class AppliedResults {
 
@@ -19,10 +24,13 @@ public final class AppliedResults {
   public static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
 
   private final boolean hashesQueues;
+  private final @Nullable RequestShapes requests;
   private long version;
   private final RollingHash hash = new RollingHash();
   private boolean isComplete = true;
   private boolean isRecent;
+  private boolean isInherited; // whether a release with other types has begun the hash
+  private volatile boolean isUncompared;
   private long retainedSlot;
   private long endedSlot; // the last slot before a reset, and the hash after it
   private long endedHash;
@@ -35,7 +43,13 @@ public final class AppliedResults {
    * @param hashesQueues see {@link ResultHash#of}
    */
   public AppliedResults(int hashing, int application, boolean hashesQueues) {
+    this(hashing, application, hashesQueues, null);
+  }
+
+  AppliedResults(
+      int hashing, int application, boolean hashesQueues, @Nullable RequestShapes requests) {
     this.hashesQueues = hashesQueues;
+    this.requests = requests;
     use(hashing, application);
   }
 
@@ -46,12 +60,21 @@ public final class AppliedResults {
       version = next;
       hash.reset(0);
       isComplete = true;
+      isInherited = false;
     }
   }
 
   /** Returns whether results are hashed as from level 7 on. */
   public boolean isSparse() {
-    return version >> 32 == ResultHash.SPARSE_VERSION;
+    return version >> 32 == ResultHash.SPARSE_VERSION || isByRequest(version);
+  }
+
+  boolean knowsRequests() {
+    return requests != null;
+  }
+
+  private static boolean isByRequest(long version) {
+    return version >> 32 == ResultHash.BY_REQUEST_VERSION;
   }
 
   /**
@@ -68,6 +91,27 @@ public final class AppliedResults {
     hash.add(ResultHash.of(isSparse(), hashesQueues).hash(result));
   }
 
+  /** Adds the result of a command of the log. */
+  public void add(@Nullable Object command, @Nullable Object result) {
+    if (requests == null || !isByRequest(version)) {
+      add(result);
+      return;
+    }
+    RequestShapes.Hashing hashing = requests.of(command);
+    long before = hash.value();
+    long types = RollingHash.mix(before >>> 32 << 32 | Integer.toUnsignedLong(hashing.version()));
+    long own = ResultHash.of(/* isSparse= */ true, hashing.hashesQueues()).hash(result);
+    hash.reset(types << 32 | RollingHash.mix(before ^ own) >>> 32);
+  }
+
+  /**
+   * Says whether the majority has long had no results that are comparable with these. Called by any
+   * thread.
+   */
+  public void setUncompared(boolean isUncompared) {
+    this.isUncompared = isUncompared;
+  }
+
   /**
    * Resets the hash if {@code slot} begins a new interval of {@link #SPAN_SLOTS} slots. Must be
    * called before the commands of each slot are applied. The reset waits until the next interval
@@ -78,9 +122,14 @@ public final class AppliedResults {
     if (slot % SPAN_SLOTS == 1) {
       endAfter(slot - 1);
       isComplete = true;
-    } else if (!isComplete && slot % StateHash.EVERY_SLOTS == 1 && isSparse()) {
-      endAfter(slot - 1);
-      isRecent = true;
+      isInherited = false;
+    } else if (slot % StateHash.EVERY_SLOTS == 1 && isSparse()) {
+      // Replicas that have changed their types at different slots would else wait for the reset.
+      isComplete &= !(isInherited && isUncompared);
+      if (!isComplete) {
+        endAfter(slot - 1);
+        isRecent = true;
+      }
     }
   }
 
@@ -122,6 +171,15 @@ public final class AppliedResults {
     return isRecent;
   }
 
+  /** Returns a number that is equal wherever the {@link #value} was computed in the same way. */
+  long basis() {
+    if (!isByRequest(version)) {
+      return version;
+    }
+    long types = hash.value() >>> 32;
+    return RollingHash.mix(isRetaining() ? types ^ RollingHash.mix(endedHash >>> 32) : types);
+  }
+
   long value() {
     return isRetaining() ? hash.value() ^ RollingHash.mix(endedHash) : hash.value();
   }
@@ -132,10 +190,12 @@ public final class AppliedResults {
 
   /**
    * Restores the hash from a snapshot. If the snapshot's hash was computed with a different {@link
-   * #version()}, it is not used for divergence detection until the next periodic reset.
+   * #version()}, it is not used for divergence detection until the next periodic reset, unless both
+   * are hashed by request.
    */
   public void reset(Mark mark) {
-    isComplete = mark.isComplete() && mark.version() == version;
+    isInherited = mark.version() != version && isByRequest(mark.version()) && isByRequest(version);
+    isComplete = mark.isComplete() && (mark.version() == version || isInherited);
     isRecent = false;
     hash.reset(mark.hash());
   }

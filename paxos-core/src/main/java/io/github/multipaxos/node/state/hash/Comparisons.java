@@ -8,7 +8,9 @@ import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.retry.StoredResults;
 import io.github.multipaxos.wrapper.Sampler;
+import io.github.multipaxos.wrapper.TableValues;
 import io.github.multipaxos.wrapper.Wrapper;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -120,15 +122,21 @@ public final class Comparisons {
     }
   }
 
-  private Sampler.Digest digest() {
+  private Sampler.Digest digest(Set<String> leftOut) {
     if (sampler == null) {
       return watched.apply(
           () -> new Sampler.Digest(Sampler.PRESENT, machine.digest(), StateMachine.NO_DIGEST));
     }
     Sampler.Digest inner = watched.apply(sampler::digest);
     Wrapper sessions = Wrapper.of(machine).orElseThrow();
+    long content = inner.content();
+    if (!leftOut.isEmpty()) {
+      for (TableValues values : sampler.values()) {
+        content -= leftOut.contains(values.table()) ? values.sum() : 0;
+      }
+    }
     return new Sampler.Digest(
-        inner.slot(), sessions.digestAround().applyAsLong(inner.content()), inner.order());
+        inner.slot(), sessions.digestAround().applyAsLong(content), inner.order());
   }
 
   /** Returns the slot of the last sample that an erasure has asked for. Called by any thread. */
@@ -158,14 +166,17 @@ public final class Comparisons {
   }
 
   /** Returns the hash of the state, given those of the decrees and of the skipped commands. */
-  public StateHash hash(long slot, long decrees, long skips) throws StateMachineFailure {
+  public StateHash hash(long slot, long decrees, long skips, DigestScope scope)
+      throws StateMachineFailure {
     try {
       Sampler.Digest digest =
-          hashes.results().isSparse() ? StoredResults.current().uncounted(this::digest) : digest();
+          hashes.results().isSparse()
+              ? StoredResults.current().uncounted(() -> digest(scope.leftOut()))
+              : digest(scope.leftOut());
       if (sampler != null) {
         sampler.onHashed(slot);
       }
-      StateHash own = hashes.of(slot, decrees, skips, digest);
+      StateHash own = hashes.of(slot, decrees, skips, digest, scope.versionShift());
       if (digest.slot() != Sampler.PRESENT) {
         sample = new Sample(digest.slot(), own);
       }

@@ -43,6 +43,9 @@ public final class ResultHash {
   /** The version from level 7 on, which leaves out the empty components of a record. */
   static final int SPARSE_VERSION = 1;
 
+  /** The version from level 14 on for typed requests. It is sparse too, and covers their types. */
+  static final int BY_REQUEST_VERSION = 2;
+
   /**
    * The maximum number of elements of a collection that are hashed. For a longer list, only the
    * size and the first elements are hashed; for a larger set or map, only the size.

@@ -54,16 +54,27 @@ final class ResultShape {
     } catch (RuntimeException | LinkageError e) { // a signature names a class that is missing
       shape.isOpen = true;
     }
-    Class<?> own = machine.getClass();
-    if (shape.isOpen
-        && !own.getModule().isOpen(own.getPackageName(), ResultHash.class.getModule())) {
-      shape.details.add("hides the records that no type declares");
+    return shape.finish(machine);
+  }
+
+  /** Returns the shape of the result that one request of a state machine declares. */
+  static Shape of(StateMachine<?, ?> machine, Type result) {
+    ResultShape shape = new ResultShape();
+    try {
+      shape.add(result);
+      shape.details.add("result " + nameOf(result));
+    } catch (RuntimeException | LinkageError e) { // a signature names a class that is missing
+      shape.isOpen = true;
     }
-    return new Shape(
-        shape.facts.hashCode(),
-        List.copyOf(shape.details).hashCode(),
-        shape.isOpen,
-        shape.hasQueue);
+    return shape.finish(machine);
+  }
+
+  private Shape finish(StateMachine<?, ?> machine) {
+    Class<?> own = machine.getClass();
+    if (isOpen && !own.getModule().isOpen(own.getPackageName(), ResultHash.class.getModule())) {
+      details.add("hides the records that no type declares");
+    }
+    return new Shape(facts.hashCode(), List.copyOf(details).hashCode(), isOpen, hasQueue);
   }
 
   /**

@@ -7,6 +7,8 @@ import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.protocol.epoch.OrderComparison;
 import io.github.multipaxos.wrapper.CodecNames;
+import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.ResultTypes;
 import io.github.multipaxos.wrapper.Sampler;
 import java.util.Set;
 
@@ -21,6 +23,8 @@ public final class StateHashes {
 
   /** Spreads slots over all versions, so that none looks like the next version of a release. */
   private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
+
+  private static final int SEPARATE_LEVEL = 14;
 
   private final int wholeVersion;
   private final int resultVersion;
@@ -46,7 +50,17 @@ public final class StateHashes {
     resultDetails = shape.details();
     firstDigestVersion = machine.digestOnlyVersion();
     this.machine = machine;
-    results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue());
+    var ofUntyped = new RequestShapes.Hashing(31 * resultDetails + resultVersion, shape.hasQueue());
+    RequestShapes requests =
+        Parts.inside(machine, ResultTypes.class)
+            .map(it -> new RequestShapes(machine.innermost(), it, ofUntyped))
+            .orElse(null);
+    results = new AppliedResults(ResultHash.VERSION, wholeVersion, shape.hasQueue(), requests);
+  }
+
+  /** Returns whether a changed table or request leaves the others comparable (rules RL4, RL5). */
+  public static boolean comparesSeparately(Versions used) {
+    return used.level() >= SEPARATE_LEVEL;
   }
 
   public AppliedResults results() {
@@ -61,7 +75,9 @@ public final class StateHashes {
   /** Hashes the next results as a cluster with these versions does. */
   public void use(Versions used) {
     hasOrderChecks = used.hasOrderChecks();
-    if (used.hasReleaseChecks()) {
+    if (comparesSeparately(used) && results.knowsRequests()) {
+      results.use(ResultHash.BY_REQUEST_VERSION, 31 * resultDetails + resultVersion);
+    } else if (used.hasReleaseChecks()) {
       results.use(ResultHash.SPARSE_VERSION, 31 * resultDetails + resultVersion);
     } else if (used.hasStateChecks()) {
       results.use(ResultHash.SPARSE_VERSION, resultVersion);
@@ -103,6 +119,10 @@ public final class StateHashes {
 
   /** Returns the hash of a state, from the hashes of its decrees and skips and from its digest. */
   public StateHash of(long slot, long decrees, long skips, Sampler.Digest sample) {
+    return of(slot, decrees, skips, sample, DigestScope.OWN.versionShift());
+  }
+
+  StateHash of(long slot, long decrees, long skips, Sampler.Digest sample, int versionShift) {
     int digestVersion = versionOf(sample.slot());
     long digest = sample.content();
     isSampled = digestVersion != firstDigestVersion;
@@ -121,11 +141,13 @@ public final class StateHashes {
     StateHash hash = ofCommands(slot, decrees, skips);
     if (hasDigest) {
       long basis =
-          isSampled ? basisOfSample(digestVersion) : RollingHash.mix(digestVersion + aliases);
+          isSampled
+              ? basisOfSample(digestVersion)
+              : RollingHash.mix(digestVersion + aliases + versionShift);
       hash = HashPart.DIGEST.addTo(hash, basis, RollingHash.mix(salt ^ digest));
     }
     if (results.isComplete() || results.isRecent()) {
-      long basis = RollingHash.mix(results.version() << 1 | (results.isComplete() ? 1 : 0));
+      long basis = RollingHash.mix(results.basis() << 1 | (results.isComplete() ? 1 : 0));
       hash = HashPart.RESULTS.addTo(hash, basis, RollingHash.mix(salt ^ results.value()));
     }
     if (hasOrderChecks) {

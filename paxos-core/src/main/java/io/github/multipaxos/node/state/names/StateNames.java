@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -78,6 +79,14 @@ public final class StateNames {
     return !one.isEmpty() && !other.isEmpty() && hasTables(one) != hasTables(other);
   }
 
+  /** Returns the version of the digest; empty if the state has none. */
+  static OptionalInt digestVersion(Set<String> names) {
+    return names.stream()
+        .filter(it -> it.startsWith(DIGEST))
+        .mapToInt(it -> Integer.parseInt(it.substring(DIGEST.length())))
+        .findAny();
+  }
+
   /** Returns whether both releases have a digest, and compute it alike. */
   public static boolean haveOneDigest(Set<String> one, Set<String> other) {
     return one.stream().anyMatch(it -> it.startsWith(DIGEST) && other.contains(it));
@@ -107,7 +116,7 @@ public final class StateNames {
     return !Collections.disjoint(one.rootNames(), other.rootNames());
   }
 
-  private static List<TypeGraph> parts(Set<String> names) {
+  static List<TypeGraph> parts(Set<String> names) {
     Map<String, List<String>> byNumber = new TreeMap<>();
     for (String name : names) {
       int space = name.indexOf(' ');

@@ -122,7 +122,7 @@ public final class TypeGraph {
 
     private final Map<String, String> presentNames = new TreeMap<>();
 
-    private final Map<String, String> nameByAlias = new TreeMap<>();
+    final Map<String, String> nameByAlias = new TreeMap<>();
 
     private Composite(String label) {
       name = label.contains("#") ? label.substring(0, label.indexOf('#')) : label;

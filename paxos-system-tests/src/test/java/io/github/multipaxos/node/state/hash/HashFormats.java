@@ -9,14 +9,18 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.apply.ReplayCheck;
+import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.protocol.epoch.HashPart;
 import io.github.multipaxos.system.formats.Format;
+import io.github.multipaxos.wrapper.ResultTypes;
 import io.github.multipaxos.wrapper.Sampler;
 import io.github.multipaxos.wrapper.TableKeys;
 import java.io.InputStream;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -64,6 +68,12 @@ public final class HashFormats {
     StateHash agreed = new StateHash(70, 1L << 62, -44);
     KeyCensus census =
         new KeyCensus(70, -44, List.of(new TableKeys("büro", 2, -55), new TableKeys("b", 0, 0)));
+    ValueCensus values =
+        new ValueCensus(
+            70,
+            -44,
+            -3,
+            List.of(new ValueCensus.Sum("büro", -2, -55), new ValueCensus.Sum("b", 0, 0)));
     return List.of(
         new Format("state-parts", ResultHash.SPARSE_VERSION)
             .computed(
@@ -84,11 +94,69 @@ public final class HashFormats {
                 "page",
                 () -> census.encode().get(0),
                 it -> assertThat(KeyCensus.decode(it)).contains(census)),
+        new Format("value-census", Format.number(ValueCensus.class, "FORMAT"))
+            .example(
+                "page",
+                () -> values.encode().get(0),
+                it -> assertThat(ValueCensus.decode(it)).contains(values))
+            .computed("forms", HashFormats::forms),
+        new Format("request-results", ResultHash.BY_REQUEST_VERSION)
+            .computed("state", () -> hashByRequest(full)),
         new Format("agreed-hash", Format.number(ReplayCheck.class, "FORMAT"))
             .example(
                 "hash",
                 () -> ReplayCheck.encode(agreed),
                 it -> assertThat(ReplayCheck.decode(it)).contains(agreed)));
+  }
+
+  /** A stored form must keep its meaning, because a census is compared with later releases. */
+  private static byte[] forms() {
+    Set<String> state =
+        Set.of(
+            "digest 77",
+            "0 tables",
+            "0 meaning-hashed",
+            "0 root Root",
+            "0 variant Root State State",
+            "0 record State",
+            "0 optional State - gone",
+            "0 optional State {java:String=Row} rows",
+            "0 map {java:String=Row} java:String Row",
+            "0 record Row",
+            "0 optional Row - old",
+            "0 optional Row java:Long count",
+            "0 meaning Row default:01 count",
+            "0 meaning-absent Row empty tags",
+            "0 alias-of-optional Row number count");
+    return Codec.longs().encode((long) TableForms.of(state).orElseThrow().of("rows").orElseThrow());
+  }
+
+  private static byte[] hashByRequest(Line result) {
+    ResultTypes types =
+        new ResultTypes() {
+          @Override
+          public Map<Class<?>, Type> byRequest() {
+            return Map.of(String.class, Line.class);
+          }
+
+          @Override
+          public Set<String> namesOf(Type type) {
+            return Set.of();
+          }
+
+          @Override
+          public Class<?> requestIn(Object logged) {
+            return logged.getClass();
+          }
+        };
+    var requests = new RequestShapes(new Lines(), types, new RequestShapes.Hashing(5, false));
+    var results = new AppliedResults(ResultHash.BY_REQUEST_VERSION, 3, false, requests);
+    results.add("typed", result);
+    results.add(1L, result);
+    return ByteBuffer.allocate(2 * Long.BYTES)
+        .putLong(results.basis())
+        .putLong(results.mark().hash())
+        .array();
   }
 
   private static byte[] hashWithKeys() {

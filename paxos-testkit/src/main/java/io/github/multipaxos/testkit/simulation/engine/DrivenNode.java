@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Stop;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class DrivenNode {
 
   private final Driver driver;
+  private int level = Versions.NEWEST_LEVEL;
   private final TaskQueue background = new TaskQueue(this::work);
   private TaskQueue snapshots = background;
   private final TaskQueue listeners = new TaskQueue(Runnable::run); // they may wait for the node
@@ -63,7 +65,7 @@ public final class DrivenNode {
     Threads threads = new Threads();
     SteppedNode<C, R> started =
         SteppedNode.start(
-            given.on(threads),
+            given.on(threads).upTo(level),
             tenancy,
             threads,
             (core, events, effects) -> observer.onStep(core, events, effects));
@@ -74,6 +76,11 @@ public final class DrivenNode {
     wake();
     planTick();
     return started;
+  }
+
+  /** Lets the node support only the features up to a level. Called before it starts. */
+  public void supportOnly(int newestLevel) {
+    level = newestLevel;
   }
 
   // What there is to see
