@@ -31,6 +31,7 @@ final class AnswerCheck {
   private final Map<String, Set<String>> ownResults;
   private final Map<String, Optional<Pair>> results = new HashMap<>();
   private final Pair events;
+  private final Set<String> unfilled;
 
   /** One type in both releases. */
   private record Pair(AnswerTypes types, CborView savedView, CborView ownView) {
@@ -49,7 +50,12 @@ final class AnswerCheck {
     }
   }
 
-  AnswerCheck(SavedDetails saved, Map<String, Set<String>> ownResults, Set<String> ownEvents) {
+  AnswerCheck(
+      SavedDetails saved,
+      Map<String, Set<String>> ownResults,
+      Set<String> ownEvents,
+      Set<String> unfilled) {
+    this.unfilled = unfilled;
     this.saved = saved;
     this.ownResults = ownResults;
     this.events = Pair.of(saved.eventNames(), ownEvents);
@@ -91,9 +97,8 @@ final class AnswerCheck {
     }
   }
 
-  private static void check(Optional<Pair> pair, String subject, String otherwise)
-      throws Objection {
-    AnswerTypes.Mistake mistake = pair.flatMap(it -> it.types.mistake()).orElse(null);
+  private void check(Optional<Pair> pair, String subject, String otherwise) throws Objection {
+    AnswerTypes.Mistake mistake = pair.flatMap(it -> it.types.mistake(unfilled)).orElse(null);
     if (mistake != null) {
       throw Objection.of(
           "a client and a member of different releases would disagree on %s: this release cannot read %s"

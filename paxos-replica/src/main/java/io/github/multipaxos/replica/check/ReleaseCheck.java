@@ -109,7 +109,8 @@ final class ReleaseCheck<S, C, R> {
     answers =
         details == null
             ? null
-            : new AnswerCheck(details, replayed.resultNames(), replayed.eventNames());
+            : new AnswerCheck(
+                details, replayed.resultNames(), replayed.eventNames(), names.unfilled());
     hasComparedResults = details != null;
   }
 

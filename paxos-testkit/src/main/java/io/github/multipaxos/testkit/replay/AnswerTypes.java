@@ -42,10 +42,15 @@ public final class AnswerTypes {
     hasSets = ownNames.stream().anyMatch(it -> it.matches(TypeGraph.FORM + " \\S+ \\S*Set.*"));
   }
 
-  /** Compares the types like those of a command (rule C7). */
-  public Optional<Mistake> mistake() {
+  /**
+   * Compares the types like those of a command (rule C7).
+   *
+   * @param unfilled the uses that no row has any more, so that no answer with a row has them either
+   */
+  public Optional<Mistake> mistake(Set<String> unfilled) {
     return TypeGaps.between(saved, own).stream()
         .filter(it -> it.kind() != TypeGaps.Kind.GIVEN_UP && it.kind() != TypeGaps.Kind.EMPTIED)
+        .filter(it -> !unfilled.contains(it.use()))
         .findFirst()
         .map(this::describe);
   }

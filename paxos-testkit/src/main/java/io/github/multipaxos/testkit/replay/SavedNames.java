@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the names of the running code with those that a saved release has announced. */
@@ -97,6 +99,14 @@ public final class SavedNames {
     String fact = TypeGraph.KIND + " " + table + "[" + index + "] ";
     return Stream.of(release, running.names())
         .allMatch(names -> names.state().stream().anyMatch(it -> it.contains(fact)));
+  }
+
+  /** Returns the uses of rows without a component that the running code may require (rule RL13). */
+  public Set<String> unfilled() {
+    return StateNames.gaps(release.state(), running.names().state()).stream()
+        .filter(it -> it.kind() == TypeGaps.Kind.UNFILLED)
+        .map(TypeGaps.Gap::use)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the saved type or constant that a failure names, if its removal is declared. */

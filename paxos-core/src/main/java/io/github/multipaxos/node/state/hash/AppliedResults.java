@@ -100,7 +100,7 @@ public final class AppliedResults {
     RequestShapes.Hashing hashing = requests.of(command);
     long before = hash.value();
     long types = RollingHash.mix(before >>> 32 << 32 | Integer.toUnsignedLong(hashing.version()));
-    long own = ResultHash.of(/* isSparse= */ true, hashing.hashesQueues()).hash(result);
+    long own = ResultHash.byRequest(hashing.hashesQueues()).hash(result);
     hash.reset(types << 32 | RollingHash.mix(before ^ own) >>> 32);
   }
 

@@ -14,6 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.Spliterator;
@@ -44,7 +47,7 @@ public final class ResultHash {
   static final int SPARSE_VERSION = 1;
 
   /** The version from level 14 on for typed requests. It is sparse too, and covers their types. */
-  static final int BY_REQUEST_VERSION = 2;
+  static final int BY_REQUEST_VERSION = 3;
 
   /**
    * The maximum number of elements of a collection that are hashed. For a longer list, only the
@@ -61,12 +64,18 @@ public final class ResultHash {
 
   /** By whether they are sparse, and then by whether they hash queues. */
   private static final ResultHash[][] ALL = {
-    {new ResultHash(false, false), new ResultHash(false, true)},
-    {new ResultHash(true, false), new ResultHash(true, true)}
+    {new ResultHash(false, false, false), new ResultHash(false, true, false)},
+    {new ResultHash(true, false, false), new ResultHash(true, true, false)}
+  };
+
+  /** By whether they hash queues. */
+  private static final ResultHash[] BY_REQUEST = {
+    new ResultHash(true, false, true), new ResultHash(true, true, true)
   };
 
   private final boolean isSparse;
   private final boolean hashesQueues;
+  private final boolean unwraps;
   private final ClassValue<Hasher> hashers =
       new ClassValue<>() {
         @Override
@@ -75,7 +84,8 @@ public final class ResultHash {
         }
       };
 
-  private ResultHash(boolean isSparse, boolean hashesQueues) {
+  private ResultHash(boolean isSparse, boolean hashesQueues, boolean unwraps) {
+    this.unwraps = unwraps;
     this.isSparse = isSparse;
     this.hashesQueues = hashesQueues;
   }
@@ -89,6 +99,14 @@ public final class ResultHash {
    */
   public static ResultHash of(boolean isSparse, boolean hashesQueues) {
     return ALL[isSparse ? 1 : 0][hashesQueues ? 1 : 0];
+  }
+
+  /**
+   * Returns the hash function for typed requests from level 14 on. An optional component counts as
+   * its content, so results stay comparable when a release requires it (rule RL13).
+   */
+  static ResultHash byRequest(boolean hashesQueues) {
+    return BY_REQUEST[hashesQueues ? 1 : 0];
   }
 
   /** Hashes the values of one class; {@code levels} limits the depth of nested values. */
@@ -248,8 +266,21 @@ public final class ResultHash {
       } catch (Throwable e) {
         throw new InvocationTargetException(e);
       }
-      return hash(value, levels);
+      return hash(unwraps ? contentOf(value) : value, levels);
     }
+  }
+
+  private static @Nullable Object contentOf(@Nullable Object value) {
+    if (value instanceof Optional<?> it) {
+      return it.orElse(null);
+    } else if (value instanceof OptionalInt it) {
+      return it.isPresent() ? it.getAsInt() : null;
+    } else if (value instanceof OptionalLong it) {
+      return it.isPresent() ? it.getAsLong() : null;
+    } else if (value instanceof OptionalDouble it) {
+      return it.isPresent() ? it.getAsDouble() : null;
+    }
+    return value;
   }
 
   /** Recognizes null, zero, false, and an empty text, collection or optional by the hash. */

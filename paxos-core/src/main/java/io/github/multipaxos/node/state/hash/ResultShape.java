@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state.hash;
 
 import io.github.multipaxos.StateMachine;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -12,6 +13,10 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +34,15 @@ final class ResultShape {
   /** This interface is in a module that depends on the engine. */
   private static final String COMMAND = "io.github.multipaxos.request.Command";
 
+  private static final Map<Class<?>, Class<?>> OPTIONAL_NUMBERS =
+      Map.of(
+          OptionalInt.class,
+          Integer.class,
+          OptionalLong.class,
+          Long.class,
+          OptionalDouble.class,
+          Double.class);
+
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> facts = new TreeSet<>();
 
@@ -38,11 +52,15 @@ final class ResultShape {
   private boolean isOpen;
   private boolean hasQueue;
 
-  private ResultShape() {}
+  private final boolean unwraps;
+
+  private ResultShape(boolean unwraps) {
+    this.unwraps = unwraps;
+  }
 
   /** Returns a hash of the shape, and whether a result may have classes that it does not cover. */
   static Shape of(StateMachine<?, ?> machine) {
-    ResultShape shape = new ResultShape();
+    ResultShape shape = new ResultShape(/* unwraps= */ false);
     try {
       Type result = argumentOf(machine.getClass(), MACHINE, 1);
       shape.add(result);
@@ -57,9 +75,12 @@ final class ResultShape {
     return shape.finish(machine);
   }
 
-  /** Returns the shape of the result that one request of a state machine declares. */
+  /**
+   * Returns the shape of the result that one request of a state machine declares. It does not show
+   * whether a component is optional, like {@link ResultHash#byRequest}.
+   */
   static Shape of(StateMachine<?, ?> machine, Type result) {
-    ResultShape shape = new ResultShape();
+    ResultShape shape = new ResultShape(/* unwraps= */ true);
     try {
       shape.add(result);
       shape.details.add("result " + nameOf(result));
@@ -126,6 +147,16 @@ final class ResultShape {
         : result;
   }
 
+  /** Returns one type for the optional, the boxed and the primitive form of a component. */
+  private static Type contentOf(Type type) {
+    if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
+      return generic.getActualTypeArguments()[0];
+    }
+    return type instanceof Class<?> raw
+        ? OPTIONAL_NUMBERS.getOrDefault(raw, MethodType.methodType(raw).wrap().returnType())
+        : type;
+  }
+
   private void add(@Nullable Type type) {
     if (type instanceof Class<?> raw) {
       isOpen |= raw.getTypeParameters().length > 0;
@@ -151,14 +182,19 @@ final class ResultShape {
     } else if (type.isRecord()) {
       List<String> components = new ArrayList<>();
       for (RecordComponent component : type.getRecordComponents()) {
-        components.add(component.getName() + ":" + component.getType().getSimpleName());
+        Type declared =
+            unwraps ? contentOf(component.getGenericType()) : component.getGenericType();
+        components.add(
+            component.getName()
+                + ":"
+                + (unwraps ? nameOf(declared) : component.getType().getSimpleName()));
         String place = type.getSimpleName() + "." + component.getName();
         details.add(
             component.getAccessor().trySetAccessible()
-                ? place + " is " + nameOf(component.getGenericType())
+                ? place + " is " + nameOf(declared)
                 : place + " is hidden");
-        if (!(component.getGenericType() instanceof TypeVariable)) { // added as an argument
-          add(component.getGenericType());
+        if (!(declared instanceof TypeVariable)) { // added as an argument
+          add(declared);
         }
       }
       facts.add(type.getSimpleName() + components);
