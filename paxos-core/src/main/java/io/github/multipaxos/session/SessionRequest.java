@@ -173,9 +173,10 @@ public final class SessionRequest<C> {
 
   private byte[] encode(SessionCodec<C> inner) {
     if (turn != null && !turn.isPlain()) {
-      return ByteBuffer.allocate(2 + Integer.BYTES)
+      return ByteBuffer.allocate(2 + 2 * Integer.BYTES)
           .put((byte) -TURN)
           .putInt(turn.timers())
+          .putInt(turn.repeats())
           .put((byte) (turn.holdsBack() ? 1 : 0))
           .array();
     } else if (command == null) {
@@ -194,7 +195,7 @@ public final class SessionRequest<C> {
     if (kind == TICK) {
       return tick();
     } else if (kind == TURN) {
-      return tick(new TimerTurn(in.getInt(), in.get() != 0));
+      return tick(new TimerTurn(in.getInt(), in.getInt(), in.get() != 0));
     } else if (kind == COMMAND || kind == WIDE) {
       return new SessionRequest<>(in.getLong(), inner.decode(in), kind == WIDE);
     }
@@ -225,6 +226,7 @@ public final class SessionRequest<C> {
     }
     return turn == null || turn.isPlain()
         ? "Tick"
-        : "Tick[timers=" + turn.timers() + ", holdsBack=" + turn.holdsBack() + "]";
+        : "Tick[timers=%s, repeats=%s, holdsBack=%s]"
+            .formatted(turn.timers(), turn.repeats(), turn.holdsBack());
   }
 }

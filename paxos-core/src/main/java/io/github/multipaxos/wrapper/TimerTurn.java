@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
  * What a leader's tick says about the timers of tables, from level 14 on (rule BD12). Only the
  * leader's measure of their cost decides it, so it is in the log.
  *
- * @param timers how many timers the tick may fire
+ * @param timers how many due timers the tick may fire
+ * @param repeats how often it may fire those again that have not advanced
  * @param holdsBack whether the commands after it leave all timers to the ticks
  */
-public record TimerTurn(int timers, boolean holdsBack) {
+public record TimerTurn(int timers, int repeats, boolean holdsBack) {
 
   /** The first level with turns. */
   public static final int LEVEL = 14;
 
   /** Stands for a tick that says nothing. */
-  public static final TimerTurn PLAIN = new TimerTurn(-1, false);
+  public static final TimerTurn PLAIN = new TimerTurn(-1, 0, false);
 
   /** The {@linkplain Parts part} of a state machine whose timers take turns with its commands. */
   public interface Taker {

@@ -174,6 +174,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
     }
     node = (PaxosNode<SessionRequest<C>, SessionResponse<Object>>) endpoint.node();
     served.tables().ifPresent(it -> it.queries().offerRows(node));
+    served.tables().ifPresent(it -> it.tryTimersOn(node));
     trials = new Trials<>(node, served.service(), served, request -> true);
     leads = () -> endpoint.node().status().role() == Role.LEADER;
     migrator =

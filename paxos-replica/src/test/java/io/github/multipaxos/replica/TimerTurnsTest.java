@@ -28,12 +28,14 @@ class TimerTurnsTest {
     NOW,
     FIXED_DELAY,
     FIXED_RATE,
-    OTHER_KEY
+    OTHER_KEY,
+    /** Like {@link #NOW}, and adds a row of 20 kB. */
+    APPEND
   }
 
   record Plan(Then then, long dueMillis, long micros, long left) {}
 
-  record State(Table<Long, Plan> plans, Deadlines<Long> timers) {}
+  record State(Table<Long, Plan> plans, Deadlines<Long> timers, Table<Long, String> lines) {}
 
   sealed interface Order {}
 
@@ -41,6 +43,8 @@ class TimerTurnsTest {
       implements Order {}
 
   record Cancel(long key) implements Order {}
+
+  record Clear() implements Order {}
 
   /** Returns how many timers there are. */
   record Count() implements Order {}
@@ -56,6 +60,9 @@ class TimerTurnsTest {
     private void onDue(long key, Moment at) {
       Plan plan = state().plans().remove(key);
       spend.accept(plan.micros * MICROSECOND);
+      if (plan.then == Then.APPEND) {
+        state().lines().put(plan.left, "x".repeat(20_000));
+      }
       long due =
           switch (plan.then) {
             case FIXED_RATE -> plan.dueMillis + 1;
@@ -83,6 +90,8 @@ class TimerTurnsTest {
         }
       } else if (order instanceof Cancel it) {
         state().timers().cancel(it.key);
+      } else if (order instanceof Clear) {
+        state().lines().clear();
       }
       return state().timers().size();
     }
@@ -177,6 +186,41 @@ class TimerTurnsTest {
     assertThat(cluster.<State>replica(1).read(it -> it.timers().size()).join()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"NOTHING, 3000", "NOW, 1"})
+  void costlyTimersBehindCheapOnesHoldUpNoCommandForLong(Then cheap, int count) {
+    start(1);
+    cluster.propose(1, new Start(1, count, 1000, cheap, 1, Long.MAX_VALUE));
+    cluster.propose(1, new Start(10_000, 400, 1300 - count / 10, Then.NOTHING, 20_000, 1));
+    answerNanos = cluster.driver.nanos();
+    keepCalling();
+
+    cluster.driver.advance(Duration.ofSeconds(40));
+
+    assertThat(Duration.ofNanos(longestGapNanos)).isLessThan(Duration.ofMillis(700));
+    assertThat((int) cluster.propose(1, new Count())).isLessThanOrEqualTo(1);
+  }
+
+  @Test
+  void anEndlessTimerAddsLittleToFullTablesAndGoesOnWhenThereIsRoom() {
+    start(1);
+    cluster.start(1, () -> new Jobs(nanos -> {}), Map.of("tables.max-bytes", "4MiB"));
+    cluster.rest();
+    cluster.propose(1, new Start(1, 1, 0, Then.APPEND, 0, 2000));
+
+    cluster.driver.advance(Duration.ofMinutes(5));
+
+    assertThat(lines()).isBetween(200, 500);
+    assertThat(cluster.warnings(1, NodeWarning.TIMERS_OVERDUE)).hasSize(1);
+    cluster.propose(1, new Clear());
+    cluster.driver.advance(Duration.ofSeconds(2));
+    assertThat(lines()).isBetween(200, 400);
+  }
+
+  private int lines() {
+    return cluster.driver.await(cluster.replica(1).read(it -> ((State) it).lines().size()));
+  }
+
   @Test
   void aFiniteJobGetsMuchOfAnIdleMember() {
     start(1);
@@ -193,7 +237,7 @@ class TimerTurnsTest {
     cluster.propose(1, new Start(1, 1, 0, Then.NOW, 10, Long.MAX_VALUE));
 
     for (int i = 0; i < 50; i++) {
-      cluster.propose(1, new Start(2, 90, 0, Then.NOTHING, 10, 1));
+      cluster.propose(1, new Start(2, 30, 0, Then.NOTHING, 10, 1));
 
       assertThat(cluster.propose(1, new Count())).isEqualTo(1);
     }

@@ -48,7 +48,7 @@ public final class TableFormats {
   private static final Moment AT = new Moment(1, Values.TIME_MILLIS);
   private static final long RETENTION_MILLIS = 86_400_000;
 
-  private static final byte[] TURN = {-4, 0, 0, 1, 2, 1};
+  private static final byte[] TURN = {-4, 0, 0, 1, 2, 0, 0, 0, 7, 1};
 
   private TableFormats() {}
 
@@ -85,7 +85,7 @@ public final class TableFormats {
                 () -> ticks().encode(ticks().decode(ByteBuffer.wrap(TURN))),
                 it ->
                     assertThat(ticks().decode(ByteBuffer.wrap(it)))
-                        .hasToString("Tick[timers=258, holdsBack=true]"))
+                        .hasToString("Tick[timers=258, repeats=7, holdsBack=true]"))
             .example("held-back", TableFormats::heldBack, TableFormats::restoreHeldBack),
         new Format("table-types")
             .mayGrow()

@@ -179,7 +179,7 @@ public final class TableWarnings {
                   + OVERDUE_SECONDS
                   + " seconds, more timers have been due than a request may fire, so timers are late."
                   + " Unless a backlog is draining, look for handlers that"
-                  + " schedule each other without a pause"));
+                  + " schedule each other without a pause, or that add to full tables"));
     }
     if (!isOnDisk.getAsBoolean() && !own.isEmpty()) {
       heap.warning().ifPresent(all::add);

@@ -66,6 +66,11 @@ public final class TableParts<S, C> {
     return runner.nanos();
   }
 
+  /** Lets the node try a backlog of timers while it leads, to learn how many fit into a turn. */
+  public void tryTimersOn(PaxosNode<?, ?> node) {
+    runner.timerTurns().proposals().tryOn(node);
+  }
+
   /** Keeps the cost of timers from deciding when they fire, as a test needs it. */
   public void ignoreCostsOfTimers() {
     runner.timerTurns().ignoreCosts();

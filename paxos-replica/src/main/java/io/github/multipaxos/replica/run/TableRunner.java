@@ -61,7 +61,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     this.transactions = Transactions.of(machine);
     this.migrationWatch =
         new MigrationWatch(transactions.migrations(), this::capacity, this::nanos);
-    this.timerTurns = new TimerTurns(transactions, this::nanos);
+    this.timerTurns = new TimerTurns(transactions, this::nanos, this::isFull);
     this.stepTrial = new StepTrial(transactions.migrations(), transactions.calls(), this::nanos);
     this.queries = queries;
     this.results = types.results();
@@ -87,6 +87,11 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
     return node == null ? 0 : node.nanos();
   }
 
+  private boolean isFull() {
+    Capacity node = capacity;
+    return node != null && node.whyFull() != null;
+  }
+
   TimerTurns timerTurns() {
     return timerTurns;
   }
@@ -104,6 +109,7 @@ public final class TableRunner<S, C> implements Runner<S, C>, Calls.Maker, Trial
   public void attach(Calls calls, Capacity capacity) {
     this.capacity = capacity;
     transactions.warnings().useClock(capacity::wallMillis);
+    timerTurns.proposals().setStart(capacity.wallMillis());
     queries.use(calls.queries());
     transactions.calls().attach(calls, interruptsRequests);
   }

@@ -14,12 +14,14 @@ final class TimerFiring {
   /**
    * What one request may fire.
    *
-   * @param repeats how many of these timers may be ones that have just fired without advancing
+   * @param timers how many it may fire in all
+   * @param due how many of these may be due ones
+   * @param repeats how many may be ones that have just fired without advancing
    */
-  record Allowance(int timers, int repeats) {
+  record Allowance(int timers, int due, int repeats) {
 
     /** That of every request below level 14. */
-    static final Allowance FIXED = new Allowance(1000, 256);
+    static final Allowance FIXED = new Allowance(1000, 1000, 256);
   }
 
   private final Store<?> store;
@@ -81,7 +83,7 @@ final class TimerFiring {
     Store.Timer due = dueTimer(at);
     for (; fired < allowance.timers; fired++) {
       Store.Timer timer = due != null ? due : timerToRepeat(at);
-      if (timer == null) {
+      if (timer == null || (due != null && fired - repeated >= allowance.due)) {
         break;
       }
       if (fire.test(timer, at)) {

@@ -1,13 +1,11 @@
 package io.github.multipaxos.replica.run;
 
-import io.github.multipaxos.wrapper.TimerTurn;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sizes and spaces the turns of timers by what they have cost this replica (rule BD12). None of
- * this is replicated. The thread that applies calls all methods except {@link #next}.
+ * this is replicated. The thread that applies calls all methods except those that only read.
  */
 final class TimerPace {
 
@@ -18,8 +16,16 @@ final class TimerPace {
    * @param before the number of all timers before the request
    * @param after that number afterwards
    * @param nextMillis the first deadline afterwards
+   * @param grownBytes what they have added to the tables
    */
-  record Work(int fired, int repeated, long nanos, long before, long after, long nextMillis) {
+  record Work(
+      int fired,
+      int repeated,
+      long nanos,
+      long before,
+      long after,
+      long nextMillis,
+      long grownBytes) {
 
     /** Returns how many of the fired timers have left a new one. Such work need never end. */
     long renewed() {
@@ -41,10 +47,13 @@ final class TimerPace {
 
   private static final long MAX_TURN_NANOS = 1000 * MILLISECOND;
 
-  /** A process may have been suspended in a turn, and no tick is proposed during the rest. */
+  /** A turn should write at most this much. */
+  static final long TURN_BYTES = 1 << 20;
+
+  /** A process may have been suspended in a turn. */
   private static final long MAX_REST_NANOS = 10_000 * MILLISECOND;
 
-  /** This bounds the first turn that meets costly timers after cheap ones. */
+  /** This bounds the first turn that meets costly repeats after cheap ones. */
   private static final int MAX_TIMERS = 1000;
 
   private static final int MAX_DOUBLINGS = 5;
@@ -58,11 +67,13 @@ final class TimerPace {
   private static final long HOLD_MILLIS = 1000;
 
   private volatile int timers = 1;
+  private volatile long budgetNanos = TURN_NANOS;
   private volatile boolean wantsHold;
   private volatile long restUntilNanos;
   private volatile boolean hasRested;
   private long holdUntilMillis;
   private boolean hasSeenCommand;
+  private boolean restsForCommands;
   private long excessNanos;
   private long excessMillis;
   private int doublings;
@@ -88,7 +99,7 @@ final class TimerPace {
     excessNanos = Math.max(0, excessNanos - elapsed * MILLISECOND / PARTS);
     excessMillis = millis;
     if (excessNanos > BURST_NANOS && work.renewed() > 0) {
-      holdUntilMillis = millis + HOLD_MILLIS;
+      hold(millis);
       excessNanos = 0;
     } else {
       excessNanos += work.nanosOf(work.renewed());
@@ -100,7 +111,7 @@ final class TimerPace {
     long gapMillis = Math.min(work.nextMillis - millis, HOLD_MILLIS);
     long renewedNanos = work.nanosOf(Math.max(0, work.renewed() - work.repeated));
     if (wantsHold && renewedNanos * PARTS > Math.max(0, gapMillis) * MILLISECOND) {
-      holdUntilMillis = millis + HOLD_MILLIS; // Commands would soon be held up again.
+      hold(millis); // Commands would soon be held up again.
     }
     adaptToBacklog(work, /* isBehind= */ gapMillis <= 0);
     long waited = wantedNanos == null || !hasSeenCommand ? 0 : nowNanos - work.nanos - wantedNanos;
@@ -113,7 +124,27 @@ final class TimerPace {
     long pause = Math.max(rest, Math.max(0, gapMillis) * MILLISECOND);
     wantedNanos = gapMillis < HOLD_MILLIS ? nowNanos + pause : null;
     hasRested = true;
+    restsForCommands = hasSeenCommand;
     hasSeenCommand = false;
+  }
+
+  /** A trial takes place during the rest, and its time counts as that of the timers. */
+  void afterTrial(long nanos) {
+    long rest = Math.min((restsForCommands ? 3 * nanos : nanos) >> doublings, MAX_REST_NANOS);
+    restUntilNanos += rest;
+    if (wantedNanos != null) {
+      wantedNanos += rest;
+    }
+  }
+
+  /** Keeps commands from firing timers for a while. */
+  void hold(long millis) {
+    holdUntilMillis = millis + HOLD_MILLIS;
+  }
+
+  /** Lets the next turn begin with one timer. */
+  void startSmall() {
+    timers = 1;
   }
 
   /**
@@ -133,8 +164,10 @@ final class TimerPace {
   }
 
   private void resize(Work work) {
-    long wanted = Math.min(turnNanos << doublings, MAX_TURN_NANOS);
-    long fitting = work.fired * wanted / Math.max(1, work.nanos);
+    budgetNanos = Math.min(turnNanos << doublings, MAX_TURN_NANOS);
+    long fitting = work.fired * budgetNanos / Math.max(1, work.nanos);
+    fitting =
+        Math.min(fitting, work.fired * (TURN_BYTES << doublings) / Math.max(1, work.grownBytes));
     long grown = 4L * work.fired;
     timers = (int) Math.max(1, Math.min(fitting, Math.min(grown, MAX_TIMERS << doublings)));
   }
@@ -147,9 +180,17 @@ final class TimerPace {
     return holdUntilMillis;
   }
 
-  Optional<TimerTurn> next(long nowNanos) {
-    return hasRested && nowNanos - restUntilNanos < 0
-        ? Optional.empty()
-        : Optional.of(new TimerTurn(timers, wantsHold));
+  /** Returns how many timers the next turn may fire, to judge by the last ones. */
+  int timers() {
+    return timers;
+  }
+
+  /** Returns how long the next turn should take. */
+  long budgetNanos() {
+    return budgetNanos;
+  }
+
+  boolean isResting(long nowNanos) {
+    return hasRested && nowNanos - restUntilNanos < 0;
   }
 }

@@ -5,36 +5,46 @@ import io.github.multipaxos.Timers;
 import io.github.multipaxos.replica.run.TimerFiring.Allowance;
 import io.github.multipaxos.wrapper.TimerTurn;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets timers and commands take turns, from level 14 on (rule BD12). What a request may fire
- * follows from the log alone. {@link TimerPace} only decides what a leader puts there. The thread
- * that applies calls all methods except {@link #next}.
+ * follows from the log alone. {@link TimerProposals} only decides what a leader puts there. The
+ * thread that applies calls all methods except {@link #next}.
  */
 final class TimerTurns implements TimerTurn.Taker {
 
   /** A request has to fire its timers without knowing their cost, so it fires few. */
-  private static final int TIMERS_PER_COMMAND = 100;
+  static final int UNTRIED_TIMERS = 32;
 
-  private static final Allowance OF_COMMAND = new Allowance(TIMERS_PER_COMMAND, 0);
-  private static final Allowance NOTHING = new Allowance(0, 0);
+  private static final Allowance OF_COMMAND = new Allowance(UNTRIED_TIMERS, UNTRIED_TIMERS, 0);
+  private static final Allowance NOTHING = new Allowance(0, 0, 0);
 
   private final Transactions<?> transactions;
   private final TimerFiring firing;
   private final LongSupplier clock;
+  private final BooleanSupplier isFull;
   private final TimerPace pace = new TimerPace();
+  private final TimerGrowth growth = new TimerGrowth();
+  private final TimerProposals proposals;
   private @Nullable TimerTurn turn;
   private boolean isInForce;
   private boolean isHeldBack;
   private boolean measures = true;
   private volatile boolean proposesTurns;
 
-  TimerTurns(Transactions<?> transactions, LongSupplier clock) {
+  TimerTurns(Transactions<?> transactions, LongSupplier clock, BooleanSupplier isFull) {
     this.transactions = transactions;
     this.firing = transactions.firing();
     this.clock = clock;
+    this.isFull = isFull;
+    this.proposals = new TimerProposals(pace, growth, new TimerTrial(transactions, clock));
+  }
+
+  TimerProposals proposals() {
+    return proposals;
   }
 
   /** Keeps to plain ticks, so that the outcome of a test does not depend on its machine's speed. */
@@ -56,8 +66,8 @@ final class TimerTurns implements TimerTurn.Taker {
     } else if (turn == null) {
       return isHeldBack ? NOTHING : OF_COMMAND;
     }
-    int least = isHeldBack || turn.holdsBack() ? 0 : TIMERS_PER_COMMAND;
-    return new Allowance(Math.max(least, turn.timers()), turn.timers());
+    int due = Math.max(turn.timers(), isHeldBack || turn.holdsBack() ? 0 : UNTRIED_TIMERS);
+    return new Allowance(Math.max(due, turn.repeats()), due, turn.repeats());
   }
 
   /** Runs the machine's {@code onTime}, which fires the timers, and notes what that has cost. */
@@ -72,15 +82,22 @@ final class TimerTurns implements TimerTurn.Taker {
       onTime.run();
     }
     isHeldBack = firing.hasLeftTimers() || (turn == null ? isHeldBack : turn.holdsBack());
+    if (growth.isSlowing()) {
+      growth.onSize(isFull.getAsBoolean(), transactions.store().heapBytes());
+      pace.hold(at.timeMillis());
+    }
     pace.afterRequest(turn == null, at.timeMillis());
   }
 
   private void measure(Runnable onTime, Moment at) {
     long before = transactions.timerCount();
+    long bytesBefore = transactions.store().heapBytes();
+    growth.onSize(isFull.getAsBoolean(), bytesBefore);
     long began = clock.getAsLong();
     onTime.run();
     long ended = clock.getAsLong();
     if (firing.fired() > 0) {
+      long bytes = transactions.store().heapBytes();
       var work =
           new TimerPace.Work(
               firing.fired(),
@@ -88,12 +105,19 @@ final class TimerTurns implements TimerTurn.Taker {
               ended - began,
               before,
               transactions.timerCount(),
-              transactions.nextDeadlineMillis());
+              transactions.nextDeadlineMillis(),
+              bytes - bytesBefore);
       if (turn == null) {
         pace.afterCommand(work, at.timeMillis());
       } else {
         pace.afterTurn(work, at.timeMillis(), ended);
       }
+      long pauseNanos = growth.pauseNanos(work.grownBytes(), bytes);
+      if (pauseNanos > 0) {
+        pace.startSmall();
+      }
+      proposals.afterTimers(
+          firing.hasLeftTimers() ? work.nextMillis() : Timers.NONE, ended + pauseNanos);
     }
   }
 
@@ -118,6 +142,6 @@ final class TimerTurns implements TimerTurn.Taker {
 
   @Override
   public Optional<TimerTurn> next() {
-    return proposesTurns ? pace.next(clock.getAsLong()) : Optional.of(TimerTurn.PLAIN);
+    return proposesTurns ? proposals.next(clock.getAsLong()) : Optional.of(TimerTurn.PLAIN);
   }
 }

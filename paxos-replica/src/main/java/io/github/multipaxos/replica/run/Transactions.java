@@ -301,20 +301,9 @@ public final class Transactions<S> {
 
   /** Returns whether the timer has not advanced, and may fire again in this request. */
   private boolean fire(Store.Timer timer, Moment at) {
-    Deadlines<Object> deadlines = timer.deadlines();
-    Handler handler = handlerOf(deadlines);
-    Runnable call =
-        () -> {
-          deadlines.cancel(timer.key());
-          handler.call.accept(timer.key(), at);
-          leftMillis = TimerFiring.deadlineOf(timer);
-          isMoved = calls.mustTimersAdvance() && leftMillis <= timer.atMillis();
-          if (isMoved) {
-            deadlines.schedule(timer.key(), at.timeMillis() + 1); // rule BD7
-          }
-        };
+    Handler handler = handlerOf(timer.deadlines());
     setMoment(at);
-    Throwable failure = attempt(handler.description, call);
+    Throwable failure = attempt(handler.description, () -> callHandler(timer, at));
     timerEnds.accept(failure);
     afterTimer.accept(handler.description, timer.key());
     if (failure instanceof RefusedException refusal
@@ -328,6 +317,25 @@ public final class Transactions<S> {
       stalled.onLeftDue(handler.description, timer, isMoved ? at.timeMillis() + 1 : leftMillis, at);
     }
     return failure == null && isMoved && calls.mayTimersRepeat();
+  }
+
+  /** Fires a timer within a call that may write. */
+  void callHandler(Store.Timer timer, Moment at) {
+    Deadlines<Object> deadlines = timer.deadlines();
+    deadlines.cancel(timer.key());
+    handlerOf(deadlines).call.accept(timer.key(), at);
+    leftMillis = TimerFiring.deadlineOf(timer);
+    isMoved = calls.mustTimersAdvance() && leftMillis <= timer.atMillis();
+    if (isMoved) {
+      deadlines.schedule(timer.key(), at.timeMillis() + 1); // rule BD7
+    }
+  }
+
+  /**
+   * Returns a count that grows with the rows that calls change and the events that they publish.
+   */
+  long heldBytes() {
+    return store.movedBytes() + events.publishedBytes();
   }
 
   /** This is no call of the application, so it has no number for {@code fail-calls}. */
