@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.DefaultValue;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.table.Cell;
@@ -124,6 +125,34 @@ class ChangedTablesTest {
     @Override
     void note(String name) {
       state().last().set(name);
+    }
+  }
+
+  static class Sending extends TableMachine<Sending.State, String, String> {
+    record State(Table<Long, Note> mails, Tokens keys) {}
+
+    Sending() {
+      declareOutbox(State::mails, State::keys);
+    }
+
+    @Override
+    public String apply(String name, Moment at) {
+      state().mails().put(state().keys().next(at), new Note(name, 1));
+      return "sent";
+    }
+  }
+
+  static class SendingLess extends TableMachine<SendingLess.State, String, String> {
+    record State(Table<Long, WithoutComponent.Note> mails, Tokens keys) {}
+
+    SendingLess() {
+      declareOutbox(State::mails, State::keys);
+    }
+
+    @Override
+    public String apply(String name, Moment at) {
+      state().mails().put(state().keys().next(at), new WithoutComponent.Note(name));
+      return "sent";
     }
   }
 
@@ -248,6 +277,23 @@ class ChangedTablesTest {
 
       assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE)).isEmpty();
       assertThat(cluster.warnings(1, NodeWarning.NOT_COMPARED)).isEmpty();
+    }
+  }
+
+  @Test
+  void noDigestLeavesOutAnOutboxWhoseRowsItWouldRelease() {
+    try (var cluster = new DrivenReplicas(3, Sending::new)) {
+      cluster.start(3, SendingLess::new);
+      cluster.rest();
+      cluster.propose(1, "ann");
+      cluster.rest();
+
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(cluster.warnings(1, NodeWarning.NOT_COMPARED)).isEmpty();
+      assertThat(cluster.warnings(3, NodeWarning.NOT_COMPARED))
+          .singleElement()
+          .asString()
+          .contains("cannot compare the digest");
     }
   }
 
