@@ -42,6 +42,9 @@ final class MeteredShop implements Meter {
 
   private long undoBytes;
 
+  /** A timer that fires outside a request is only tried. */
+  private boolean isInRequest;
+
   @SuppressWarnings("unchecked") // the requests of all releases are sent as objects
   MeteredShop(Node member, Cluster cluster, NodeProcess process) throws IOException {
     this.member = member;
@@ -122,8 +125,14 @@ final class MeteredShop implements Meter {
 
   @Override
   public void onTimer(Timer kind, Object key, Moment at) {
+    long before = callNanos;
     touch(2);
-    cluster.answers.onTimer(next(at), kind, key, at);
+    if (isInRequest) {
+      cluster.answers.onTimer(next(at), kind, key, at);
+    } else {
+      cluster.story.count("trials of a timer");
+      cluster.rates.onTimers(member, callNanos - before);
+    }
   }
 
   private final class Served extends ServedMachine<Books, Object, Object> {
@@ -162,7 +171,9 @@ final class MeteredShop implements Meter {
     @Override
     public void onTime(Moment at) {
       callNanos = 0;
+      isInRequest = true;
       super.onTime(at);
+      isInRequest = false;
       if (callNanos > 0) {
         cluster.rates.onTimers(member, callNanos);
       }
