@@ -70,8 +70,8 @@ public final class DiskErrors {
   }
 
   private static boolean canOpen(int files) {
-    try (FileInputStream unused = new FileInputStream(NULL_DEVICE)) {
-      return files == 1 || canOpen(files - 1);
+    try (FileInputStream file = new FileInputStream(NULL_DEVICE)) {
+      return file.getFD().valid() && (files == 1 || canOpen(files - 1));
     } catch (IOException e) {
       return false;
     }
