@@ -13,7 +13,7 @@ class CatchUpTurnsTest {
 
   private boolean paces(int member, long bootId, boolean hasCaughtUp, long now) {
     Progress.Report report = new Progress.Report(bootId, 0, new Progress(0, 0, hasCaughtUp, 0, 0));
-    return turns.paces(NodeId.of(member), new ApplyRate(report, 2), true, now);
+    return turns.paces(NodeId.of(member), new ApplyRate(report, 2), true, false, now);
   }
 
   private boolean getsATurn(int member, long bootId, long now) {
