@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,7 +103,8 @@ class FullHeapTest {
 
     public static void main(String[] args) throws IOException {
       String text = "x".repeat(600_000);
-      try (var replica = AsyncLogger.diverted(System.out::println, () -> start(args))) {
+      Consumer<String> log = System.out::println;
+      try (var replica = AsyncLogger.diverted(log, () -> start(args))) {
         replica.whenReady().join();
         for (long i = pieces(args[2]); i > 0; i--) {
           KEPT.add(new byte[PIECE]);

@@ -130,6 +130,11 @@ class TimerTurnsTest {
                 });
   }
 
+  /** A call that has failed is not repeated, so the time since the last answer counts too. */
+  private Duration longestGap() {
+    return Duration.ofNanos(Math.max(longestGapNanos, cluster.driver.nanos() - answerNanos));
+  }
+
   private long answersInThreeSeconds() {
     answers = 0;
     longestGapNanos = 0;
@@ -157,7 +162,7 @@ class TimerTurnsTest {
     cluster.propose(1, new Start(1, count, 5, then, micros, Long.MAX_VALUE));
 
     assertThat(answersInThreeSeconds()).isBetween(alone / 2, alone * 9 / 10);
-    assertThat(Duration.ofNanos(longestGapNanos)).isLessThan(Duration.ofMillis(600));
+    assertThat(longestGap()).isLessThan(Duration.ofMillis(600));
   }
 
   @ParameterizedTest
@@ -197,7 +202,7 @@ class TimerTurnsTest {
 
     cluster.driver.advance(Duration.ofSeconds(40));
 
-    assertThat(Duration.ofNanos(longestGapNanos)).isLessThan(Duration.ofMillis(700));
+    assertThat(longestGap()).isLessThan(Duration.ofMillis(700));
     assertThat((int) cluster.propose(1, new Count())).isLessThanOrEqualTo(1);
   }
 
@@ -219,6 +224,32 @@ class TimerTurnsTest {
 
   private int lines() {
     return cluster.driver.await(cluster.replica(1).read(it -> ((State) it).lines().size()));
+  }
+
+  @Test
+  void aFiniteJobKeepsItsSpeedBesideCommands() {
+    start(1);
+    keepCalling();
+
+    cluster.propose(1, new Start(1, 1, 0, Then.NOW, 10, 20_000));
+    cluster.driver.advance(Duration.ofSeconds(2));
+
+    assertThat(cluster.propose(1, new Count())).isEqualTo(0);
+  }
+
+  @Test
+  void aCostlyJobDoesNotGetTheRepeatsOfAnEarlierCheapOne() {
+    start(1);
+    cluster.propose(1, new Start(1, 1, 0, Then.NOW, 1, Long.MAX_VALUE));
+    cluster.driver.advance(Duration.ofSeconds(1));
+    cluster.propose(1, new Cancel(1));
+    cluster.propose(1, new Start(2, 1, 5000, Then.NOW, 20_000, Long.MAX_VALUE));
+    cluster.driver.advance(Duration.ofMillis(5100));
+    answerNanos = cluster.driver.nanos();
+
+    cluster.propose(1, new Count());
+
+    assertThat(longestGap()).isLessThan(Duration.ofMillis(100));
   }
 
   @Test

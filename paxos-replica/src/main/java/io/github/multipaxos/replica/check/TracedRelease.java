@@ -32,6 +32,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -279,7 +280,7 @@ final class TracedRelease<S, C, R> extends ReplayedMachine<S, C, R> {
     if (tables == null) {
       return 0;
     }
-    var finished = tables.migrations().begun();
+    var finished = new HashMap<>(tables.migrations().begun());
     if (onlyDeleted) {
       tables.migrations().declared().forEach(finished::remove);
     }

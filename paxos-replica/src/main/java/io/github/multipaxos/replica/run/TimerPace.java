@@ -67,6 +67,7 @@ final class TimerPace {
   private static final long HOLD_MILLIS = 1000;
 
   private volatile int timers = 1;
+  private volatile int repeats = 1;
   private volatile long budgetNanos = TURN_NANOS;
   private volatile boolean wantsHold;
   private volatile long restUntilNanos;
@@ -104,7 +105,7 @@ final class TimerPace {
     } else {
       excessNanos += work.nanosOf(work.renewed());
     }
-    resize(work);
+    resize(work, repeats);
   }
 
   void afterTurn(Work work, long millis, long nowNanos) {
@@ -116,7 +117,7 @@ final class TimerPace {
     adaptToBacklog(work, /* isBehind= */ gapMillis <= 0);
     long waited = wantedNanos == null || !hasSeenCommand ? 0 : nowNanos - work.nanos - wantedNanos;
     turnNanos = Math.max(TURN_NANOS, Math.min(waited / 2, QUEUED_TURN_NANOS));
-    resize(work);
+    resize(work, 4L * work.repeated);
     // Without commands, the short rest is for the reads.
     long rest = (hasSeenCommand ? 2 * work.nanos : work.nanos / 2) >> doublings;
     rest = Math.min(rest, MAX_REST_NANOS);
@@ -131,7 +132,8 @@ final class TimerPace {
   /** A trial takes place during the rest, and its time counts as that of the timers. */
   void afterTrial(long nanos) {
     long rest = Math.min((restsForCommands ? 3 * nanos : nanos) >> doublings, MAX_REST_NANOS);
-    restUntilNanos += rest;
+    long until = restUntilNanos;
+    restUntilNanos = until + rest;
     if (wantedNanos != null) {
       wantedNanos += rest;
     }
@@ -145,6 +147,7 @@ final class TimerPace {
   /** Lets the next turn begin with one timer. */
   void startSmall() {
     timers = 1;
+    repeats = 1;
   }
 
   /**
@@ -163,13 +166,14 @@ final class TimerPace {
     lastNextMillis = work.nextMillis;
   }
 
-  private void resize(Work work) {
+  private void resize(Work work, long mostRepeats) {
     budgetNanos = Math.min(turnNanos << doublings, MAX_TURN_NANOS);
     long fitting = work.fired * budgetNanos / Math.max(1, work.nanos);
     fitting =
         Math.min(fitting, work.fired * (TURN_BYTES << doublings) / Math.max(1, work.grownBytes));
-    long grown = 4L * work.fired;
-    timers = (int) Math.max(1, Math.min(fitting, Math.min(grown, MAX_TIMERS << doublings)));
+    fitting = Math.min(fitting, MAX_TIMERS << doublings);
+    timers = (int) Math.max(1, Math.min(fitting, 4L * work.fired));
+    repeats = (int) Math.max(1, Math.min(fitting, mostRepeats));
   }
 
   boolean wantsHold() {
@@ -183,6 +187,11 @@ final class TimerPace {
   /** Returns how many timers the next turn may fire, to judge by the last ones. */
   int timers() {
     return timers;
+  }
+
+  /** Returns how many repeats the next turn may have, if it continues the last one. */
+  int repeats() {
+    return repeats;
   }
 
   /** Returns how long the next turn should take. */

@@ -25,6 +25,11 @@ final class TimerProposals {
   /** Sessions and keys expire only in requests, so a long rest has empty turns at this distance. */
   private static final long LONGEST_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /**
+   * After a longer time without a turn, the cost of the last repeats says nothing about new ones.
+   */
+  private static final long SAME_JOB_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private final TimerPace pace;
   private final TimerGrowth growth;
   private final TimerTrial trials;
@@ -71,9 +76,10 @@ final class TimerProposals {
     boolean isPaused = growth.isSlowing() && nowNanos - pausedUntilNanos < 0;
     int due = isPaused ? 0 : fitting(size);
     if (due > 0 && !pace.isResting(nowNanos)) {
+      int repeats = nowNanos - turnNanos < SAME_JOB_NANOS ? pace.repeats() : 1;
       proposed++;
       turnNanos = nowNanos;
-      return Optional.of(new TimerTurn(due, size, pace.wantsHold()));
+      return Optional.of(new TimerTurn(due, repeats, pace.wantsHold()));
     } else if (proposed == 0 || nowNanos - turnNanos >= LONGEST_GAP_NANOS) {
       proposed++;
       turnNanos = nowNanos;

@@ -14,7 +14,7 @@ final class ServiceSearch {
 
   /** The beginnings of the events that the line about a run lists. */
   private static final List<String> LISTED =
-      List.of("the operator ", "fault ", "warning ", "code ", "known ");
+      List.of("the operator ", "fault ", "warning ", "code ");
 
   private ServiceSearch() {}
 

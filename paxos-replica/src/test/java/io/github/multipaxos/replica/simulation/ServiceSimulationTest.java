@@ -114,8 +114,7 @@ class ServiceSimulationTest {
             releases.map(it -> "the operator deploys " + it),
             Stream.of(Mishaps.Kind.values()).map(it -> "fault " + it),
             CODES.stream().map(it -> "code " + it),
-            WARNINGS.stream().map(it -> "warning " + it),
-            Stream.of(Known.values()).map(it -> "known " + it))
+            WARNINGS.stream().map(it -> "warning " + it))
         .flatMap(it -> it)
         .toList();
   }

@@ -21,7 +21,6 @@ final class Story {
   private final Deque<String> lines = new ArrayDeque<>();
   private long hash;
   private String violation;
-  private boolean isGivenUp;
   private boolean isJudged = true;
 
   /** Creates a story that also passes each of its lines to {@code trace}. */
@@ -57,21 +56,8 @@ final class Story {
     }
   }
 
-  /** Notes a violation that has a known cause. */
-  void violate(Known cause, String what) {
-    if (isJudged && !counts.containsKey("known " + cause)) {
-      tell("known " + cause, what);
-    }
-  }
-
-  /** Ends the run, because a known defect leaves nothing more to judge. */
-  void giveUp(Known cause, String what) {
-    violate(cause, what);
-    isGivenUp = true;
-  }
-
   boolean isOver() {
-    return isGivenUp || violation != null;
+    return violation != null;
   }
 
   /** Says whether violations count. They do not while a majority runs a release with a mistake. */
