@@ -6,10 +6,13 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.table.Table;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,7 +125,6 @@ class ResultTypesTest {
     }
   }
 
-  /** Its digest is not comparable, so that the check of the replay turns to the results. */
   static class OtherDigestAndWrong extends OtherAndWrong {
     @Override
     public int digestOnlyVersion() {
@@ -149,16 +151,64 @@ class ResultTypesTest {
     }
   }
 
-  @Test
-  void otherCommandsHideNoChangedResultFromTheCheckOfTheReplay() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void otherCommandsHideNoChangedResultFromTheCheckOfTheReplay(boolean hasSameDigest) {
     try (var cluster = new DrivenReplicas(1, Narrow::new)) {
       cluster.propose(1, new Narrow.Add(50));
       cluster.rest();
 
-      cluster.start(1, OtherDigestAndWrong::new);
+      cluster.start(1, hasSameDigest ? OtherAndWrong::new : OtherDigestAndWrong::new);
+      cluster.rest();
+      assertThat(cluster.failure(1).orElseThrow()).contains("the replay", "had in the results");
+
+      cluster.start(1, Other::new);
+      cluster.rest();
+      assertThat(cluster.failed()).isEmpty();
+      assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {13, Versions.NEWEST_LEVEL})
+  void aChangedResultOnAllMembersAtOnceIsRefusedAndRolledBack(int level) {
+    try (var cluster = DrivenReplicas.atLevel(level, 3, Narrow::new)) {
+      cluster.propose(1, new Narrow.Add(50));
       cluster.rest();
 
+      startAtOnce(cluster, Wrong::new);
+      assertThat(cluster.failed()).containsExactly(1, 2, 3);
       assertThat(cluster.failure(1).orElseThrow()).contains("the replay", "had in the results");
+
+      startAtOnce(cluster, Narrow::new);
+      assertThat(cluster.propose(1, new Narrow.Add(1))).isEqualTo(51);
+    }
+  }
+
+  private static void startAtOnce(
+      DrivenReplicas cluster, Supplier<RecordMachine<?, ?, ?>> release) {
+    List.of(1, 2, 3).forEach(cluster::kill);
+    List.of(1, 2, 3).forEach(id -> cluster.start(id, release));
+    cluster.rest();
+  }
+
+  @Test
+  void aSoleMemberWithTheSameNamesOnlyWarnsBecauseItsResultsMayDifferInEveryProcess() {
+    try (var cluster = new DrivenReplicas(1, Narrow::new)) {
+      cluster.propose(1, new Narrow.Add(50));
+      cluster.rest();
+
+      cluster.start(1, Wrong::new);
+      cluster.rest();
+      assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE))
+          .singleElement()
+          .asString()
+          .contains("other results", "command version");
+
+      cluster.propose(1, new Narrow.Add(1));
+      cluster.node(1).snapshot().join();
+      cluster.rest();
+      assertThat(cluster.warnings(1, NodeWarning.UNSAFE_STATE)).isEmpty();
     }
   }
 

@@ -59,6 +59,7 @@ public final class ReplayCheck {
   private volatile @Nullable String contradiction;
 
   private volatile @Nullable String otherOrder;
+  private volatile @Nullable String otherResults;
 
   ReplayCheck(@Nullable LocalFacts facts, KeyComparison keys) {
     this.keys = keys;
@@ -174,6 +175,35 @@ public final class ReplayCheck {
         isProof);
   }
 
+  /**
+   * Checks the results of a state with tables, even if its digest is equal. The replay has stored
+   * them again for the idempotency keys, and no digest covers those.
+   *
+   * @param hasPeers whether another replica has shown that the results are equal in every process
+   * @param release as in a {@link ValueCensus}
+   */
+  void checkResults(StateHash own, boolean hasPeers, int release) throws StateMachineFailure {
+    if (isDevelopment
+        || contradiction != null
+        || !HashPart.differing(own, expected).equals(EnumSet.of(HashPart.RESULTS))) {
+      return;
+    }
+    if (hasPeers || storedKeys.isOfAnotherRelease(release)) {
+      contradict(
+          own.slot(),
+          "it differs from what the cluster had in the results",
+          EnumSet.of(HashPart.RESULTS),
+          /* isProof= */ true);
+    }
+    // A sole member whose results differ between processes must still be able to restart.
+    otherResults =
+        "the replay of the log gives other results than before the restart, so a repeated"
+            + " idempotency key may get another answer. If the release is new, go back to the previous"
+            + " one, and change a result only from a new command version on. Otherwise apply() is not"
+            + " deterministic. A command and a snapshot end this warning";
+    LOG.warn("{}", otherResults);
+  }
+
   /** Returns whether the keys of the tables after a slot are to be checked. */
   boolean expectsKeysOf(long slot) {
     return storedKeys.expects(slot);
@@ -234,8 +264,9 @@ public final class ReplayCheck {
    * @param snapshotSlot the slot of the newest snapshot, before which nothing is replayed again
    */
   public Optional<NodeWarning> warning(long snapshotSlot) {
-    String order = snapshotSlot > expected.slot() ? null : otherOrder;
-    return Optional.ofNullable(contradiction != null ? contradiction : order)
+    String lesser = otherResults != null ? otherResults : otherOrder;
+    return Optional.ofNullable(contradiction)
+        .or(() -> Optional.ofNullable(snapshotSlot > expected.slot() ? null : lesser))
         .map(it -> NodeWarning.of(NodeWarning.UNSAFE_STATE, it));
   }
 }

@@ -140,8 +140,8 @@ final class Deployments {
     Release before = present();
     long acknowledgedSlot = cluster.answers.acknowledgedSlot();
     var firstAnswers = cluster.answers.outcomesOf(customers.latestKeyed());
-    // Only the check of a replay can notice a release that all get at once. It covers no results.
-    boolean isAtOnce = wrong.mistake() != Mistake.CHANGED_RESULT && random.chance(0.15);
+    // Only the check of a replay can notice a release that all get at once.
+    boolean isAtOnce = random.chance(0.15);
     hands.pass(isAtOnce ? 4 : 0);
     List<List<Node>> waves =
         isAtOnce ? List.of(leaderLast()) : leaderLast().stream().map(List::of).toList();
