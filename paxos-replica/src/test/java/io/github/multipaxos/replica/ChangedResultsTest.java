@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.codec.DefaultValue;
+import io.github.multipaxos.codec.RemovedComponents;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.replica.check.SavedReleases;
 import io.github.multipaxos.request.Command;
@@ -65,6 +66,8 @@ class ChangedResultsTest {
           Harmless.Request,
           Retyped.Request,
           OtherQuery.Request,
+          Shortened.Request,
+          Counting.Request,
           Command<Till<?>, Long> {
     @Override
     public Long applyTo(Till<?> till, Moment at) {
@@ -182,6 +185,31 @@ class ChangedResultsTest {
     }
   }
 
+  static class Shortened extends Till<Shortened.Request> {
+    sealed interface Request {}
+
+    @RemovedComponents("declined")
+    record Receipt(long amount, Set<Line> lines, Map<Line, Long> prices) {}
+
+    record Ship(int order) implements Request, Command<Object, Receipt> {
+      @Override
+      public Receipt applyTo(Object machine, Moment at) {
+        return new Receipt(order, Set.of(new Line("a"), new Line("b")), Map.of(new Line("a"), 1L));
+      }
+    }
+  }
+
+  static class Counting extends Till<Counting.Request> {
+    sealed interface Request {}
+
+    record Ship(int order) implements Request, Command<Object, Long> {
+      @Override
+      public Long applyTo(Object machine, Moment at) {
+        return 1L;
+      }
+    }
+  }
+
   @TempDir private static Path present;
   @TempDir private static Path earlier;
 
@@ -231,6 +259,23 @@ class ChangedResultsTest {
   }
 
   @Test
+  void theTextOfAResultInAnEarlierFileDecidesIfNoHashIsComparable() {
+    class Wrong extends First {
+      @Override
+      long total(long amount) {
+        return 0;
+      }
+
+      @Override
+      public int digestVersion() {
+        return 2;
+      }
+    }
+
+    refusalOf(earlier, Wrong::new).hasMessageContainingAll("returns 0", "has returned 50");
+  }
+
+  @Test
   void refusesARenamedComponentOfAResult() {
     refusalOf(present, Renamed::new)
         .hasMessageContainingAll("the result of Ship", "@StoredName(\"declined\")");
@@ -263,6 +308,22 @@ class ChangedResultsTest {
     assertThat(warnings).hasSize(2);
     assertThat(warnings.get(1))
         .contains("Ship[order=1] returns [shipped]", "returned Receipt", "add one with the new");
+  }
+
+  @Test
+  void onlyWarnsOfANumberInPlaceOfAnotherTypeInAnEarlierFile() throws IOException {
+    assertThat(warningsOf(earlier, Counting::new))
+        .last()
+        .asString()
+        .contains("Ship[order=1] returns 1", "add one with the new");
+  }
+
+  @Test
+  void warnsOfARemovedComponentThatEarlierClientsStillRead() throws IOException {
+    assertThat(warningsOf(present, Shortened::new))
+        .singleElement()
+        .asString()
+        .contains("the result of Ship", "Receipt.declined", "deploy the clients");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.github.multipaxos.testkit.replay.AnswerTypes;
 import io.github.multipaxos.testkit.replay.SavedDetails;
 import io.github.multipaxos.testkit.replay.SavedDetails.Event;
 import io.github.multipaxos.testkit.replay.SavedDetails.Outcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -32,6 +33,7 @@ final class AnswerCheck {
   private final Map<String, Optional<Pair>> results = new HashMap<>();
   private final Pair events;
   private final Set<String> unfilled;
+  private final List<String> doubts = new ArrayList<>();
 
   /** One type in both releases. */
   private record Pair(AnswerTypes types, CborView savedView, CborView ownView) {
@@ -106,6 +108,18 @@ final class AnswerCheck {
           mistake.repair().map(it -> it + ". Or else ").orElse("") + otherwise,
           null);
     }
+    pair.flatMap(it -> it.types.removed())
+        .ifPresent(
+            it ->
+                doubts.add(
+                    ("this release leaves %s out of %s, so an earlier client takes it for empty, or"
+                            + " cannot read the rest; deploy the clients before the members")
+                        .formatted(it, subject)));
+  }
+
+  /** Returns the changes of types that are safe only once all clients have them. */
+  List<String> doubts() {
+    return doubts;
   }
 
   /** Returns the saved outcomes of the commands in a slot. */

@@ -121,6 +121,7 @@ final class ReleaseCheck<S, C, R> {
     if (answers != null) {
       answers.checkResultTypes(names::bothHaveRequest);
       answers.checkEventType();
+      doubts.addAll(answers.doubts());
     }
     checkUniqueness();
     try {

@@ -37,7 +37,7 @@ final class ResultTexts {
     } else if (saved.startsWith(FAILURE) || !now.hasSucceeded()) {
       return saved.startsWith(FAILURE) == now.hasSucceeded();
     } else if (!type.isRecord()) {
-      return PLAIN.contains(type);
+      return PLAIN.contains(type) && mayBeOf(type, saved);
     }
     RecordComponent[] components = type.getRecordComponents();
     String form =
@@ -47,5 +47,13 @@ final class ResultTexts {
     return Stream.of(components).allMatch(it -> PLAIN.contains(it.getType()))
         && saved.matches(form)
         && now.result().matches(form);
+  }
+
+  /** The file does not say which type a result had, and another type is only warned of. */
+  private static boolean mayBeOf(Class<?> type, String text) {
+    if (type == String.class) {
+      return !text.equals("null");
+    }
+    return text.matches(type == Boolean.class ? "true|false" : "-?[0-9][0-9.E+-]*");
   }
 }

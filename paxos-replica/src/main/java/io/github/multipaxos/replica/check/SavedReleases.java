@@ -152,15 +152,17 @@ public record SavedReleases<S, C, R>(
       }
     }
     requirePassed(passed, objections);
+    Set<String> doubts = new LinkedHashSet<>();
     passed.forEach(
         (file, it) -> {
           covered.addAll(it.commands());
-          it.doubts().forEach(warnings);
+          doubts.addAll(it.doubts());
           if (!it.hasComparedResults()) {
             withoutResults.add(file);
             otherResults.addAll(it.otherResults());
           }
         });
+    doubts.forEach(warnings);
     if (withoutResults.size() == releases.size()) {
       warnings.accept(
           "not all results were compared with %s, which an earlier release of the library has saved, because their types or digestVersion() have changed; save this release too"

@@ -55,6 +55,14 @@ public final class AnswerTypes {
         .map(this::describe);
   }
 
+  /** Returns a component that the running code has removed, and that saved clients read. */
+  public Optional<String> removed() {
+    return TypeGaps.between(own, saved).stream()
+        .filter(it -> it.kind() == TypeGaps.Kind.EMPTIED)
+        .findFirst()
+        .map(TypeGaps.Gap::what);
+  }
+
   private Mistake describe(TypeGaps.Gap gap) {
     if (isBare(saved) != isBare(own)) {
       return new Mistake("it, because it has another type", Optional.empty());
