@@ -210,6 +210,45 @@ class ChangedResultsTest {
     }
   }
 
+  static class Quoting extends Till<Quoting.Request> {
+    sealed interface Request {}
+
+    record Quote(long fee, double total, List<String> payers, Set<String> tags) {}
+
+    record Ask() implements Request, Command<Object, Quote> {
+      @Override
+      public Quote applyTo(Object machine, Moment at) {
+        return new Quote(0, 1234567.89, List.of("ann", "bob"), Set.of("a"));
+      }
+    }
+  }
+
+  static class Requoting extends Till<Requoting.Request> {
+    sealed interface Request {}
+
+    record Quote(
+        @DefaultValue("0") long fee,
+        double total,
+        List<String> payers,
+        Set<String> tags,
+        Optional<String> note) {}
+
+    record Ask() implements Request, Command<Requoting, Quote> {
+      @Override
+      public Quote applyTo(Requoting till, Moment at) {
+        return new Quote(0, till.total, till.payers, Set.of("a"), Optional.empty());
+      }
+    }
+
+    private final double total;
+    private final List<String> payers;
+
+    Requoting(double total, String... payers) {
+      this.total = total;
+      this.payers = List.of(payers);
+    }
+  }
+
   @TempDir private static Path present;
   @TempDir private static Path earlier;
 
@@ -278,7 +317,9 @@ class ChangedResultsTest {
   @Test
   void refusesARenamedComponentOfAResult() {
     refusalOf(present, Renamed::new)
-        .hasMessageContainingAll("the result of Ship", "@StoredName(\"declined\")");
+        .hasMessageContainingAll(
+            "the result of Ship", "@StoredName(\"declined\")", "only once no client reads it")
+        .hasMessageNotContaining("stored values");
   }
 
   @Test
@@ -324,6 +365,40 @@ class ChangedResultsTest {
         .singleElement()
         .asString()
         .contains("the result of Ship", "Receipt.declined", "deploy the clients");
+  }
+
+  @Test
+  void anAddedComponentHidesNoOtherChangeOfAResult(@TempDir Path releases) throws IOException {
+    try (var cluster = TestCluster.start(Quoting::new)) {
+      cluster.propose(new Quoting.Ask()).join();
+      cluster.saveRelease(releases.resolve("1.0"));
+    }
+
+    assertThat(warningsOf(releases, () -> new Requoting(1234567.89, "ann", "bob")))
+        .singleElement()
+        .asString()
+        .contains("an earlier client cannot read", "Quote.fee", "deploy the clients");
+    refusalOf(releases, () -> new Requoting(1234567.84, "ann", "bob")).hasMessageContaining(".84");
+    refusalOf(releases, () -> new Requoting(1234567.89, "bob", "ann"))
+        .hasMessageContaining("[bob, ann]");
+  }
+
+  @Test
+  void passesARefusalInPlaceOfAnException(@TempDir Path releases) throws IOException {
+    class Throwing extends First {
+      @Override
+      void beforeRefusal() {
+        throw new ArithmeticException();
+      }
+    }
+    try (var cluster = TestCluster.start(Throwing::new)) {
+      cluster.propose(new Pay(0)).exceptionally(failure -> 0L).join();
+      cluster.propose(new Pay(1)).join();
+      cluster.propose(new Ship(1)).join();
+      cluster.saveRelease(releases.resolve("1.0"));
+    }
+
+    assertThat(warningsOf(releases, First::new)).isEmpty();
   }
 
   @Test

@@ -22,7 +22,8 @@ public interface TypedReply {
           : answer;
     } catch (RuntimeException | Error e) {
       String message =
-          "the client cannot decode the result of "
+          (isQuery ? "" : "the command was applied, but ")
+              + "the client cannot decode the result of "
               + Keyed.inner(request).getClass().getSimpleName()
               + "; give it the records of the members, whose release may declare another type of"
               + " result ("

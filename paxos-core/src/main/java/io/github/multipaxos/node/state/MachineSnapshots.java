@@ -215,7 +215,7 @@ public final class MachineSnapshots {
           return Optional.of(
               "the release of member "
                   + member.getKey()
-                  + (gap.kind() == Kind.EMPTIED ? " would lose " : " cannot read ")
+                  + (gap.kind() == Kind.EMPTIED ? " still needs " : " cannot read ")
                   + gap.what()
                   + " of the state; complete the deployment or roll it back, and start or remove"
                   + " the members that are down");

@@ -2,6 +2,7 @@ package io.github.multipaxos.replica.check;
 
 import static io.github.multipaxos.testkit.replay.SavedDetails.ALL_REQUESTS;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.client.logic.ApplyFailure;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.CborView;
@@ -108,13 +109,12 @@ final class AnswerCheck {
           mistake.repair().map(it -> it + ". Or else ").orElse("") + otherwise,
           null);
     }
-    pair.flatMap(it -> it.types.removed())
+    pair.flatMap(it -> it.types.newForClients())
         .ifPresent(
             it ->
                 doubts.add(
-                    ("this release leaves %s out of %s, so an earlier client takes it for empty, or"
-                            + " cannot read the rest; deploy the clients before the members")
-                        .formatted(it, subject)));
+                    "in %s, an earlier client %s; deploy the clients before the members"
+                        .formatted(subject, it)));
   }
 
   /** Returns the changes of types that are safe only once all clients have them. */
@@ -132,6 +132,8 @@ final class AnswerCheck {
     Outcome own = now.outcome();
     if (Stream.of(before, own).anyMatch(it -> it.code().equals(ApplyFailure.LOST))) {
       return true;
+    } else if (before.code().equals(ErrorCodes.APPLY_FAILED) && !own.code().isEmpty()) {
+      return true; // A refusal in place of an exception needs no command version (rule TB6).
     }
     return before.code().equals(own.code())
         && resultOf(now.request())

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexSamples {
 
-  private static final int MAX_ROWS = 32;
+  private static final int MAX_ROWS = 256;
 
   private final Store<?> store;
   private final Map<String, Set<Bytes>> rows = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.replica.check;
 
+import io.github.multipaxos.client.logic.ApplyFailure;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class ResultTexts {
 
   static boolean provesChange(String saved, TracedRelease.Applied now) {
     Class<?> type = now.resultType();
-    if (saved.equals(now.result())) {
+    if (saved.equals(now.result()) || now.outcome().code().equals(ApplyFailure.LOST)) {
       return false;
     } else if (saved.startsWith(FAILURE) || !now.hasSucceeded()) {
       return saved.startsWith(FAILURE) == now.hasSucceeded();
@@ -45,6 +46,7 @@ final class ResultTexts {
             .map(it -> Pattern.quote(it.getName()) + "=[^=]*")
             .collect(Collectors.joining(", ", Pattern.quote(type.getSimpleName()) + "\\[", "]"));
     return Stream.of(components).allMatch(it -> PLAIN.contains(it.getType()))
+        && !saved.matches("(?s).*=(Optional|null).*") // A clean-up may require such a component.
         && saved.matches(form)
         && now.result().matches(form);
   }

@@ -381,7 +381,7 @@ class ChangedTypesTest {
     found(Command.class, STATE);
     deploy(Command.class, TRIMMED, 3);
     assertThatThrownBy(() -> cluster.node(3).snapshot().join())
-        .hasMessageContaining("member 1 would lose the component Trimmed.note");
+        .hasMessageContaining("member 1 still needs the component Trimmed.note");
     deploy(Command.class, TRIMMED, 1, 2);
     cluster.node(3).snapshot().join();
 

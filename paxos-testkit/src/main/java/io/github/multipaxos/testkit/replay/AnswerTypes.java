@@ -26,7 +26,6 @@ public final class AnswerTypes {
   private final TypeGraph saved;
   private final TypeGraph own;
   private final boolean isChanged;
-  private final boolean hasSets;
 
   /**
    * Something in the saved type that the running code cannot read, or would misread.
@@ -39,7 +38,6 @@ public final class AnswerTypes {
     saved = new TypeGraph(savedNames);
     own = new TypeGraph(ownNames);
     isChanged = !savedNames.equals(ownNames);
-    hasSets = ownNames.stream().anyMatch(it -> it.matches(TypeGraph.FORM + " \\S+ \\S*Set.*"));
   }
 
   /**
@@ -55,12 +53,16 @@ public final class AnswerTypes {
         .map(this::describe);
   }
 
-  /** Returns a component that the running code has removed, and that saved clients read. */
-  public Optional<String> removed() {
-    return TypeGaps.between(own, saved).stream()
-        .filter(it -> it.kind() == TypeGaps.Kind.EMPTIED)
-        .findFirst()
-        .map(TypeGaps.Gap::what);
+  /** Returns what the running code may send, and a saved client would misread or fail to read. */
+  public Optional<String> newForClients() {
+    for (TypeGaps.Gap gap : TypeGaps.between(own, saved)) {
+      if (gap.kind() == TypeGaps.Kind.EMPTIED) {
+        return Optional.of("takes " + gap.what() + " for empty, or cannot read the rest");
+      } else if (gap.kind() == TypeGaps.Kind.UNREADABLE) {
+        return Optional.of("cannot read " + gap.what());
+      }
+    }
+    return Optional.empty();
   }
 
   private Mistake describe(TypeGaps.Gap gap) {
@@ -70,7 +72,14 @@ public final class AnswerTypes {
     String bare = TypeGraph.use(BARE, "value");
     return isBare(saved) && gap.what().contains(bare)
         ? new Mistake(gap.what().replace(bare, "its value"), Optional.empty())
-        : new Mistake(gap.what(), Optional.of(gap.repair()));
+        : new Mistake(gap.what(), Optional.of(forClients(gap.repair())));
+  }
+
+  /** A removal costs an answer no stored values, but misleads the clients that still read it. */
+  private static String forClients(String repair) {
+    return repair.replaceFirst(
+        "; if it is obsolete, (put @RemovedComponents\\S* on [^ ,]*).*",
+        "; only once no client reads it, $1");
   }
 
   private static boolean isBare(TypeGraph types) {
@@ -84,24 +93,28 @@ public final class AnswerTypes {
    */
   public boolean areEqual(Object savedValue, Object ownValue) {
     return Objects.equals(
-        common(savedValue, saved.root(), own.root()), common(ownValue, saved.root(), own.root()));
+        common(savedValue, saved.root(), own.root(), false),
+        common(ownValue, saved.root(), own.root(), false));
   }
 
-  private @Nullable Object common(@Nullable Object value, String savedLabel, String ownLabel) {
+  private @Nullable Object common(
+      @Nullable Object value, String savedLabel, String ownLabel, boolean isInSet) {
     Composite one = saved.type(savedLabel);
     Composite other = own.type(ownLabel);
     if (one == null || other == null) {
-      return isChanged && value instanceof Double wide ? (Object) wide.floatValue() : value;
+      return !savedLabel.equals(ownLabel) && value instanceof Double wide
+          ? (Object) wide.floatValue()
+          : value;
     } else if (value instanceof List<?> elements) {
       List<@Nullable Object> all = new ArrayList<>();
-      elements.forEach(it -> all.add(commonPart(it, one, other, "element")));
-      if (isChanged && hasSets) { // A new component can reorder a set, which is sorted by bytes.
+      elements.forEach(it -> all.add(commonPart(it, one, other, "element", isInSet)));
+      if (isChanged && isInSet) { // A new component can reorder a set, which is sorted by bytes.
         all.sort(Comparator.comparing(Objects::toString));
       }
       return all;
     } else if (value instanceof Map<?, ?> map) {
       return switch (one.kind) {
-        case "map" -> entries(map, one, other);
+        case "map" -> entries(map, one, other, isInSet);
         case "sealed" -> variant(map, one, other);
         default -> components(map, one, other);
       };
@@ -110,25 +123,26 @@ public final class AnswerTypes {
   }
 
   private @Nullable Object commonPart(
-      @Nullable Object value, Composite one, Composite other, String part) {
-    return common(value, labelOf(one, part), labelOf(other, part));
+      @Nullable Object value, Composite one, Composite other, String part, boolean isInSet) {
+    return common(value, labelOf(one, part), labelOf(other, part), isInSet);
   }
 
   private static String labelOf(Composite type, String part) {
     return type.parts.getOrDefault(part, TypeGraph.ANY);
   }
 
-  private Object entries(Map<?, ?> map, Composite one, Composite other) {
+  private Object entries(Map<?, ?> map, Composite one, Composite other, boolean isInSet) {
     Map<String, @Nullable Object> all = new TreeMap<>();
     if (map.get(PAIRS) instanceof List<?> pairs) {
       for (Object each : pairs) {
         List<?> pair = (List<?>) each;
         all.put(
-            Objects.toString(commonPart(pair.get(0), one, other, "element")),
-            commonPart(pair.get(1), one, other, "value"));
+            Objects.toString(commonPart(pair.get(0), one, other, "element", isInSet)),
+            commonPart(pair.get(1), one, other, "value", isInSet));
       }
     } else {
-      map.forEach((key, it) -> all.put(key.toString(), commonPart(it, one, other, "value")));
+      map.forEach(
+          (key, it) -> all.put(key.toString(), commonPart(it, one, other, "value", isInSet)));
     }
     return all;
   }
@@ -148,8 +162,9 @@ public final class AnswerTypes {
     for (String name : one.parts.keySet()) {
       if (!labelOf(one, name).equals(TypeGraph.ANY)
           && !labelOf(other, name).equals(TypeGraph.ANY)) {
+        boolean hasSet = other.forms.getOrDefault(name, "").contains("Set");
         Object value =
-            commonPart(map.get(name.startsWith("$") ? "$" + name : name), one, other, name);
+            commonPart(map.get(name.startsWith("$") ? "$" + name : name), one, other, name, hasSet);
         if (value != null && !(isChanged && isEmpty(value))) {
           all.put(name, value);
         }

@@ -90,9 +90,9 @@ public record ReleaseNames(Set<String> commands, Set<String> state) {
         .findFirst()
         .map(
             it ->
-                "This release cannot write "
+                "If this release deletes old code, it may have kept the wrong branch. It also cannot write "
                     + it.what()
-                    + ". If the previous one still does, "
+                    + ". Only if the previous one still does, "
                     + it.repair());
   }
 

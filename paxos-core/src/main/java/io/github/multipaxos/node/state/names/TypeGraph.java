@@ -110,7 +110,7 @@ public final class TypeGraph {
     final Set<String> removed = new TreeSet<>();
     final Map<String, String> meanings = new TreeMap<>();
     final Map<String, String> absences = new TreeMap<>();
-    final Map<String, String> forms = new TreeMap<>();
+    public final Map<String, String> forms = new TreeMap<>();
     final Set<String> nullableInRow = new TreeSet<>();
     final Map<Integer, String> constants = new TreeMap<>();
 
