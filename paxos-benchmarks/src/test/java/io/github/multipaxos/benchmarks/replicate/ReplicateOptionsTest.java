@@ -90,6 +90,6 @@ class ReplicateOptionsTest {
     assertThat(execute()).isEqualTo(BAD_OPTIONS);
 
     assertThat(err.toString())
-        .startsWith("benchmarks: missing command; use replicate, lag, open, transfer, locks,");
+        .startsWith("benchmarks: missing command; use replicate, locks, commit, groups,");
   }
 }
