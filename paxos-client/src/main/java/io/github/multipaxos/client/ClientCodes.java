@@ -65,8 +65,9 @@ public final class ClientCodes {
   /**
    * This call has changed nothing, because its idempotency key was first used with a command that
    * has run and is encoded differently. That was another operation, or the same one before a
-   * deployment. So the outcome of the operation is unknown, with the reason {@code RESULT_LOST}.
-   * Neither repeat the call nor change its key. Read the state to learn what the first command did.
+   * deployment. So the outcome of the operation is unknown, with the reason {@code RESULT_LOST}. A
+   * repeat gets the same answer, and under a new key the same operation would run twice. So first
+   * read the state, to learn what the first command did.
    *
    * @since 0.1.0
    */

@@ -83,7 +83,9 @@ class KnownPeerTest {
   void explainsTheCauseAndTheNextStep() {
     assertThat(Amnesia.OTHER_DIRECTORY.explain(JUDGE, met, shown(0xdef, opened(1))))
         .contains("node 3", "a different data directory", "def", "node 1", "abc")
-        .endsWith("if that is permanently lost, see 'paxos recover'");
+        .containsSubsequence("'paxos members replace'", "see 'paxos recover'")
+        .endsWith(
+            "never served a client, stop all nodes, empty all data directories and start again");
     assertThat(Amnesia.OLDER_DIRECTORY.explain(JUDGE, met, shown(0xabc, opened(4))))
         .contains("node 3", "older copy", "boot 4", "node 1", "boot 5")
         .endsWith("if that is permanently lost, see 'paxos recover'");

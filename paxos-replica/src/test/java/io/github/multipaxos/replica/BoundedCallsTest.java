@@ -240,7 +240,7 @@ class BoundedCallsTest {
             for (int i = 1000; i < 3500; i++) {
               it.state().timers().schedule("t" + i, 0);
             }
-          } else if (step.equals("t1500") || step.equals("look")) {
+          } else if (step.equals("t1016") || step.equals("look")) {
             overflowOnce();
             it.count(step + " " + it.state().timers().size());
           }
@@ -248,7 +248,7 @@ class BoundedCallsTest {
     try (var cluster = new ScriptedCluster(1, script)) {
       List.of(cluster.propose("set"), cluster.propose("look")).forEach(CompletableFuture::join);
 
-      assertThat(cluster.state(1).rows()).containsKey("look 1500");
+      assertThat(cluster.state(1).rows()).containsKeys("t1016 2483", "look 2468");
     }
   }
 

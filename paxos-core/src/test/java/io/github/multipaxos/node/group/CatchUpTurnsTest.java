@@ -35,9 +35,17 @@ class CatchUpTurnsTest {
   void aTurnLastsUntilAMinuteAfterTheMemberHasCaughtUp() {
     assertThat(getsATurn(2, 1, 0)).isTrue();
 
-    assertThat(paces(2, 1, false, 5000)).isTrue();
-    assertThat(paces(2, 1, true, 5059)).isTrue();
-    assertThat(paces(2, 1, true, 5060)).isFalse();
+    assertThat(paces(2, 1, false, 100)).isTrue();
+    assertThat(paces(2, 1, true, 159)).isTrue();
+    assertThat(paces(2, 1, true, 160)).isFalse();
     assertThat(paces(2, 1, true, 9000)).isFalse();
+  }
+
+  @Test
+  void aTurnEndsAfterFiveMinutes() {
+    assertThat(getsATurn(2, 1, 0)).isTrue();
+
+    assertThat(paces(2, 1, false, 300)).isTrue();
+    assertThat(paces(2, 1, false, 301)).isFalse();
   }
 }

@@ -84,7 +84,12 @@ final class Waits {
       }
       if (joining.contains(node.nodeId())) {
         long behind = leader.status().appliedSlot() - its.status().appliedSlot();
-        watch("the joining " + node, -behind, isNamed(node), violate);
+        // A joiner that has caught up gets its vote together with the others.
+        boolean waitsForOther =
+            behind < 100
+                && cluster.nodes().stream()
+                    .anyMatch(it -> joining.contains(it.nodeId()) && isNamed(it));
+        watch("the joining " + node, -behind, isNamed(node) || waitsForOther, violate);
       }
       if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
         cluster.story.count("seconds of pacing");
