@@ -41,6 +41,7 @@ final class SettingKeys {
           tls.key-store tls.key-store-password tls.key-store-password-file
 
           status.listen status.password status.password-file status.changes status.tls
+          status.read-password status.read-password-file
           status.rows
 
           serve.listen serve.addresses serve.password serve.password-file serve.certificates

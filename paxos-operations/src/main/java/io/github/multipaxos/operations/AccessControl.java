@@ -9,7 +9,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which requests may see the status of the node. */
+/** Decides which requests may see the status of the node, and which may do more. */
 final class AccessControl {
 
   /** The names under which a browser on the same machine reaches the loopback interface. */
@@ -19,14 +19,35 @@ final class AccessControl {
 
   private final Optional<Secret> password;
 
+  private volatile Optional<Secret> readPassword = Optional.empty();
+
   AccessControl(Optional<String> password) {
     this.password = password.map(Secret::of);
   }
 
+  Optional<Secret> readPassword() {
+    return readPassword;
+  }
+
+  void setReadPassword(Optional<Secret> secret) {
+    readPassword = secret;
+  }
+
+  /** Returns whether a request may see the status and the rows. */
+  boolean mayRead(Exchange exchange) {
+    return isAllowed(exchange) || hasSent(readPassword, exchange);
+  }
+
+  /** Returns the status for a request that is not allowed: 403 if it may only read, or else 401. */
+  int refusalStatus(Exchange exchange) {
+    return hasSent(readPassword, exchange) ? 403 : 401;
+  }
+
   /**
-   * Returns whether a request is allowed. A client with a certificate needs no password. Without a
-   * password only the loopback interface is reachable, but a website could point its own name to it
-   * and have a browser read the answers. The name in the request gives that away.
+   * Returns whether a request is allowed all that the port offers. A client with a certificate
+   * needs no password. Without a password only the loopback interface is reachable, but a website
+   * could point its own name to it and have a browser read the answers. The name in the request
+   * gives that away.
    */
   boolean isAllowed(Exchange exchange) {
     if (exchange.session().isPresent()) {
@@ -37,6 +58,10 @@ final class AccessControl {
       String host = exchange.header("Host");
       return host == null || LOCAL_HOST.matcher(host).matches();
     }
+    return hasSent(password, exchange);
+  }
+
+  private static boolean hasSent(Optional<Secret> password, Exchange exchange) {
     String sent = secret(exchange.header("Authorization"));
     return sent != null && password.isPresent() && matches(password.get(), sent);
   }
@@ -49,6 +74,9 @@ final class AccessControl {
 
   /** Returns what a request lacks that is not allowed. */
   String requirement(Exchange exchange) {
+    if (hasSent(readPassword, exchange)) {
+      return "the read password only shows the status and the rows; ask an operator to do this";
+    }
     if (exchange.session().isPresent()) {
       return (password.isPresent() ? "the password or " : "") + "a client certificate is required";
     }

@@ -54,6 +54,7 @@ public final class HostOperations {
     ImplicitServer.Opening opening =
         () -> {
           OperationsServer server = start(host, options);
+          server.allowReaders(settings);
           if (showsRows) {
             server.showRows();
           }

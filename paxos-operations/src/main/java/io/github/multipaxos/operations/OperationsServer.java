@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -52,13 +53,16 @@ public final class OperationsServer implements AutoCloseable {
   private final MetricsText metrics;
   private final StatusTables tables;
   private final RowRoutes rows;
+  private final AccessControl access;
 
   private OperationsServer(
       SwitchablePort port,
       String scheme,
       MetricsText metrics,
       StatusTables tables,
-      RowRoutes rows) {
+      RowRoutes rows,
+      AccessControl access) {
+    this.access = access;
     this.rows = rows;
     this.tables = tables;
     this.port = port;
@@ -131,6 +135,8 @@ public final class OperationsServer implements AutoCloseable {
     if (earlier.isPresent() && earlier.get().rows.isOn()) {
       rows.switchOn();
     }
+    AccessControl access = new AccessControl(options.password());
+    earlier.ifPresent(it -> access.setReadPassword(it.access.readPassword()));
     SwitchablePort port = earlier.isPresent() ? earlier.get().port : new SwitchablePort(options);
     try {
       List<Runnable> timers = new ArrayList<>();
@@ -139,10 +145,10 @@ public final class OperationsServer implements AutoCloseable {
       Routes routes = routesOf.apply(tables);
       MetricsText metrics = MetricsText.of(options, () -> own.apply(eachSecond));
       eachSecond.accept(routes::sample);
-      OperatorRequests requests = new OperatorRequests(options, port.backups());
+      OperatorRequests requests = new OperatorRequests(options, access, port.backups());
       port.serve(
           options,
-          new RequestHandler(routes, metrics, options, requests, rows)::handle,
+          new RequestHandler(routes, metrics, access, requests, rows)::handle,
           () -> {
             timers.forEach(Runnable::run);
             tables.close();
@@ -150,7 +156,7 @@ public final class OperationsServer implements AutoCloseable {
             metrics.close();
           });
       String scheme = options.tls().isPresent() ? "https" : "http";
-      return new OperationsServer(port, scheme, metrics, tables, rows);
+      return new OperationsServer(port, scheme, metrics, tables, rows, access);
     } catch (RuntimeException | Error e) {
       port.close();
       throw e;
@@ -200,6 +206,19 @@ public final class OperationsServer implements AutoCloseable {
    */
   public void showRows() {
     rows.switchOn();
+  }
+
+  /**
+   * Accepts the setting {@code status.read-password}, if it is given. That second password shows
+   * the status and the rows, and never makes a call, a change or a backup. A server that settings
+   * have started does this by itself.
+   *
+   * @throws IllegalArgumentException if that password is too short, equals {@code status.password},
+   *     or would restrict nobody because the settings have neither that password nor TLS
+   * @since 0.1.0
+   */
+  public void allowReaders(Settings settings) {
+    access.setReadPassword(OperationsSettings.readPassword(settings));
   }
 
   StatusTables tables() {

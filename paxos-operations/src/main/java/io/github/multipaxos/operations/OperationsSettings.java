@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -67,6 +68,7 @@ public final class OperationsSettings {
           key -> key.startsWith("status.password"),
           "must have at least " + OperationsOptions.MIN_PASSWORD + " characters");
     }
+    var unused = readPassword(settings); // A mistake stops the start before the node opens its log.
     return Optional.of(
         new OperationsOptions(
             listen.get(),
@@ -75,6 +77,26 @@ public final class OperationsSettings {
             Optional.empty(),
             settings.isOn("status.changes"),
             tls));
+  }
+
+  /** Returns the password that only reads, and refuses one that would not restrict its users. */
+  static Optional<Secret> readPassword(Settings settings) {
+    Optional<Secret> second = settings.secret("status.read-password");
+    if (second.isEmpty()) {
+      return second;
+    }
+    String text = second.get().reveal().strip();
+    Optional<Secret> first = settings.secret("status.password");
+    String name = settings.nameOf("status.password");
+    Predicate<String> keys = key -> key.startsWith("status.read-password");
+    if (text.length() < OperationsOptions.MIN_PASSWORD) {
+      settings.refuse(keys, "must have at least " + OperationsOptions.MIN_PASSWORD + " characters");
+    } else if (first.isEmpty() && !settings.isOn("status.tls")) {
+      settings.refuse(keys, "restricts nobody while the port needs no password; set " + name);
+    } else if (first.filter(it -> it.reveal().strip().equals(text)).isPresent()) {
+      settings.refuse(keys, "equals " + name + ", which allows more; choose another password");
+    }
+    return second;
   }
 
   private static IllegalArgumentException withoutCertificate(Settings settings) {

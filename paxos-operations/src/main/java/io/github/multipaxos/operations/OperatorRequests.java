@@ -31,8 +31,8 @@ final class OperatorRequests {
   private final boolean isEnabled;
   private final BackupTransfers backups;
 
-  OperatorRequests(OperationsOptions options, BackupTransfers backups) {
-    this.access = new AccessControl(options.password());
+  OperatorRequests(OperationsOptions options, AccessControl access, BackupTransfers backups) {
+    this.access = access;
     this.isEnabled = options.allowsChanges();
     this.backups = backups;
   }
@@ -102,7 +102,7 @@ final class OperatorRequests {
 
   private Optional<HttpAnswer> refusal(Exchange exchange) {
     if (!access.isAllowed(exchange)) {
-      return Optional.of(text(401, access.requirement(exchange)));
+      return Optional.of(text(access.refusalStatus(exchange), access.requirement(exchange)));
     }
     if (!isEnabled) {
       return Optional.of(

@@ -27,14 +27,14 @@ final class RequestHandler {
   RequestHandler(
       Routes root,
       MetricsText metrics,
-      OperationsOptions options,
+      AccessControl access,
       OperatorRequests requests,
       RowRoutes rows) {
     this.rows = rows;
     this.root = root;
     this.metrics = metrics;
     this.requests = requests;
-    this.access = new AccessControl(options.password());
+    this.access = access;
     this.files =
         Map.of(
             "/", file("status.html", "text/html; charset=utf-8"),
@@ -78,7 +78,7 @@ final class RequestHandler {
   private void read(Exchange exchange, Target target) {
     if (RowRoutes.serves(target.path())
         && target.routes().isPresent()
-        && access.isAllowed(exchange)) {
+        && access.mayRead(exchange)) {
       rows.handle(exchange, target.routes().get(), target.path());
     } else {
       exchange.send(answer(exchange, target));
@@ -88,7 +88,7 @@ final class RequestHandler {
   private HttpAnswer answer(Exchange exchange, Target target) {
     String path = target.path();
     Optional<Routes> routes = target.routes();
-    boolean isAllowed = access.isAllowed(exchange);
+    boolean isAllowed = access.mayRead(exchange);
     if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
       return probe(routes.get(), path.substring(1), isAllowed);
     }

@@ -200,13 +200,14 @@ public final class ServerOptions {
     if (!isFleet()) {
       return new Placement(
           beforeStart.andThen(node -> applyTo(node).log(log).transport(newTransport())),
-          Optional.empty());
+          Optional.empty(),
+          settings);
     }
     PaxosHost.Builder builder = PaxosHost.builder().config(config).settings(withSegmentBytes());
     String password = "tls.key-store-password"; // its file may be a pipe, which has been read
     settings.secret(password).ifPresent(it -> builder.settings(Settings.of(Map.of(password, it))));
     PaxosHost host = builder.start();
-    return new Placement(beforeStart.andThen(host.main()), Optional.of(host));
+    return new Placement(beforeStart.andThen(host.main()), Optional.of(host), settings);
   }
 
   /** Has the builder of the node passed to an action, before the node starts. */

@@ -12,8 +12,10 @@ import io.github.multipaxos.server.RunningServer;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,7 @@ final class ServerLifecycle implements RunningServer {
       KvNode.Settings settings, DurableLog log, Transport transport, ClientOptions clients)
       throws IOException {
     return new ServerLifecycle(
-        new Placement(node -> {}, Optional.empty()),
+        new Placement(node -> {}, Optional.empty(), Settings.of(Map.of())),
         it -> KvNode.start(settings, log, transport, it),
         settings.config(),
         clients);

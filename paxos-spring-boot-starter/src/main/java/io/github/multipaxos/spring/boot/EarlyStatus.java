@@ -6,6 +6,7 @@ import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,14 @@ import org.springframework.context.event.ContextRefreshedEvent;
 final class EarlyStatus implements ApplicationListener<ContextRefreshedEvent>, AutoCloseable {
 
   private final OperationsOptions options;
+  private final Settings settings;
   private final ApplicationContext context;
   private @Nullable OperationsServer ofHost;
   private Runnable closeOfNode = () -> {};
   private Runnable release = () -> {};
 
-  EarlyStatus(OperationsOptions options, ApplicationContext context) {
+  EarlyStatus(OperationsOptions options, Settings settings, ApplicationContext context) {
+    this.settings = settings;
     this.options = options;
     this.context = context;
   }
@@ -34,6 +37,7 @@ final class EarlyStatus implements ApplicationListener<ContextRefreshedEvent>, A
   synchronized void open(PaxosHost host) throws IOException {
     release = HostAccess.get().holdReadiness(host);
     ofHost = HostOperations.start(host, options);
+    ofHost.allowReaders(settings);
   }
 
   /** Serves the start of a node without a host. */
@@ -44,6 +48,7 @@ final class EarlyStatus implements ApplicationListener<ContextRefreshedEvent>, A
   /** Returns the server of the member, which the caller closes. */
   synchronized OperationsServer handOver(Connection connection) throws IOException {
     OperationsServer server = serverOf(connection);
+    server.allowReaders(settings);
     closeOfNode.run(); // With port 0, the member's server has not taken its place.
     return server;
   }

@@ -16,6 +16,7 @@ import io.github.multipaxos.text.development.DevelopmentSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -110,7 +111,8 @@ final class PortBeans {
   @ConditionalOnMissingBean(OperationsServer.class)
   EarlyStatus paxosEarlyStatus(
       PaxosProperties properties, Bundles bundles, ApplicationContext context) throws IOException {
-    return new EarlyStatus(operations(properties.settings(), bundles), context);
+    Settings settings = TrainingRun.isOn() ? Settings.of(Map.of()) : properties.settings();
+    return new EarlyStatus(operations(settings, bundles), settings, context);
   }
 
   @Bean
