@@ -71,4 +71,9 @@ record ArrayType(Class<?> component, Element element) implements StoredType {
     }
     return true;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return JsonArray.of(this, shapes);
+  }
 }

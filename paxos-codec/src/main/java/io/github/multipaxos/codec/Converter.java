@@ -115,6 +115,15 @@ public final class Converter<T> {
       public String describe(TypeNames names) {
         return stored.describe(names);
       }
+
+      @Override
+      public JsonShape json(JsonShapes shapes) {
+        return new JsonConverted(
+            "the converter of " + type.getSimpleName(),
+            shapes.of(stored),
+            (value, path) -> convert(toStored, value, path),
+            (value, path) -> convert(Converter.this::restore, value, path));
+      }
     };
   }
 

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 /** An enum. Its constants are stored by name, so they can be reordered. */
 final class EnumType implements StoredType {
 
+  private final Class<?> type;
   private final String typeName;
   private final byte[][] encodedByOrdinal;
   private final String[] useByOrdinal;
@@ -24,6 +25,7 @@ final class EnumType implements StoredType {
    * @param removed the names of constants that were given up
    */
   EnumType(Class<?> type, List<String> names, List<String> removed) {
+    this.type = type;
     this.removed = removed;
     this.constants = List.copyOf(names);
     typeName = type.getSimpleName();
@@ -102,5 +104,10 @@ final class EnumType implements StoredType {
   @Override
   public boolean isImmutable() {
     return true;
+  }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return new JsonEnum(type);
   }
 }

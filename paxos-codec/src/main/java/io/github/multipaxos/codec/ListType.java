@@ -141,4 +141,9 @@ record ListType(Element element, Function<List<@Nullable Object>, Object> create
     }
     return true;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return JsonArray.of(this, shapes);
+  }
 }

@@ -169,4 +169,9 @@ record MapType(
         || (order != KeyOrder.NATURAL
             && (CacheMaps.evicts(map) || CacheMaps.willMoveKeys((Map<?, ?>) map)));
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return new JsonMap(this, shapes.of(key), shapes.of(value));
+  }
 }

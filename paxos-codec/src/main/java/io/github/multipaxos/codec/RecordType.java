@@ -457,4 +457,9 @@ final class RecordType implements StoredType {
   public boolean isImmutable() {
     return isImmutable;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return JsonRecord.of(this, type, shapes);
+  }
 }

@@ -85,4 +85,9 @@ record ScalarType<T>(
   public boolean isLeaf() {
     return true;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return JsonScalar.of(type);
+  }
 }

@@ -114,4 +114,9 @@ record SetType(
     return (order == KeyOrder.ENCODED && KeyOrder.isLost(value, create.get()))
         || (order != KeyOrder.NATURAL && CacheMaps.isSetOfOne((Set<?>) value));
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return JsonArray.of(this, shapes);
+  }
 }

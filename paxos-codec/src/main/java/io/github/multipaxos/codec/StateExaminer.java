@@ -4,6 +4,7 @@ import static io.github.multipaxos.codec.TypeResolver.rejected;
 
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.PlainType;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.StoredRows;
 import io.github.multipaxos.table.schema.CodecAccess;
@@ -25,6 +26,11 @@ final class StateExaminer extends CodecAccess {
   }
 
   private StateExaminer() {}
+
+  @Override
+  public PlainType plainTypeOf(Type type, Converter<?>... converters) {
+    return JsonType.of(type, converters);
+  }
 
   @Override
   public <S> List<String> silentChangesIn(CborState<S> type, S state) {

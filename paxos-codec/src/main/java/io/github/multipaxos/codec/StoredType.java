@@ -111,4 +111,9 @@ interface StoredType {
   default Object parse(String text) {
     throw new IllegalArgumentException("its type cannot have a default; declare it as Optional");
   }
+
+  /** Returns how the values look in plain JSON. Only {@link JsonShapes#of} calls this. */
+  default JsonShape json(JsonShapes shapes) {
+    throw new IllegalStateException("a table is no value");
+  }
 }

@@ -56,4 +56,13 @@ record TimersType(StoredType deadlines) implements StoredType {
   public boolean visitParts(Object value, Parts parts) {
     return parts.visit(null, deadlines, ((Timers<?>) value).deadlinesMillis());
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return new JsonConverted(
+        "Timers",
+        shapes.of(deadlines),
+        (timers, path) -> ((Timers<?>) timers).deadlinesMillis(),
+        (map, path) -> of((Map<?, ?>) map));
+  }
 }

@@ -56,4 +56,13 @@ final class TokensType implements StoredType {
   public boolean isLeaf() {
     return true;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    return new JsonConverted(
+        "Tokens",
+        JsonScalar.of(Long.class),
+        (tokens, path) -> ((Tokens) tokens).last(),
+        (last, path) -> of((Long) last));
+  }
 }

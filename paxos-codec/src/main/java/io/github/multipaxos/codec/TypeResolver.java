@@ -87,6 +87,11 @@ final class TypeResolver {
     public String describe(TypeNames names) {
       return target().describe(names);
     }
+
+    @Override
+    public JsonShape json(JsonShapes shapes) {
+      return shapes.of(target());
+    }
   }
 
   private TypeResolver(boolean isReadOnly, @Nullable TableTypes tables, Converter<?>[] given) {
@@ -102,7 +107,7 @@ final class TypeResolver {
 
   /** Returns the stored form of a command, whose List, Set and Map are read as unmodifiable. */
   static StoredType command(Type type, Converter<?>[] converters) {
-    return new TypeResolver(/* isReadOnly= */ true, null, converters).root(type);
+    return ofCommands(converters).root(type);
   }
 
   /** Returns the stored form of a state, whose collections are read as mutable. */
@@ -113,6 +118,16 @@ final class TypeResolver {
   /** Returns a resolver for a state of tables, whose rows are read like commands. */
   static TypeResolver ofTables(TableTypes tables, Converter<?>[] converters) {
     return new TypeResolver(/* isReadOnly= */ true, tables, converters);
+  }
+
+  /** Returns a resolver for commands and results. */
+  static TypeResolver ofCommands(Converter<?>[] converters) {
+    return new TypeResolver(/* isReadOnly= */ true, null, converters);
+  }
+
+  /** Returns the records, enums and sealed interfaces that were found so far. */
+  Map<Declared, StoredType> resolved() {
+    return resolved;
   }
 
   /** Returns whether a List, Set or Map is read as unmodifiable. */

@@ -205,4 +205,11 @@ final class VariantType implements StoredType {
   public boolean isImmutable() {
     return isImmutable;
   }
+
+  @Override
+  public JsonShape json(JsonShapes shapes) {
+    Map<Class<?>, StoredType> classes = new HashMap<>();
+    variantByClass.forEach((each, variant) -> classes.put(each, variant.type()));
+    return JsonVariants.of(this, type, classes, shapes);
+  }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.table.schema;
 
 import io.github.multipaxos.codec.CborState;
 import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.table.format.PlainType;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.format.StoredRows;
 import java.lang.reflect.Type;
@@ -48,6 +49,13 @@ public abstract class CodecAccess {
       List<Class<?>> hidden,
       Function<RowFormat, StoredRows> empty,
       Converter<?>... converters);
+
+  /**
+   * Returns the plain JSON of a type. Examines all classes that belong to it, so keep the result.
+   *
+   * @throws IllegalArgumentException if the codec does not support the type
+   */
+  public abstract PlainType plainTypeOf(Type type, Converter<?>... converters);
 
   /** Describes the masking accessors and the first shared array in the state of a RecordMachine. */
   public abstract <S> List<String> silentChangesIn(CborState<S> type, S state);

@@ -124,8 +124,12 @@ public final class Json {
   }
 
   private static void writeString(String text, StringBuilder to) {
+    writeExactly(withoutHalves(text), to);
+  }
+
+  /** Writes a string in quotes, and half of a surrogate pair as an escape. */
+  static void writeExactly(String whole, StringBuilder to) {
     to.append('"');
-    String whole = withoutHalves(text);
     for (int i = 0; i < whole.length(); i++) {
       char next = whole.charAt(i);
       if (next == '"' || next == '\\') {

@@ -1,4 +1,4 @@
-/** Writes JSON, for the status page and for the command {@code paxos}. */
+/** Reads and writes JSON, for the status page and for the command {@code paxos}. */
 @NullMarked
 package io.github.multipaxos.operations.json;
 

@@ -1,0 +1,56 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.table.format.PlainSchemas;
+import io.github.multipaxos.table.format.PlainType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plain JSON of a whole value.
+ *
+ * @param slot the place of the value; of an optional, that of its content
+ * @param optional the kind of optional that the value is, or null
+ */
+record JsonType(JsonSlot slot, @Nullable OptionalKind optional) implements PlainType {
+
+  /** Returns the plain JSON of a type of commands or results. */
+  static PlainType of(Type type, Converter<?>[] converters) {
+    TypeResolver resolver = TypeResolver.ofCommands(converters);
+    // As a component, the value may also be an optional.
+    Declared holder = new Declared(BareType.Value.class, List.of(Declared.of(type)), false, null);
+    RecordField value = ((RecordType) resolver.resolve(holder, "value")).components().get(0);
+    JsonShapes shapes = new JsonShapes(resolver.resolved());
+    return new JsonType(JsonRecord.slotOf(value, shapes), value.optional());
+  }
+
+  @Override
+  public @Nullable Object toPlain(@Nullable Object value) {
+    if (optional == null || value == null) {
+      return slot.write(value, JsonPath.ROOT);
+    }
+    return value.equals(optional.empty())
+        ? null
+        : slot.write(optional.unwrap(value), JsonPath.ROOT);
+  }
+
+  @Override
+  public @Nullable Object fromPlain(@Nullable Object tree) {
+    Object value = slot.read(tree, JsonPath.ROOT);
+    if (optional == null) {
+      return value;
+    }
+    return value == null ? optional.empty() : optional.wrap(value);
+  }
+
+  @Override
+  public Map<String, Object> schema(PlainSchemas named) {
+    return slot.schema(named);
+  }
+
+  @Override
+  public @Nullable Object example() {
+    return slot.shape().example(new JsonExample());
+  }
+}
