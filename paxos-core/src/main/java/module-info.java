@@ -77,7 +77,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.port to
       io.github.multipaxos.client,
       io.github.multipaxos.operations,
-      io.github.multipaxos.replica;
+      io.github.multipaxos.replica,
+      io.github.multipaxos.spring;
   exports io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.protocol.epoch to

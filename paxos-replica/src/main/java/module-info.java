@@ -10,6 +10,8 @@ module io.github.multipaxos.replica {
   requires static org.jspecify;
 
   exports io.github.multipaxos.replica;
+  exports io.github.multipaxos.replica.http to
+      io.github.multipaxos.spring;
   exports io.github.multipaxos.table.heap to
       io.github.multipaxos.tables.rocksdb;
   exports io.github.multipaxos.table.tree to

@@ -42,7 +42,7 @@ final class SettingKeys {
 
           status.listen status.password status.password-file status.changes status.tls
           status.read-password status.read-password-file
-          status.rows
+          status.rows status.calls
 
           serve.listen serve.addresses serve.password serve.password-file serve.certificates
           serve.trusted-network serve.tls.cert-file serve.tls.key-file serve.tls.ca-cert-file

@@ -20,14 +20,17 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A whole request, and the way to answer it. It ends with {@link #send}, {@link #endStream} or
- * {@link #abort}. Used by one thread at a time.
+ * {@link #abort}. Used by one thread at a time, but another may {@link #send} too: the first wins.
  */
 final class Exchange {
 
@@ -40,7 +43,9 @@ final class Exchange {
   private final HttpRequest request;
   private final byte[] content;
   private final Optional<SSLSession> session;
-  private final HttpHeaders answerHeaders = new DefaultHttpHeaders();
+  private final HttpHeaders answerHeaders = new DefaultHttpHeaders(); // guarded by this
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
+  private volatile Runnable onEnd = () -> {};
 
   Exchange(
       HttpConnection connection,
@@ -92,6 +97,30 @@ final class Exchange {
     return request.headers().get(name);
   }
 
+  /** Returns all headers of the request with this name. */
+  List<String> headers(String name) {
+    return request.headers().getAll(name);
+  }
+
+  /** Returns whether a browser says that a page of another site has caused the request. */
+  boolean isFromAnotherSite() {
+    String site = header("Sec-Fetch-Site");
+    return site == null ? header("Origin") != null : !site.matches("same-origin|none");
+  }
+
+  /** Sets what runs once, when the request is answered or aborted. */
+  void whenEnded(Runnable task) {
+    onEnd = task;
+  }
+
+  private boolean end() {
+    boolean isFirst = !hasEnded.getAndSet(true);
+    if (isFirst) {
+      onEnd.run();
+    }
+    return isFirst;
+  }
+
   byte[] content() {
     return content;
   }
@@ -107,12 +136,20 @@ final class Exchange {
   }
 
   /** Sets a header of the answer. */
-  void setHeader(String name, String value) {
+  synchronized void setHeader(String name, String value) {
     answerHeaders.set(name, value);
   }
 
   /** Answers, to {@code HEAD} without the content. Never blocks, so a node's thread may call it. */
   void send(HttpAnswer answer) {
+    send(answer, Map.of());
+  }
+
+  /** Answers with headers that only this answer has. */
+  void send(HttpAnswer answer, Map<String, String> own) {
+    if (!end()) {
+      return;
+    }
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
@@ -121,6 +158,7 @@ final class Exchange {
                 ? Unpooled.EMPTY_BUFFER
                 : Unpooled.wrappedBuffer(answer.body()));
     response.headers().set(headers(answer.type(), answer.body().length));
+    own.forEach(response.headers()::set);
     connection.finish(response);
   }
 
@@ -142,6 +180,7 @@ final class Exchange {
 
   /** Closes the connection, so that the client notices a missing or incomplete answer. */
   void abort() {
+    var unused = end();
     HttpConnection.abort(connection.channel());
   }
 
@@ -157,8 +196,9 @@ final class Exchange {
     }
   }
 
-  private HttpHeaders headers(String type, long length) {
+  private synchronized HttpHeaders headers(String type, long length) {
     return answerHeaders
+        .copy()
         .set("Date", DateFormatter.format(Date.from(Instant.now())))
         .set("Content-Type", type)
         .set("Content-Length", length)

@@ -51,12 +51,16 @@ public final class HostOperations {
                     new IllegalArgumentException(
                         "the status page needs " + settings.nameOf("status.listen")));
     boolean showsRows = DevelopmentSettings.showsRows(settings);
+    boolean allowsCalls = DevelopmentSettings.allowsCalls(settings);
     ImplicitServer.Opening opening =
         () -> {
           OperationsServer server = start(host, options);
           server.allowReaders(settings);
           if (showsRows) {
             server.showRows();
+          }
+          if (allowsCalls) {
+            server.allowCalls();
           }
           return server;
         };

@@ -4,6 +4,8 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.operations.text.TerminalText;
+import io.github.multipaxos.port.CallSource;
+import io.github.multipaxos.port.Problem;
 import io.github.multipaxos.port.RowSource;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -216,6 +218,21 @@ final class HostRoutes implements Routes {
                     ? new StartingRoutes.TooEarly()
                     : new IllegalStateException(withoutMain("/tables").getMessage()))
         .rows();
+  }
+
+  @Override
+  public CallSource calls() {
+    return main()
+        .orElseThrow(
+            () ->
+                new CallRoutes.Refusal(
+                    Problem.refused(404, "NO_GROUP", withoutMain("/requests").getMessage())))
+        .calls();
+  }
+
+  @Override
+  public boolean isStarting() {
+    return host.isHeld() || !host.starts().isEmpty();
   }
 
   /** Returns the main group if there is no other, for an answer that must hold for all data. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.port.Problem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final int MAX_PIPELINED = 16;
 
+  /** So much of a call that is too large is read, because most clients read no answer before. */
+  private static final int MAX_DISCARDED = 16 << 20;
+
+  /** For so long after its opening, a connection with TLS stays open after a call. */
+  private static final long ENCRYPTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   // The refusals quote nothing, because a request may hold a password.
   private static final String MALFORMED =
       "the request is malformed; send HTTP/1.1, and percent-encode the URL\n";
@@ -54,24 +62,30 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private final WaitingClients idle;
   private final WaitingClients slow;
   private final Executor threads;
+  private final CallThreads calls;
   private final Consumer<Exchange> handler;
+  private final long openedNanos = System.nanoTime();
   private final Queue<Runnable> unanswered = new ArrayDeque<>(); // the first is being answered
   private ByteArrayOutputStream content = new ByteArrayOutputStream();
   private @Nullable HttpRequest head;
   private int headBytes;
   private int received;
   private boolean isEnding;
+  private boolean isCall; // whether the head is that of a call
+  private boolean isDiscarding;
 
   HttpConnection(
       Channel channel,
       WaitingClients idle,
       WaitingClients slow,
       Executor threads,
+      CallThreads calls,
       Consumer<Exchange> handler) {
     this.channel = channel;
     this.idle = idle;
     this.slow = slow;
     this.threads = threads;
+    this.calls = calls;
     this.handler = handler;
   }
 
@@ -96,7 +110,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     public void channelRead(ChannelHandlerContext context, Object message) {
       ByteBuf bytes = (ByteBuf) message;
       received += bytes.readableBytes();
-      if (received > MAX_RECEIVED) {
+      if (received > (isDiscarding ? MAX_DISCARDED : MAX_RECEIVED)) {
         bytes.release();
         abort(channel);
         return;
@@ -126,6 +140,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (isEnding || !channel.isOpen()) {
       return;
     }
+    if (part instanceof HttpRequest request) {
+      isCall = isCall(request);
+    }
     if (part.decoderResult().isFailure()) {
       refuse(part.decoderResult().cause() instanceof TooLongFrameException ? TOO_LARGE : MALFORMED);
     } else if (part instanceof HttpRequest request) {
@@ -142,11 +159,26 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     if (!isUnderstood(request)) {
       refuse(MALFORMED);
     } else if (HttpUtil.getContentLength(request, 0L) > RequestDecoder.MAX_BYTES - headBytes) {
-      refuse(TOO_LARGE);
+      isDiscarding =
+          isCall
+              && unanswered.isEmpty()
+              && !HttpUtil.is100ContinueExpected(request)
+              && HttpUtil.getContentLength(request, 0L) < MAX_DISCARDED - MAX_RECEIVED;
+      if (!isDiscarding) {
+        refuse(TOO_LARGE);
+      }
     } else if (HttpUtil.is100ContinueExpected(request) && unanswered.isEmpty()) {
       var unused =
           channel.writeAndFlush(
               new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+  }
+
+  private static boolean isCall(HttpRequest request) {
+    try {
+      return CallRoutes.serves(new URI(request.uri()).getPath());
+    } catch (URISyntaxException e) {
+      return CallRoutes.serves(request.uri());
     }
   }
 
@@ -162,30 +194,54 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void add(HttpRequest request, HttpContent part) {
-    content.writeBytes(ByteBufUtil.getBytes(part.content()));
-    if (headBytes + content.size() > RequestDecoder.MAX_BYTES) {
-      refuse(TOO_LARGE);
+    if (!isDiscarding) {
+      content.writeBytes(ByteBufUtil.getBytes(part.content()));
+    }
+    if (isDiscarding || headBytes + content.size() > RequestDecoder.MAX_BYTES) {
+      isDiscarding = isCall && unanswered.isEmpty() && !(part instanceof LastHttpContent);
+      if (!isDiscarding) {
+        refuse(TOO_LARGE);
+      }
     } else if (part instanceof LastHttpContent) {
       Optional<SSLSession> session =
           Optional.ofNullable(channel.pipeline().get(SslHandler.class))
               .map(tls -> tls.engine().getSession());
       isEnding =
           !HttpUtil.isKeepAlive(request)
-              || session.isPresent() // so that each request meets the present authorities
+              || (session.isPresent() && !staysEncrypted())
               || HttpUtil.isTransferEncodingChunked(request) // a proxy may see another end
               || unanswered.size() >= MAX_PIPELINED;
       Exchange exchange = new Exchange(this, request, content.toByteArray(), session, isEnding);
       head = null;
       content = new ByteArrayOutputStream();
-      enqueue(() -> dispatch(exchange));
+      enqueue(
+          isCall
+              ? () -> calls.execute(exchange, () -> handle(exchange))
+              : () -> dispatch(exchange));
     }
+  }
+
+  /**
+   * A connection with TLS ends, so that the next request meets the present authorities. Calls get a
+   * short respite: a handshake for each would cost more than the call, and would crowd out probes.
+   */
+  private boolean staysEncrypted() {
+    return isCall && System.nanoTime() - openedNanos < ENCRYPTED_NANOS;
   }
 
   private void refuse(String sentence) {
     isEnding = true;
     HttpRequest any = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     Exchange exchange = new Exchange(this, any, new byte[0], Optional.empty(), true);
-    enqueue(() -> exchange.send(new HttpAnswer(400, HttpAnswer.TEXT, sentence)));
+    if (isCall) {
+      Problem problem =
+          sentence.equals(TOO_LARGE)
+              ? CallProblems.TOO_LARGE
+              : CallProblems.invalid(400, sentence.strip());
+      enqueue(() -> CallProblems.send(exchange, problem));
+    } else {
+      enqueue(() -> exchange.send(new HttpAnswer(400, HttpAnswer.TEXT, sentence)));
+    }
   }
 
   private void enqueue(Runnable answer) {
@@ -208,9 +264,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     try {
       handler.accept(exchange);
     } catch (RuntimeException e) {
-      abort(channel); // the client sees that it gets no answer
+      exchange.abort(); // the client sees that it gets no answer
     } catch (Error e) {
-      abort(channel);
+      exchange.abort();
       throw e;
     }
   }

@@ -33,11 +33,12 @@ final class HttpListener implements AutoCloseable {
   static final int MAX_IDLE = 200;
   static final int MAX_SLOW = 80;
 
-  private static final int BACKLOG = 64;
+  private static final int BACKLOG = 512; // A probe that finds it full loses a second.
   private static final long CLOSE_SECONDS = 5;
 
   private final EventLoopGroup loop = newLoop();
   private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
+  private final CallThreads calls = new CallThreads();
   private final Channel socket;
   private volatile Consumer<Exchange> handler = Exchange::abort;
   private volatile Optional<Supplier<SSLContext>> tls;
@@ -47,7 +48,8 @@ final class HttpListener implements AutoCloseable {
    *
    * @param tls is asked for the context of each connection
    * @param limit the time in which a client must send its request, and again take the answer
-   * @param threads run the handler, {@code tls} and the expensive steps of handshakes
+   * @param threads run the handler, except for calls, and {@code tls} and the expensive steps of
+   *     handshakes
    */
   HttpListener(
       InetSocketAddress address,
@@ -75,7 +77,7 @@ final class HttpListener implements AutoCloseable {
                     Optional<Supplier<SSLContext>> context = HttpListener.this.tls;
                     context.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
                     WaitingClients idle = context.isEmpty() ? idlePlain : idleEncrypted;
-                    new HttpConnection(channel, idle, slow, threads, handler).install();
+                    new HttpConnection(channel, idle, slow, threads, calls, handler).install();
                   }
                 })
             .bind(address)
@@ -99,6 +101,10 @@ final class HttpListener implements AutoCloseable {
     return (InetSocketAddress) socket.localAddress();
   }
 
+  CallThreads calls() {
+    return calls;
+  }
+
   /** Replaces the {@code tls} of the constructor, for the connections that are accepted later. */
   void encryptWith(Optional<Supplier<SSLContext>> tls) {
     this.tls = tls;
@@ -110,9 +116,10 @@ final class HttpListener implements AutoCloseable {
     socket.config().setAutoRead(true);
   }
 
-  /** Stops listening and closes all connections. */
+  /** Answers the calls in progress, stops listening and closes all connections. */
   @Override
   public void close() {
+    calls.close();
     // A loop of Netty 4.2 that is told to end while it runs a task leaves its channels open.
     if (!loop.isShuttingDown()) {
       channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);

@@ -4,11 +4,14 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.port.CallSource;
 import io.github.multipaxos.port.PortCertificates;
+import io.github.multipaxos.port.Problem;
 import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.text.Values;
 import java.io.InputStream;
@@ -148,6 +151,27 @@ final class NodeRoutes implements Routes {
                 new IllegalStateException(
                     "this member runs no TableMachine in this group, or is a witness; ask another"
                         + " member or group, or read the state with 'paxos backup' and 'paxos export'"));
+  }
+
+  @Override
+  public CallSource calls() {
+    return CallSource.of(node).orElseThrow(() -> new CallRoutes.Refusal(whyNoCalls()));
+  }
+
+  private Problem whyNoCalls() {
+    NodeStatus status = node.status();
+    return Optional.ofNullable(status.members().members().get(status.identity().node()))
+            .filter(it -> it.isWitness())
+            .isPresent()
+        ? Problem.refused(503, "WITNESS", "This member is a witness. Use another one.")
+        : CallProblems.invalid(
+            404,
+            "this member runs no TableMachine in this group; /groups lists the groups of a host");
+  }
+
+  @Override
+  public boolean isStarting() {
+    return false;
   }
 
   @Override

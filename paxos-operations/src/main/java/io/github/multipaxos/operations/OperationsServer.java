@@ -26,14 +26,15 @@ import java.util.function.Supplier;
  *   <li>{@code /members} has the members, as text
  *   <li>{@code /metrics} has the metrics, in the format of Prometheus
  *   <li>{@code /tables} has the tables and their rows, after {@link #showRows}
+ *   <li>{@code /requests} takes the commands and queries of the service, after {@link #allowCalls}
  * </ul>
  *
  * <p>{@code HostOperations} starts a server for a host with several groups.
  *
- * <p>Nothing can be changed through it, unless {@link OperationsOptions#withChanges} allows the
- * command {@code paxos} to do so. It answers 16 requests at the same time. A client has ten seconds
- * to send its request, and ten to take the answer. Of more than 80 slow or 200 idle connections,
- * the oldest is closed: slow clients cannot keep a probe from its answer.
+ * <p>Nothing else can be changed through it, unless {@link OperationsOptions#withChanges} allows
+ * the command {@code paxos} to do so. It answers 16 requests at the same time. A client has ten
+ * seconds to send its request, and ten to take the answer. Of more than 80 slow or 200 idle
+ * connections, the oldest is closed: slow clients cannot keep a probe from its answer.
  *
  * <p>The probes omit their reasons if a request lacks the password. A healthy witness is ready
  * although it serves no request, because a witness that was never ready would block rolling
@@ -53,6 +54,7 @@ public final class OperationsServer implements AutoCloseable {
   private final MetricsText metrics;
   private final StatusTables tables;
   private final RowRoutes rows;
+  private final CallRoutes calls;
   private final AccessControl access;
 
   private OperationsServer(
@@ -61,9 +63,11 @@ public final class OperationsServer implements AutoCloseable {
       MetricsText metrics,
       StatusTables tables,
       RowRoutes rows,
+      CallRoutes calls,
       AccessControl access) {
     this.access = access;
     this.rows = rows;
+    this.calls = calls;
     this.tables = tables;
     this.port = port;
     this.scheme = scheme;
@@ -138,6 +142,10 @@ public final class OperationsServer implements AutoCloseable {
     AccessControl access = new AccessControl(options.password());
     earlier.ifPresent(it -> access.setReadPassword(it.access.readPassword()));
     SwitchablePort port = earlier.isPresent() ? earlier.get().port : new SwitchablePort(options);
+    CallRoutes calls = new CallRoutes(access, port.calls());
+    if (earlier.isPresent() && earlier.get().calls.isOn()) {
+      calls.switchOn();
+    }
     try {
       List<Runnable> timers = new ArrayList<>();
       Consumer<Runnable> eachSecond = task -> timers.add(port.eachSecond(task));
@@ -148,7 +156,7 @@ public final class OperationsServer implements AutoCloseable {
       OperatorRequests requests = new OperatorRequests(options, access, port.backups());
       port.serve(
           options,
-          new RequestHandler(routes, metrics, access, requests, rows)::handle,
+          new RequestHandler(routes, metrics, access, requests, rows, calls)::handle,
           () -> {
             timers.forEach(Runnable::run);
             tables.close();
@@ -156,7 +164,7 @@ public final class OperationsServer implements AutoCloseable {
             metrics.close();
           });
       String scheme = options.tls().isPresent() ? "https" : "http";
-      return new OperationsServer(port, scheme, metrics, tables, rows, access);
+      return new OperationsServer(port, scheme, metrics, tables, rows, calls, access);
     } catch (RuntimeException | Error e) {
       port.close();
       throw e;
@@ -206,6 +214,25 @@ public final class OperationsServer implements AutoCloseable {
    */
   public void showRows() {
     rows.switchOn();
+  }
+
+  /**
+   * Lets programs send the typed commands and queries of each {@code TableMachine} as JSON, with
+   * {@code POST /requests/NAME} or {@code paxos call}. The setting {@code status.calls} does the
+   * same for a server that settings have started.
+   *
+   * <p>A call needs the password or a client certificate, and no browser can make one. Without a
+   * password or TLS, every program of this machine can. Calls go through the client of the replica,
+   * in its session. They meet the validator, but not your controllers, nor the authorizer of the
+   * port for clients: whoever may call can send every request.
+   *
+   * <p>The logger {@code io.github.multipaxos.operations.calls} notes each type of request with
+   * each status at most every ten seconds, and never a key, a request or a result.
+   *
+   * @since 0.1.0
+   */
+  public void allowCalls() {
+    calls.switchOn();
   }
 
   /**

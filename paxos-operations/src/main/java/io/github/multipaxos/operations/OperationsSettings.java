@@ -42,7 +42,7 @@ public final class OperationsSettings {
     Optional<InetSocketAddress> listen = settings.get("status.listen", OperationsSettings::address);
     if (listen.isEmpty()) {
       settings.warn(
-          key -> key.matches("status\\.(changes|rows|tls)") && settings.isOn(key),
+          key -> key.matches("status\\.(calls|changes|rows|tls)") && settings.isOn(key),
           "has no effect without "
               + settings.nameOf("status.listen")
               + ", which opens the status page",

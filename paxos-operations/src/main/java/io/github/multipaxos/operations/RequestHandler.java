@@ -22,6 +22,7 @@ final class RequestHandler {
   private final AccessControl access;
   private final OperatorRequests requests;
   private final RowRoutes rows;
+  private final CallRoutes calls;
   private final Map<String, HttpAnswer> files;
 
   RequestHandler(
@@ -29,7 +30,9 @@ final class RequestHandler {
       MetricsText metrics,
       AccessControl access,
       OperatorRequests requests,
-      RowRoutes rows) {
+      RowRoutes rows,
+      CallRoutes calls) {
+    this.calls = calls;
     this.rows = rows;
     this.root = root;
     this.metrics = metrics;
@@ -56,6 +59,10 @@ final class RequestHandler {
   }
 
   void handle(Exchange exchange) {
+    if (CallRoutes.serves(exchange.path())) {
+      calls.handle(exchange, root);
+      return;
+    }
     switch (exchange.method()) {
       case "POST" -> change(exchange, Target.of(root, exchange.path()));
       case "GET", "HEAD" -> read(exchange, Target.of(root, exchange.path()));

@@ -50,7 +50,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     this.timer.setRemoveOnCancelPolicy(true);
   }
 
-  private static Thread daemon(Runnable task, String name) {
+  static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;

@@ -4,6 +4,7 @@ import io.github.multipaxos.Erasure;
 import io.github.multipaxos.ErasureOptions;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.node.base.StartProgress;
+import io.github.multipaxos.port.CallSource;
 import io.github.multipaxos.port.RowSource;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -99,6 +100,16 @@ record StartingRoutes(StartProgress start) implements Routes {
   @Override
   public RowSource rows() {
     throw new TooEarly();
+  }
+
+  @Override
+  public CallSource calls() {
+    throw new CallRoutes.Refusal(CallProblems.STARTING);
+  }
+
+  @Override
+  public boolean isStarting() {
+    return true;
   }
 
   @Override

@@ -43,6 +43,10 @@ final class SwitchablePort implements AutoCloseable {
     return listener.address();
   }
 
+  CallThreads calls() {
+    return listener.calls();
+  }
+
   BackupTransfers backups() {
     return backups;
   }

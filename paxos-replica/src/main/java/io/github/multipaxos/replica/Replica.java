@@ -16,12 +16,15 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.host.warning.HostAccess;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.port.CallSource;
+import io.github.multipaxos.replica.http.ReplicaCalls;
 import io.github.multipaxos.replica.migration.Migrator;
 import io.github.multipaxos.replica.outbox.Outbox;
 import io.github.multipaxos.replica.outbox.Outboxes;
 import io.github.multipaxos.replica.run.Runner;
 import io.github.multipaxos.replica.run.ServedMachine;
 import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.ReplicaAccess;
 import io.github.multipaxos.replica.types.UncopiedResult;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
@@ -126,6 +129,7 @@ public final class Replica<S, C, R> implements AutoCloseable {
   private final Trials<C, SessionResponse<Object>> trials;
   private final @Nullable PaxosHost host;
   private final Outboxes outboxes = new Outboxes();
+  private final CallSource calls; // The status port refers to it only weakly.
   private @Nullable PaxosClient<C, R, Object> client;
   private volatile @Nullable ClientServer server;
   private volatile @Nullable Settings unserved; // until serve(…) has used them
@@ -183,6 +187,15 @@ public final class Replica<S, C, R> implements AutoCloseable {
             .flatMap(it -> it.migrator(node, served::tryStep, step -> propose((C) step)));
     if (served.migratesByItself()) {
       migrator.ifPresent(node::whileLeading); // The task ends with the node.
+    }
+    calls =
+        new ReplicaCalls(
+            node,
+            served.typedResults(),
+            ReplicaAccess.get().convertersOf(served.machine()),
+            this::client);
+    if (served.tables().isPresent()) {
+      CallSource.add(node, calls);
     }
   }
 

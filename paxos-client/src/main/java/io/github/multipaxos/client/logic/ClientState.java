@@ -92,6 +92,11 @@ final class ClientState<C, R, E> {
     return present == null ? null : present.beginCall(request, context.link().hasOtherMembers());
   }
 
+  CallTracer.@Nullable Span beginServing(Object request, TraceHeaders caller) {
+    CallTracer present = tracer.get();
+    return present == null ? null : present.beginServing(request, caller);
+  }
+
   Optional<String> cluster() {
     return context.link().cluster();
   }

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +142,35 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   /** Records the calls of this client, of its views and, if it is embedded, of its member. */
   public void setTracer(CallTracer tracer) {
     state.setTracer(tracer);
+  }
+
+  /**
+   * Makes a call on behalf of another process, in a span that continues the caller's trace.
+   *
+   * @param caller null if the caller has named no span; only the call itself is recorded then
+   */
+  public static CompletableFuture<?> serve(
+      PaxosClient<?, ?, ?> client,
+      Object request,
+      @Nullable TraceHeaders caller,
+      Supplier<CompletableFuture<?>> call) {
+    CallTracer.Span span =
+        caller != null && client instanceof LinkedClient<?, ?, ?> linked
+            ? linked.state.beginServing(request, caller)
+            : null;
+    if (span == null) {
+      return call.get();
+    }
+    return TracedCall.within(
+        span,
+        trace -> {
+          CompletableFuture<Object> result = new CompletableFuture<>();
+          span.runInTrace(
+              () ->
+                  Futures.when(
+                      call.get(), Runnable::run, result::complete, result::completeExceptionally));
+          return result;
+        });
   }
 
   /** Returns how often a client has found its servers to belong to another cluster. */

@@ -24,7 +24,18 @@ public final class DevelopmentSettings {
    * Returns whether the status port shows rows, which it does in development unless told not to.
    */
   public static boolean showsRows(Settings settings) {
-    return settings.has("status.rows") ? settings.isOn("status.rows") : isOn(settings);
+    return isOnByDefault(settings, "status.rows");
+  }
+
+  /**
+   * Returns whether the status port takes calls, which it does in development unless told not to.
+   */
+  public static boolean allowsCalls(Settings settings) {
+    return isOnByDefault(settings, "status.calls");
+  }
+
+  private static boolean isOnByDefault(Settings settings, String key) {
+    return settings.has(key) ? settings.isOn(key) : isOn(settings);
   }
 
   /**

@@ -25,8 +25,10 @@ import io.github.multipaxos.wrapper.Parts;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -53,12 +55,14 @@ public class ServedMachine<S, C, R>
   private final List<Object> parts = new ArrayList<>();
   private final boolean decidesRenewals;
   private final boolean limitsResults;
+  private final Map<Class<?>, Type> typedResults;
   private boolean isInTest;
 
   public ServedMachine(RecordMachine<S, C, R> machine, MachineTypes<S, C, R> types) {
     this.machine = machine;
     this.type = types.state();
     this.results = types.results();
+    this.typedResults = types.typedResults();
     this.timed = new TimedRequests(types.requests(), /* hasPool= */ types.tables() != null);
     parts.add(timed.times());
     if (machine instanceof TableMachine<S, C, R> own) {
@@ -112,6 +116,11 @@ public class ServedMachine<S, C, R>
   /** Returns the parts of a {@link TableMachine}; empty for another machine. */
   public final Optional<TableParts<S, C>> tables() {
     return Optional.ofNullable(tables);
+  }
+
+  /** Returns the result type of each typed request. */
+  public final Map<Class<?>, Type> typedResults() {
+    return typedResults;
   }
 
   public final RecordMachine<S, C, R> machine() {

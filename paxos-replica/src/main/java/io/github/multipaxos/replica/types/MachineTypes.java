@@ -17,6 +17,7 @@ import io.github.multipaxos.wrapper.ResultTypes;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,11 @@ public record MachineTypes<S, C, R>(
             ? null
             : new DeclaredResults(
                 Generics.erased(types.get(1)), typed.results(), List.of(converters)));
+  }
+
+  /** Returns the result type of each typed request. */
+  public Map<Class<?>, Type> typedResults() {
+    return declaredResults instanceof DeclaredResults it ? it.byRequest() : Map.of();
   }
 
   /** Says which of the types the codec refuses, and puts its advice in the terms of this API. */

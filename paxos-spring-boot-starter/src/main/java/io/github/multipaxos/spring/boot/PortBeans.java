@@ -121,9 +121,13 @@ final class PortBeans {
   OperationsServer paxosOperationsServer(
       Connection connection, EarlyStatus early, PaxosProperties properties) throws IOException {
     boolean showsRows = DevelopmentSettings.showsRows(properties.settings());
+    boolean allowsCalls = DevelopmentSettings.allowsCalls(properties.settings());
     OperationsServer page = early.handOver(connection);
     if (showsRows) {
       page.showRows();
+    }
+    if (allowsCalls) {
+      page.allowCalls();
     }
     connection.coordination().ifPresent(it -> LockStatus.of(it).addTo(page));
     connection.coordination().ifPresent(it -> InDoubtStatus.of(it).addTo(page));

@@ -1,0 +1,78 @@
+package io.github.multipaxos.port;
+
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the typed requests of a node for its status port (rule SV14). A <em>plain</em> value
+ * consists of the maps, lists and scalars of JSON. Thread-safe.
+ */
+public abstract class CallSource {
+  /** A source refers to its node, so a strong value would keep the weak key forever. */
+  private static final Map<Object, WeakReference<CallSource>> BY_NODE = new WeakHashMap<>();
+
+  /** Creates a source that no port knows yet. */
+  protected CallSource() {}
+
+  /** Notes the source of a node. Something that lives as long as the node must keep it. */
+  public static synchronized void add(Object node, CallSource source) {
+    BY_NODE.put(node, new WeakReference<>(source));
+  }
+
+  /** Returns the source of a node; empty if its state machine has no tables. */
+  public static synchronized Optional<CallSource> of(Object node) {
+    return Optional.ofNullable(BY_NODE.get(node)).map(WeakReference::get);
+  }
+
+  /** Returns the name of the group, for the log. */
+  public abstract String group();
+
+  /** Returns the types of requests by their names. */
+  public abstract SortedMap<String, RequestType> requests();
+
+  /** Returns what a caller is told of a failed call; empty if the failure is a bug. */
+  public abstract Optional<Problem> problemOf(Throwable failure);
+
+  /** A typed command or query. */
+  public interface RequestType {
+
+    /** Returns the name in its path. */
+    String name();
+
+    /** Returns true for a command, and false for a query. */
+    boolean isCommand();
+
+    /** Returns a plain value that {@link #call} can read. */
+    @Nullable Object example();
+
+    /** Sends a plain request, and returns its plain result. Never throws, and never blocks. */
+    CompletableFuture<@Nullable Object> call(@Nullable Object request, Headers headers);
+  }
+
+  /**
+   * What travels beside a request.
+   *
+   * @param key the idempotency key of a command; null if it has none
+   * @param retention for how long the key is kept
+   * @param traceParent the header {@code traceparent}, as it was sent
+   * @param traceState the header {@code tracestate}, as it was sent
+   */
+  public record Headers(
+      @Nullable String key,
+      Duration retention,
+      @Nullable String traceParent,
+      @Nullable String traceState) {
+
+    /** Leaves out the key, which may be a secret. */
+    @Override
+    public String toString() {
+      return "Headers[retention=" + retention + "]";
+    }
+  }
+}

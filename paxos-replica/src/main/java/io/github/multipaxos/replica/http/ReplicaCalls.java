@@ -1,0 +1,205 @@
+package io.github.multipaxos.replica.http;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.logic.TraceHeaders;
+import io.github.multipaxos.codec.Converter;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.port.CallSource;
+import io.github.multipaxos.port.Problem;
+import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.replica.types.MachineTypes;
+import io.github.multipaxos.replica.types.Results;
+import io.github.multipaxos.request.Command;
+import io.github.multipaxos.request.Query;
+import io.github.multipaxos.table.format.PlainType;
+import io.github.multipaxos.table.schema.CodecAccess;
+import io.github.multipaxos.wrapper.BoundedCodec;
+import java.lang.reflect.Type;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the calls of the status port through the client of the replica (rule SV14). */
+public final class ReplicaCalls extends CallSource {
+
+  private final PaxosNode<?, ?> node;
+  private final Map<Class<?>, Type> results;
+  private final Converter<?>[] converters;
+  private final Supplier<? extends PaxosClient<?, ?, ?>> client;
+  private final Problems problems = new Problems(AsyncLogger.of(Replica.class)::warn);
+  private @Nullable SortedMap<String, RequestType> requests;
+
+  /**
+   * Creates the source, which costs nothing until it is used.
+   *
+   * @param results the result type of each typed request
+   * @param client throws an {@link IllegalStateException} once the replica is closed
+   */
+  public ReplicaCalls(
+      PaxosNode<?, ?> node,
+      Map<Class<?>, Type> results,
+      List<Converter<?>> converters,
+      Supplier<? extends PaxosClient<?, ?, ?>> client) {
+    this.node = node;
+    this.results = results;
+    this.converters = converters.toArray(Converter<?>[]::new);
+    this.client = client;
+  }
+
+  @Override
+  public String group() {
+    return node.group().orElse("main");
+  }
+
+  @Override
+  public synchronized SortedMap<String, RequestType> requests() {
+    if (requests == null) {
+      SortedMap<String, RequestType> byName = new TreeMap<>();
+      results.forEach(
+          (request, result) -> {
+            TypedRequest type = new TypedRequest(nameOf(request), request, result);
+            byName.put(type.name(), type);
+          });
+      requests = Collections.unmodifiableSortedMap(byName);
+    }
+    return requests;
+  }
+
+  /** Returns the present name, or the stored one, which is unique, if another request has that. */
+  private String nameOf(Class<?> request) {
+    String name = request.getSimpleName();
+    boolean isShared =
+        results.keySet().stream()
+            .filter(other -> other != request)
+            .anyMatch(
+                other ->
+                    other.getSimpleName().equals(name)
+                        || (MachineTypes.storedNameOf(other).equals(name) && hasNamesake(other)));
+    return isShared ? MachineTypes.storedNameOf(request) : name;
+  }
+
+  private boolean hasNamesake(Class<?> request) {
+    return results.keySet().stream()
+        .anyMatch(it -> it != request && it.getSimpleName().equals(request.getSimpleName()));
+  }
+
+  @Override
+  public Optional<Problem> problemOf(Throwable failure) {
+    return problems.of(Futures.unwrapped(failure));
+  }
+
+  private PaxosClient<?, ?, ?> openClient() {
+    try {
+      return client.get();
+    } catch (IllegalStateException e) {
+      throw new RejectedException(RejectionReason.STOPPED, "the replica is closed").withCause(e);
+    }
+  }
+
+  private final class TypedRequest implements RequestType {
+    private final String name;
+    private final boolean isCommand;
+    private final PlainType request;
+    private final PlainType result;
+    private final Codec<Object> resultCodec;
+
+    TypedRequest(String name, Class<?> request, Type result) {
+      this.name = name;
+      this.isCommand = Command.class.isAssignableFrom(request);
+      this.request = CodecAccess.get().plainTypeOf(request, converters);
+      this.result = CodecAccess.get().plainTypeOf(result, converters);
+      this.resultCodec = Results.of(result, converters).codec();
+    }
+
+    @Override
+    public String name() {
+      return name;
+    }
+
+    @Override
+    public boolean isCommand() {
+      return isCommand;
+    }
+
+    @Override
+    public @Nullable Object example() {
+      return request.example();
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Object> call(@Nullable Object plain, Headers headers) {
+      try {
+        Object read = read(plain);
+        PaxosClient<?, ?, ?> open = openClient();
+        TraceHeaders caller = TraceHeaders.of(headers.traceParent(), headers.traceState());
+        return LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
+            .<@Nullable Object>thenApply(this::written);
+      } catch (RuntimeException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+
+    private Object read(@Nullable Object plain) {
+      Object read;
+      try {
+        read = plain == null ? null : request.fromPlain(plain);
+      } catch (IllegalArgumentException e) {
+        throw RefusedException.causedBy(e);
+      }
+      if (read == null) {
+        throw RefusedException.invalid(name + " is null; /requests shows an example");
+      }
+      return read;
+    }
+
+    private CompletableFuture<?> send(PaxosClient<?, ?, ?> open, Object read, Headers headers) {
+      String key = headers.key();
+      if (read instanceof Command<?, ?> command) {
+        return key == null ? open.call(command) : open.call(key, headers.retention(), command);
+      } else if (key != null) {
+        throw RefusedException.invalid(
+            name
+                + " is a query, and only a command can have an idempotency key; send it without one");
+      }
+      return open.call((Query<?, ?>) read);
+    }
+
+    /** Gives a result the bound and the failures that it has on its way to a remote client. */
+    @SuppressWarnings("NullAway") // The codec takes a null.
+    private @Nullable Object written(@Nullable Object value) {
+      try {
+        if (BoundedCodec.tryEncode(resultCodec, value, BoundedCodec.ANSWER_BYTES) != null) {
+          return result.toPlain(value);
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        // The message may quote the result, so nobody learns it.
+        String message = "the result of " + name + " cannot be written";
+        throw isCommand
+            ? lost(message).withCode(ErrorCodes.CODEC_FAILED)
+            : RefusedException.invalid(message).withCode(ErrorCodes.CODEC_FAILED);
+      }
+      String message = "the result of " + name + " is too large";
+      throw isCommand ? lost(message) : new RejectedException(RejectionReason.TOO_LARGE, message);
+    }
+
+    private static OutcomeUnknownException lost(String message) {
+      return new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message);
+    }
+  }
+}
