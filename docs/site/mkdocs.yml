@@ -31,6 +31,7 @@ nav:
       - use/migrations.md
       - use/errors.md
       - use/clients.md
+      - use/http.md
       - use/embedding.md
       - use/testing-your-application.md
       - use/replay.md

@@ -107,6 +107,8 @@ class ReadPasswordTest {
         }
       }
       assertThat(get("/tables/credits/row?key=acme", READ)).isEqualTo(404);
+      assertThat(post("/requests/Add", FULL).body()).isEqualTo("1\n");
+      assertThat(get("/tables/credits/row?key=acme", READ)).isEqualTo(200);
       assertThat(post("/snapshot", FULL).statusCode()).isEqualTo(200);
     }
   }

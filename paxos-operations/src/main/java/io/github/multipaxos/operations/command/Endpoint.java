@@ -22,6 +22,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -152,6 +153,14 @@ final class Endpoint {
    */
   HttpResponse<String> getAny(String path, @Nullable String type)
       throws Failure, IOException, InterruptedException {
+    HttpResponse<String> answer = getEvenIfDenied(path, type);
+    requireAllowed(answer.statusCode(), answer.body());
+    return answer;
+  }
+
+  /** Like {@link #getAny}, but also returns a response that denies the access. */
+  HttpResponse<String> getEvenIfDenied(String path, @Nullable String type)
+      throws Failure, IOException, InterruptedException {
     HttpRequest request =
         (type == null ? request(path) : request(path).setHeader("Accept", type)).build();
     Future<HttpResponse<String>> pending = client().sendAsync(request, BodyHandlers.ofString());
@@ -164,13 +173,22 @@ final class Endpoint {
       pending.cancel(true);
       throw unreachable("no answer within " + TIMEOUT.toSeconds() + " s");
     }
-    int status = answer.statusCode();
-    if (status == 401 && endsInSpace()) {
+    if (answer.statusCode() == 401 && endsInSpace()) {
       password = Secret.of(password().reveal().stripTrailing());
-      return getAny(path, type);
+      return getEvenIfDenied(path, type);
     }
-    requireAllowed(status, answer.body());
     return answer;
+  }
+
+  /** Sends a request of the application, and returns the response, whatever its status. */
+  HttpResponse<String> call(String path, Map<String, String> headers, byte[] content)
+      throws Failure, IOException, InterruptedException {
+    HttpRequest.Builder request = request(path).POST(BodyPublishers.ofByteArray(content));
+    headers.forEach(request::header);
+    return new PendingAnswer<>(
+            client().sendAsync(request.build(), BodyHandlers.ofString()),
+            "repeat a command only with the same --key")
+        .await(() -> get("/live"));
   }
 
   /**
@@ -222,7 +240,10 @@ final class Endpoint {
             .header("Content-Type", "application/x-paxos")
             .POST(BodyPublishers.ofString(String.join(" ", words)))
             .build();
-    return new PendingAnswer<>(client().sendAsync(request, body)).await(waiting);
+    return new PendingAnswer<>(
+            client().sendAsync(request, body),
+            "look at 'paxos status' and 'paxos members' before you retry")
+        .await(waiting);
   }
 
   private Failure unreachable(Throwable failure) throws Failure {
@@ -267,7 +288,7 @@ final class Endpoint {
                     + " PAXOS_TLS_CA_CERT_FILE, or add the --tls-... options"));
   }
 
-  private static void requireAllowed(int status, String text) throws Failure {
+  static void requireAllowed(int status, String text) throws Failure {
     if (status == 401 || status == 403) {
       throw new Failure(
           NOT_ALLOWED,

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "",
       "If the cluster does not answer, begin with 'paxos status' on each node that still runs.",
       "",
-      "In a script, add --json and check the exit code. Errors and progress go to the standard error stream, and their wording may change. With --json, a rejection is usually an object with the fields message and code. An argument @FILE reads further arguments from a file, in which # begins a comment. After config, get and scan, it is taken literally.",
+      "In a script, add --json and check the exit code. Errors and progress go to the standard error stream, and their wording may change. With --json, a rejection is usually an object with the fields message and code. An argument @FILE reads further arguments from a file, in which # begins a comment. After config, get, scan and call, it is taken literally.",
       "",
       "Ending this command does not cancel a change that it has requested from the cluster. If a subcommand with --all or --in-place is interrupted, run it again.",
       "",
@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
       "  paxos status --endpoint host-b:8081           and that one?",
       "  paxos get jobs 17                             what is in job 17?",
       "  paxos scan jobs --reverse --limit 5           and in the last five?",
+      "  paxos call Retry '{\"job\":17}'                 send a request of the service",
       "  paxos members replace 3 4 host-d:7001         replace a lost machine",
       "  paxos transfer 2                              before maintenance of the leader",
       "  paxos backup shop.backup                      save the whole cluster",
@@ -67,7 +68,7 @@ import picocli.CommandLine.Spec;
       "74:the lock is lost, or may be",
       "75:rejected by the node, nothing was changed; the message says whether to retry",
       "76:the outcome is unknown; look before you retry",
-      "77:not allowed: a password is missing, or the node does not allow changes or show rows"
+      "77:not allowed: a password is missing, or the node does not allow changes or calls, or show rows"
     })
 public final class PaxosCommand implements Callable<Integer> {
 
@@ -103,7 +104,7 @@ public final class PaxosCommand implements Callable<Integer> {
    */
   static String[] quoteUsersWords(String... arguments) {
     String[] words = arguments.clone();
-    boolean takesData = words.length > 0 && words[0].matches("config|get|scan");
+    boolean takesData = words.length > 0 && words[0].matches("config|get|scan|call");
     int last = takesData ? 0 : List.of(words).indexOf("--");
     if (takesData || (last > 0 && words[0].matches(WITH_COMMAND))) {
       for (int i = last + 1; i < words.length; i++) {
@@ -121,6 +122,8 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new TablesCommand())
             .addSubcommand(new GetCommand())
             .addSubcommand(new ScanCommand())
+            .addSubcommand(new RequestsCommand())
+            .addSubcommand(new CallCommand())
             .addSubcommand(new MembersCommand())
             .addSubcommand(new LeadershipTransferCommand())
             .addSubcommand(new SnapshotCommand())

@@ -13,8 +13,9 @@ import java.util.concurrent.TimeoutException;
  *
  * @param <T> the type of the content
  * @param answer the answer
+ * @param advice what to do if none comes
  */
-record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
+record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer, String advice) {
 
   private static final long SECONDS_BETWEEN_LOOKS = 2;
 
@@ -33,7 +34,7 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
   }
 
   /** A node that became unreachable may still have executed the request. */
-  private static void pollProgress(Endpoint.ProgressPoll waiting)
+  private void pollProgress(Endpoint.ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     try {
       waiting.poll();
@@ -42,11 +43,13 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
     }
   }
 
-  private static Failure unknown(String why) {
+  private Failure unknown(String why) {
     return new Failure(
         Endpoint.UNKNOWN,
         "the connection ended before the answer came, so it is unknown whether the node has"
-            + " done this; look at 'paxos status' and 'paxos members' before you retry: "
+            + " done this; "
+            + advice
+            + ": "
             + why);
   }
 }
