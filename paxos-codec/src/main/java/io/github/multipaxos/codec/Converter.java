@@ -113,11 +113,16 @@ public final class Converter<T> {
 
       @Override
       public String describe(TypeNames names) {
-        return stored.describe(names);
+        return names.isMasking() && Secrets.areInClass(type)
+            ? names.secret()
+            : stored.describe(names);
       }
 
       @Override
       public JsonShape json(JsonShapes shapes) {
+        if (shapes.isMasking() && Secrets.areInClass(type)) {
+          return JsonMasked.SECRET;
+        }
         return new JsonConverted(
             "the converter of " + type.getSimpleName(),
             shapes.of(stored),

@@ -1,6 +1,7 @@
 package io.github.multipaxos.codec;
 
 import io.github.multipaxos.table.format.PlainSchemas;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ record JsonConverted(
   @Override
   public Object write(Object value, JsonPath path) {
     return shape.write(path.calling(what, it -> to.apply(value, it)), path);
+  }
+
+  @Override
+  public List<Map.Entry<String, JsonShape>> fields() {
+    return shape.fields();
   }
 
   @Override

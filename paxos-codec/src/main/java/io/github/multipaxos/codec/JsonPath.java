@@ -3,12 +3,13 @@ package io.github.multipaxos.codec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A place in a tree of plain JSON. Makes the refusals, which name it and quote no value. */
 final class JsonPath {
 
-  static final JsonPath ROOT = new JsonPath(null, "", 0);
+  static final JsonPath ROOT = new JsonPath(null, "", 0, null);
 
   /** A map with its entries takes two levels for one of the codec. */
   private static final int MAX_DEPTH = 2 * CborCodec.MAX_DEPTH + 2;
@@ -22,11 +23,25 @@ final class JsonPath {
   private final @Nullable JsonPath outer;
   private final Object step;
   private final int depth;
+  private final @Nullable LongConsumer meter;
 
-  private JsonPath(@Nullable JsonPath outer, Object step, int depth) {
+  private JsonPath(@Nullable JsonPath outer, Object step, int depth, @Nullable LongConsumer meter) {
+    this.meter = meter;
     this.outer = outer;
     this.step = step;
     this.depth = depth;
+  }
+
+  /** Returns a root that tells a meter the size of each part that is written. */
+  static JsonPath measuredBy(LongConsumer meter) {
+    return new JsonPath(null, "", 0, meter);
+  }
+
+  /** Tells the meter about the value here and its name, but not about the values within it. */
+  void measure(@Nullable Object tree) {
+    if (meter != null) {
+      meter.accept(PlainValues.sizeOf(tree) + (step instanceof String name ? name.length() : 0));
+    }
   }
 
   JsonPath field(String name) {
@@ -45,7 +60,7 @@ final class JsonPath {
     if (depth >= MAX_DEPTH) {
       throw ROOT.refusal("the value is nested too deeply, or contains itself; make it flatter");
     }
-    return new JsonPath(this, next, depth + 1);
+    return new JsonPath(this, next, depth + 1, meter);
   }
 
   IllegalArgumentException refusal(String problem) {

@@ -52,17 +52,25 @@ final class JsonRecord implements JsonShape {
 
   static JsonSlot slotOf(RecordField field, JsonShapes shapes) {
     return new JsonSlot(
-        shapes.of(field.type()), field.optional() != null || field.element().isDeclared());
+        field.isSecret() && shapes.isMasking() ? JsonMasked.SECRET : shapes.of(field.type()),
+        field.optional() != null || field.element().isDeclared());
   }
 
   @Override
   public Map<String, @Nullable Object> write(Object value, JsonPath path) {
     Map<String, @Nullable Object> object = new LinkedHashMap<>();
     for (Part part : parts) {
-      object.put(
-          part.name(), part.slot().write(part.field().contentIn(value), path.field(part.name())));
+      // Not even the absence of a secret is shown.
+      boolean isHidden = part.field().isSecret() && part.slot().shape() instanceof JsonMasked;
+      Object content = isHidden ? Secrets.MASK : part.field().contentIn(value);
+      object.put(part.name(), part.slot().write(content, path.field(part.name())));
     }
     return object;
+  }
+
+  @Override
+  public List<Map.Entry<String, JsonShape>> fields() {
+    return parts.stream().map(it -> Map.entry(it.name(), it.slot().shape())).toList();
   }
 
   @Override

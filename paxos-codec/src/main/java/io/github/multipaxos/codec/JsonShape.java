@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.table.format.PlainSchemas;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ interface JsonShape {
 
   /** Returns the tree of an example, or null if each would contain one that is being made. */
   @Nullable Object example(JsonExample making);
+
+  /** Returns the names and shapes of all fields that an object of a fixed form can have. */
+  default List<Map.Entry<String, JsonShape>> fields() {
+    return List.of();
+  }
 
   /** Returns how a value becomes the name of a field, if it is the key of a map. */
   default AsName asName() {

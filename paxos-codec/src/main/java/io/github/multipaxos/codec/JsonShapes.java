@@ -12,6 +12,7 @@ final class JsonShapes {
 
   private final Map<StoredType, JsonShape> known = new IdentityHashMap<>();
   private final Map<StoredType, Declared> declared = new IdentityHashMap<>();
+  private boolean isMasking;
 
   /**
    * Creates a finder.
@@ -23,9 +24,23 @@ final class JsonShapes {
     resolved.forEach((type, stored) -> declared.put(stored, type));
   }
 
+  /** Returns a finder for rows, whose shapes hide what is {@link Masked}. */
+  static JsonShapes masking() {
+    JsonShapes shapes = new JsonShapes(Map.of());
+    shapes.isMasking = true;
+    return shapes;
+  }
+
+  boolean isMasking() {
+    return isMasking;
+  }
+
   JsonShape of(StoredType type) {
     JsonShape shape = known.get(type);
-    return shape == null ? type.json(this) : shape;
+    if (shape != null) {
+      return shape;
+    }
+    return isMasking ? JsonMasked.inShownOrder(type, type.json(this)) : type.json(this);
   }
 
   JsonSlot of(Element element) {

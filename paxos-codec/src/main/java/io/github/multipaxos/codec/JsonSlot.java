@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 record JsonSlot(JsonShape shape, boolean takesNull) {
 
   @Nullable Object write(@Nullable Object value, JsonPath path) {
-    return value == null ? null : shape.write(value, path);
+    Object tree = value == null ? null : shape.write(value, path);
+    path.measure(tree);
+    return tree;
   }
 
   @Nullable Object read(@Nullable Object tree, JsonPath path) {

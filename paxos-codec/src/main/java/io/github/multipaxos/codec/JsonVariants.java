@@ -79,6 +79,18 @@ final class JsonVariants implements JsonShape {
   }
 
   @Override
+  public List<Map.Entry<String, JsonShape>> fields() {
+    List<Map.Entry<String, JsonShape>> fields = new ArrayList<>();
+    fields.add(Map.entry(TYPE_FIELD, JsonScalar.of(String.class)));
+    for (Variant variant : byName.values()) {
+      JsonShape shape = variant.shape();
+      fields.addAll(
+          shape instanceof JsonRecord ? shape.fields() : List.of(Map.entry(VALUE, shape)));
+    }
+    return fields;
+  }
+
+  @Override
   public Object read(Object tree, JsonPath path) {
     Map<?, ?> object = path.asObject(tree);
     Variant variant = object.get(TYPE_FIELD) instanceof String name ? byName.get(name) : null;

@@ -9,12 +9,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,17 +41,23 @@ final class PlainValues {
 
   private final @Nullable LongConsumer meter;
 
+  private final Set<String> keyedBySecrets;
+
   PlainValues(TypeGraph types) {
     this.types = types;
     this.hasPresentNames = false;
     this.meter = null;
+    this.keyedBySecrets = Set.of();
   }
 
   /**
    * Creates the reader of a running member. It shows the names in Java in place of the stored ones,
    * and tells the meter the size of each part that it has read.
+   *
+   * @param keyedBySecrets the labels of the sets and maps whose keys have secrets
    */
-  PlainValues(TypeGraph types, LongConsumer meter) {
+  PlainValues(TypeGraph types, Set<String> keyedBySecrets, LongConsumer meter) {
+    this.keyedBySecrets = keyedBySecrets;
     this.types = types;
     this.hasPresentNames = true;
     this.meter = meter;
@@ -62,8 +70,12 @@ final class PlainValues {
   /** Tells the meter about a name or a value, but not about the values within it. */
   private void measure(@Nullable Object part) {
     if (meter != null) {
-      meter.accept(VALUE_SIZE + textSize(part));
+      meter.accept(sizeOf(part));
     }
+  }
+
+  static long sizeOf(@Nullable Object part) {
+    return VALUE_SIZE + textSize(part);
   }
 
   private static long textSize(@Nullable Object part) {
@@ -93,6 +105,11 @@ final class PlainValues {
 
   /** Reads a value of the type with this label. Without a known type, it reads the bare CBOR. */
   @Nullable Object read(String label, CborReader in) {
+    if (label.equals(Secrets.LABEL)) {
+      in.skip();
+      measure(Secrets.MASK);
+      return Secrets.MASK;
+    }
     Object value = in.skipNull() ? null : readPresent(label, in);
     measure(value);
     return value;
@@ -107,8 +124,8 @@ final class PlainValues {
     return switch (type.kind) {
       case "sealed" -> variant(type, in);
       case "record" -> components(type, in);
-      case "list" -> elements(part(type, "element"), in);
-      case "map" -> entries(part(type, "element"), part(type, "value"), in);
+      case "list" -> inShownOrder(label, elements(part(type, "element"), in));
+      case "map" -> entries(label, part(type, "element"), part(type, "value"), in);
       case "enum" -> hasPresentNames ? shown(type, in.readText()) : untyped(in);
       default -> untyped(in);
     };
@@ -133,7 +150,9 @@ final class PlainValues {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put(TYPE, shown(type, name));
     measure(shown(type, name));
-    if (content == null ? in.nextMajorType() == MajorType.MAP : content.kind.equals("record")) {
+    boolean isUntypedMap =
+        !part(type, name).equals(Secrets.LABEL) && in.nextMajorType() == MajorType.MAP;
+    if (content == null ? isUntypedMap : content.kind.equals("record")) {
       fields.putAll(components(content, in));
     } else {
       fields.put(VALUE, read(part(type, name), in));
@@ -149,21 +168,38 @@ final class PlainValues {
       if (fields.containsKey(escaped(shown(type, name)))) {
         throw in.path().error("a component is there twice; the bytes are damaged");
       }
-      fields.put(escaped(shown(type, name)), read(part(type, name), in));
+      if (hasPresentNames && type != null && isHidden(type, name)) {
+        in.skip();
+      } else {
+        fields.put(escaped(shown(type, name)), read(part(type, name), in));
+      }
     }
     in.end();
     if (type != null) {
       type.defaults()
           .forEach(
               (name, hex) -> {
-                if (!fields.containsKey(escaped(shown(type, name)))) {
+                if (!fields.containsKey(escaped(shown(type, name)))
+                    && !part(type, name).equals(Secrets.LABEL)) {
                   fields.put(
                       escaped(shown(type, name)), readDefault(part(type, name), hex, in.path()));
                 }
               });
+      // Neither the presence nor the position of a secret tells whether it is stored.
+      type.parts.forEach(
+          (name, label) -> {
+            if (label.equals(Secrets.LABEL)) {
+              fields.put(escaped(shown(type, name)), Secrets.MASK);
+            }
+          });
     }
     fields.keySet().forEach(this::measure);
     return fields;
+  }
+
+  /** A component that has been removed may have been a secret too. */
+  private static boolean isHidden(Composite record, String name) {
+    return part(record, name).equals(Secrets.LABEL) || part(record, name).equals(TypeGraph.ANY);
   }
 
   /** Reads a {@link DefaultValue}, which the names have in place of the stored bytes. */
@@ -180,7 +216,15 @@ final class PlainValues {
     return elements;
   }
 
-  private Object entries(String keyLabel, String valueLabel, CborReader in) {
+  /** Sorts a set or a map by what is shown of it, if its own order may follow a secret. */
+  private <T extends @Nullable Object> List<T> inShownOrder(String label, List<T> entries) {
+    if (keyedBySecrets.contains(label)) {
+      entries.sort(Comparator.comparing(String::valueOf));
+    }
+    return entries;
+  }
+
+  private Object entries(String label, String keyLabel, String valueLabel, CborReader in) {
     List<List<@Nullable Object>> pairs = new ArrayList<>();
     Map<String, @Nullable Object> byText = new LinkedHashMap<>();
     for (int left = in.startMap(); left > 0; left--) {
@@ -194,7 +238,9 @@ final class PlainValues {
     in.end();
     boolean hasTexts =
         keyLabel.equals(TypeGraph.ANY) || keyLabel.equals(TypeGraph.SCALAR + "String");
-    return hasTexts && byText.size() == pairs.size() ? byText : Map.of("$map", pairs);
+    return hasTexts && byText.size() == pairs.size()
+        ? byText
+        : Map.of("$map", inShownOrder(label, pairs));
   }
 
   /** Keeps a name or a key from being taken for one of the marks that begin with a dollar sign. */
@@ -208,7 +254,7 @@ final class PlainValues {
       case MajorType.BYTES -> plain(in.readBytes());
       case MajorType.TEXT, MajorType.TAG -> plain(in.readText());
       case MajorType.ARRAY -> elements(TypeGraph.ANY, in);
-      case MajorType.MAP -> entries(TypeGraph.ANY, TypeGraph.ANY, in);
+      case MajorType.MAP -> entries(TypeGraph.ANY, TypeGraph.ANY, TypeGraph.ANY, in);
       default -> in.peek() == MajorType.DOUBLE ? plain(in.readDouble()) : in.readBoolean();
     };
   }

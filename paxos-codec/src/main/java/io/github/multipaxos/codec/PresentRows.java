@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,13 @@ final class PresentRows implements PlainFormat {
   private final String keyLabel;
   private final String valueLabel;
   private final TypeGraph types;
+  private final TypeGraph maskedTypes;
+  private final String maskedKey;
+  private final String maskedValue;
+  private final Set<String> keyedBySecrets;
+  private final boolean hasSecrets;
+  private final JsonSlot keyInJson;
+  private final JsonSlot valueInJson;
 
   PresentRows(StoredType key, StoredType value) {
     TypeNames names = new TypeNames(TypeNames.Subject.TABLES);
@@ -26,20 +34,49 @@ final class PresentRows implements PlainFormat {
     this.keyLabel = key.describe(names);
     this.valueLabel = value.describe(names);
     this.types = names.graph();
+    TypeNames masking = TypeNames.masking();
+    this.maskedKey = key.describe(masking);
+    this.maskedValue = value.describe(masking);
+    this.maskedTypes = masking.graph();
+    this.keyedBySecrets = masking.keyedBySecrets();
+    this.hasSecrets = masking.hasSecrets();
+    JsonShapes shapes = JsonShapes.masking();
+    this.keyInJson = new JsonSlot(shapes.of(key), /* takesNull= */ false);
+    this.valueInJson = new JsonSlot(shapes.of(value), /* takesNull= */ false);
   }
 
   @Override
   public @Nullable Object key(byte[] encoded, LongConsumer meter) {
-    return read(key, keyLabel, encoded, meter);
+    return read(key, maskedKey, encoded, meter);
   }
 
   @Override
   public @Nullable Object value(byte[] encoded, LongConsumer meter) {
-    return read(value, valueLabel, encoded, meter);
+    return read(value, maskedValue, encoded, meter);
+  }
+
+  @Override
+  public @Nullable Object plainKey(Object live, LongConsumer meter) {
+    return keyInJson.write(live, JsonPath.measuredBy(meter));
+  }
+
+  @Override
+  public @Nullable Object plainValue(Object live, LongConsumer meter) {
+    return valueInJson.write(live, JsonPath.measuredBy(meter));
+  }
+
+  @Override
+  public List<List<String>> keyColumns() {
+    return JsonColumns.of("key", keyInJson.shape());
+  }
+
+  @Override
+  public List<List<String>> valueColumns() {
+    return JsonColumns.of("value", valueInJson.shape());
   }
 
   private @Nullable Object read(StoredType type, String label, byte[] encoded, LongConsumer meter) {
-    PlainValues values = new PlainValues(types, meter);
+    PlainValues values = new PlainValues(maskedTypes, keyedBySecrets, meter);
     ValuePath path = new ValuePath("read a stored", Object.class).forState();
     Object plain = values.read(label, new CborReader(ByteBuffer.wrap(encoded), path));
     if (!(plain instanceof Map<?, ?> stored) || componentsOf(type).isEmpty()) {
@@ -61,8 +98,13 @@ final class PresentRows implements PlainFormat {
   }
 
   @Override
+  public boolean hasSecrets() {
+    return hasSecrets;
+  }
+
+  @Override
   public boolean hasRecords() {
-    Composite type = types.type(valueLabel);
+    Composite type = maskedTypes.type(maskedValue);
     return type != null && (type.kind.equals("record") || type.kind.equals("sealed"));
   }
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param optional the kind of optional that the component is, or null
  * @param whenMissing the value that is not stored, and that commands without this field have; null
  *     if that is null, or if such commands are refused
+ * @param isSecret whether the component is {@link Masked}
  */
 record RecordField(
     String place,
@@ -44,7 +45,8 @@ record RecordField(
     @Nullable Class<?> scalar,
     Element element,
     @Nullable OptionalKind optional,
-    @Nullable Object whenMissing) {
+    @Nullable Object whenMissing,
+    boolean isSecret) {
 
   /** Stands for a null that is stored. */
   private static final Object NULL = new Object();
@@ -55,6 +57,11 @@ record RecordField(
 
   StoredType type() {
     return element.type();
+  }
+
+  /** Adds the type to the names, and returns its label. */
+  String describe(TypeNames names) {
+    return isSecret && names.isMasking() ? names.secret() : type().describe(names);
   }
 
   /** Returns this component as an element of an {@code Object[]}. */
@@ -73,7 +80,8 @@ record RecordField(
         scalar,
         element,
         optional,
-        whenMissing);
+        whenMissing,
+        isSecret);
   }
 
   /** Returns whether the stored record may lack this component. */

@@ -413,9 +413,9 @@ final class RecordType implements StoredType {
             boolean hasAlias =
                 !own.equals(field.name()) && at != REMOVED && fields[at].index() == field.index();
             String kind = field.isOptional() || hasAlias ? "optional" : "required";
-            names.add(kind, label, field.type().describe(names), field.name());
+            names.add(kind, label, field.describe(names), field.name());
             if (hasAlias) {
-              names.add("optional", label, field.type().describe(names), own);
+              names.add("optional", label, field.describe(names), own);
               String fact = TypeGraph.ALIAS + (field.isOptional() ? "optional" : "required");
               names.add(fact, label, own, field.name());
             }
@@ -427,7 +427,7 @@ final class RecordType implements StoredType {
             if (field.whenMissing() != null) {
               names.addNullable(label, field.element(), field.name());
             } else if (field.isOptional()) {
-              names.add("omitted", label, field.type().describe(names), field.name());
+              names.add("omitted", label, field.describe(names), field.name());
             }
           }
           if (discarded != null) {

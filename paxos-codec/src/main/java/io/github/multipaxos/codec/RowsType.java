@@ -83,7 +83,7 @@ final class RowsType implements StoredType {
       try {
         rows.add(StoredRows.CELL_KEY, codec.encodeValue(present(codec.value(), in)));
       } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(e.getMessage() + " (in " + codec.place() + ")", e);
+        throw unreadable(e, " (in " + codec.place() + ")");
       }
     } else {
       for (int left = in.startMap(); left > 0; left--) {
@@ -91,12 +91,23 @@ final class RowsType implements StoredType {
         try {
           rows.add(key, codec.encodeValue(present(codec.value(), in)));
         } catch (IllegalArgumentException e) {
-          throw new IllegalArgumentException(e.getMessage() + inRow(key), e);
+          throw unreadable(e, inRow(key));
         }
       }
       in.end();
     }
     return rows.build(key -> in.path().error(KeyOrder.SAME_KEYS + inRow(key))).asComponent();
+  }
+
+  /** The status shows the message, so only the cause may quote a row that has secrets. */
+  private IllegalArgumentException unreadable(IllegalArgumentException failure, String where) {
+    String message = String.valueOf(failure.getMessage());
+    Throwable cause = failure.getCause();
+    String quoted = cause == null ? null : cause.getMessage();
+    if (quoted != null && !quoted.isEmpty() && Secrets.areIn(codec.value())) {
+      message = message.replace(quoted, Secrets.MASK);
+    }
+    return new IllegalArgumentException(message + where, failure);
   }
 
   private String inRow(Object key) {

@@ -106,7 +106,8 @@ final class StateExaminer extends CodecAccess {
 
   private static Schema.Part partFor(RecordField field) {
     StoredRows rows = field.type() instanceof RowsType type ? type.emptyRows() : null;
-    return new Schema.Part(field.name(), field.place(), rows, it -> field.valueIn(it, null));
+    return new Schema.Part(
+        field.name(), field.place(), rows, it -> field.valueIn(it, null), field.isSecret());
   }
 
   private static Object create(

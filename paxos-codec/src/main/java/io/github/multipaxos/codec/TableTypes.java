@@ -151,6 +151,16 @@ final class TableTypes {
     }
     Declared key = kind == Kind.CELL ? Declared.of(Boolean.class) : arguments.get(0);
     Keys keys = keys(key, place, resolver, List.of());
+    if (Secrets.areIn(resolver.resolve(key, place))) {
+      throw rejected(
+          place,
+          "its key "
+              + key.raw().getSimpleName()
+              + " has a @Masked component, but keys are shown, and their order reveals them;"
+              + " keep the secret in the value, and use an id or a hash of it as the key. To hide"
+              + " the whole table, move @Masked to "
+              + place);
+    }
     Declared value =
         kind == Kind.DEADLINES ? Declared.of(Long.class) : arguments.get(arguments.size() - 1);
     if (OptionalKind.of(value.raw()) != null) {

@@ -4,9 +4,11 @@ import io.github.multipaxos.node.state.names.TableForms;
 import io.github.multipaxos.node.state.names.TypeGraph;
 import io.github.multipaxos.table.format.Keys;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -83,12 +85,47 @@ final class TypeNames {
   private final Set<String> facts = new TreeSet<>();
   private final IdentityHashMap<StoredType, String> labels = new IdentityHashMap<>();
   private final Set<String> taken = new HashSet<>();
+  private final Map<String, StoredType> keyTypes = new HashMap<>();
 
   private final Subject subject;
   private int removals;
+  private boolean isMasking;
+  private boolean hasSecrets;
+
+  /** While masking, a list and a set of the same elements need different labels. */
+  private int lists;
 
   TypeNames(Subject subject) {
     this.subject = subject;
+  }
+
+  /** Returns names in which secrets have a label of their own. They are never stored or sent. */
+  static TypeNames masking() {
+    TypeNames names = new TypeNames(Subject.TABLES);
+    names.isMasking = true;
+    return names;
+  }
+
+  boolean isMasking() {
+    return isMasking;
+  }
+
+  /** Notes a secret, and returns its label. */
+  String secret() {
+    hasSecrets = true;
+    return Secrets.LABEL;
+  }
+
+  /** Returns the labels of the described sets and maps whose keys have secrets. */
+  Set<String> keyedBySecrets() {
+    return keyTypes.entrySet().stream()
+        .filter(it -> Secrets.areIn(it.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  boolean hasSecrets() {
+    return hasSecrets;
   }
 
   static Set<String> of(StoredType root, Subject subject) {
@@ -229,6 +266,9 @@ final class TypeNames {
    */
   String keyed(String label, Element key, boolean isSorted) {
     String keys = key.type().describe(this);
+    if (isMasking) {
+      keyTypes.put(label, key.type());
+    }
     if (isState() && !keys.startsWith(SCALAR)) {
       add(TypeGraph.KEY, keys);
     }
@@ -240,7 +280,7 @@ final class TypeNames {
 
   String list(Element element) {
     String elements = element.type().describe(this);
-    String label = "[" + elements + mark(element) + "]";
+    String label = "[" + elements + mark(element) + "]" + (isMasking ? lists++ : "");
     add("list", label, elements);
     addNullable(label, element, "element");
     return label;

@@ -439,7 +439,8 @@ final class TypeResolver {
         optional == null && type instanceof ScalarType<?> scalar ? scalar.type() : null,
         new Element(type, nulls),
         optional,
-        value == null ? whenMissing : parse(value.value(), type, whenMissing, place));
+        value == null ? whenMissing : parse(value.value(), type, whenMissing, place),
+        annotated(component, Masked.class).isAnnotationPresent(Masked.class));
   }
 
   /** Kotlin puts the annotations of a component only on its field. */

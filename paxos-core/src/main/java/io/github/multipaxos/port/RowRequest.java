@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the exclusive upper bound
  * @param after the {@link RowSource.Page#next} of the previous page
  * @param limit the most rows of the page; a count ignores it
+ * @param format how the rows are shown
  * @param json turns a text into maps, lists and texts, with each number or boolean as its text. It
  *     returns null if the text is not JSON
  */
@@ -28,6 +29,7 @@ public record RowRequest(
     byte @Nullable [] after,
     boolean isDescending,
     int limit,
+    Format format,
     Function<String, @Nullable Object> json) {
 
   /** What is asked for. */
@@ -40,6 +42,16 @@ public record RowRequest(
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** The forms of keys and values. */
+  public enum Format {
+    /** As an export has them. */
+    EXPORT,
+    /** As the results of calls over HTTP have them. */
+    PLAIN,
+    /** Likewise, and the page names the columns. */
+    CSV
   }
 
   /** Leaves out all that was typed, because that may be users' data. */

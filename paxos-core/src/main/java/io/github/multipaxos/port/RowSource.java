@@ -51,7 +51,8 @@ public abstract class RowSource {
    * @param table the present name of the component that was read
    * @param hasDeadlines whether each value is a deadline
    * @param hasColumns whether each value is a record, whose components suit columns
-   * @param rows the rows as an export has them, but with the present names; none for a count
+   * @param columns the path within a row to each column of CSV; empty for another format
+   * @param rows the rows in the requested format, with the present names; none for a count
    * @param count the number of the rows that were read or counted
    * @param next where the next page begins; null if no row follows
    * @param slot the last slot that the read has seen
@@ -61,6 +62,7 @@ public abstract class RowSource {
       String table,
       boolean hasDeadlines,
       boolean hasColumns,
+      List<List<String>> columns,
       List<Map<String, @Nullable Object>> rows,
       long count,
       byte @Nullable [] next,

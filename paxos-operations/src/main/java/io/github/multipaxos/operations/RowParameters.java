@@ -3,6 +3,7 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.operations.json.TypedJson;
 import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowRequest.Action;
+import io.github.multipaxos.port.RowRequest.Format;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -44,13 +45,14 @@ final class RowParameters {
         positionOf(given.get("after")),
         isReverse(given.get("reverse")),
         limitOf(given.get("limit")),
+        formatOf(given.get("format")),
         RowParameters::json);
   }
 
   private static List<String> namesOf(Action action) {
     return switch (action) {
-      case ROW -> List.of("key");
-      case ROWS -> List.of("index", "prefix", "from", "to", "after", "reverse", "limit");
+      case ROW -> List.of("key", "format");
+      case ROWS -> List.of("index", "prefix", "from", "to", "after", "reverse", "limit", "format");
       case COUNT -> List.of("index", "prefix", "from", "to", "after");
     };
   }
@@ -112,6 +114,13 @@ final class RowParameters {
       throw new IllegalArgumentException("'reverse' is true or false");
     }
     return text != null && !text.matches("(?i)false|0");
+  }
+
+  private static Format formatOf(@Nullable String text) {
+    if (text != null && !text.matches("(?i)plain|csv")) {
+      throw new IllegalArgumentException("'format' is plain or csv");
+    }
+    return text == null ? Format.EXPORT : Format.valueOf(text.toUpperCase(Locale.ROOT));
   }
 
   private static int limitOf(@Nullable String text) {

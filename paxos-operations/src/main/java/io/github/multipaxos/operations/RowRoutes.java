@@ -3,8 +3,10 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.operations.json.Json;
+import io.github.multipaxos.operations.json.PlainJson;
 import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowRequest.Action;
+import io.github.multipaxos.port.RowRequest.Format;
 import io.github.multipaxos.port.RowSource;
 import io.github.multipaxos.port.RowSource.Page;
 import java.util.Locale;
@@ -69,6 +71,7 @@ final class RowRoutes {
       return;
     }
     exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+    exchange.setHeader("Paxos-Formats", "plain, csv"); // Earlier releases have neither.
     CompletableFuture<HttpAnswer> answer;
     try {
       answer = read(exchange, routes, path);
@@ -131,22 +134,28 @@ final class RowRoutes {
               if (page.next() != null) {
                 exchange.setHeader("Paxos-Next", RowParameters.textOf(page.next()));
               }
-              return answer(action, page, wantsText);
+              return answer(request, page, wantsText);
             });
   }
 
-  private static HttpAnswer answer(Action action, Page page, boolean wantsText) {
+  private static HttpAnswer answer(RowRequest request, Page page, boolean wantsText) {
+    Action action = request.action();
+    boolean isPlain = request.format() == Format.PLAIN;
     if (action == Action.COUNT) { // A part has another name, so that nobody takes it for the whole.
       return HttpAnswer.json(Map.of(page.next() == null ? "count" : "partialCount", page.count()));
     } else if (action == Action.ROW && page.rows().isEmpty()) {
       return text(404, page.table() + " has no such row");
-    } else if (wantsText) {
+    } else if (request.format() == Format.CSV) {
+      return new HttpAnswer(200, RowCsv.TYPE, RowCsv.of(page, request.after() == null));
+    } else if (wantsText && !isPlain) {
       return HttpAnswer.text(action == Action.ROW ? RowText.row(page) : RowText.rows(page));
     }
     return new HttpAnswer(
         200,
         action == Action.ROW ? HttpAnswer.JSON : LINES,
-        page.rows().stream().map(it -> Json.of(it) + "\n").collect(Collectors.joining()));
+        page.rows().stream()
+            .map(it -> (isPlain ? PlainJson.write(it) : Json.of(it)) + "\n")
+            .collect(Collectors.joining()));
   }
 
   /** The message of an unexpected failure may quote a row, so neither answer nor log has it. */

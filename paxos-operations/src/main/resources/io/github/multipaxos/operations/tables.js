@@ -27,7 +27,7 @@ function element(name, content, className) {
 }
 
 function say(message, isProblem) {
-  byId('message').textContent = message;
+  byId('message').textContent = visible(message);
   byId('message').className = isProblem ? 'problem' : '';
 }
 
@@ -47,10 +47,10 @@ async function ask(path, parameters = {}) {
   return answer;
 }
 
-/** Escapes the characters that are invisible, or that would reorder the text around them. */
+/** Escapes the characters that are invisible, or that would reorder the text, as TerminalText does. */
 function visible(text) {
-  return text.replace(/[^\P{Cc}\n\t]|[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu,
-    (it) => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replace(/(?![\n\t])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu,
+    (it) => `\\u${it.codePointAt(0).toString(16).padStart(4, '0')}`);
 }
 
 function textOf(value, indent) {
@@ -78,7 +78,7 @@ function content(value, indent) {
 function open(line) {
   const row = JSON.parse(line);
   byId('row-title').textContent = 'key' in row ? `${table.name} ${textOf(row.key).slice(0, MAX_CELL)}` : table.name;
-  byId('parts').replaceChildren(...[...partsOf(row)].flatMap(([name, value]) => [element('dt', name), element('dd', content(value, 2))]));
+  byId('parts').replaceChildren(...[...partsOf(row)].flatMap(([name, value]) => [element('dt', visible(name)), element('dd', content(value, 2))]));
   byId('json').textContent = line;
   byId('row').showModal();
 }
@@ -89,7 +89,7 @@ function showRows(lines) {
   const columns = [...new Set(parts.flatMap((it) => [...it.keys()]))];
   const isNumber = (name) => parts.every((it) => !it.has(name) || typeof it.get(name) === 'number');
   const classes = columns.map((it) => (isNumber(it) ? 'number' : ''));
-  byId('columns').replaceChildren(element('th', table.key ? 'key' : ''), ...columns.map((it, i) => element('th', it, classes[i])));
+  byId('columns').replaceChildren(element('th', table.key ? 'key' : ''), ...columns.map((it, i) => element('th', visible(it), classes[i])));
   byId('rows').replaceChildren(...rows.map((row, at) => {
     const key = element('td', element('button', 'key' in row ? content(row.key) : 'Open'));
     const made = element('tr', [key, ...columns.map((it, i) => element('td', content(parts[at].get(it)), classes[i]))]);
@@ -143,6 +143,35 @@ async function show(wanted, key) {
       byId('pager').hidden = true;
       say(e.message, true);
     }
+  }
+}
+
+/** Saves all pages of the last search as one file, or nothing if one of them fails. */
+async function download() {
+  const { name } = table;
+  const selection = { ...range, index: index?.name, format: 'csv', limit: 1000 };
+  const parts = [];
+  let rows = 0;
+  let after = null;
+  byId('download').disabled = true;
+  try {
+    do {
+      const answer = await ask(`tables/${encodeURIComponent(name)}/rows`, { ...selection, after });
+      parts.push(await answer.blob());
+      rows += Number(answer.headers.get('Paxos-Count'));
+      after = answer.headers.get('Paxos-Next');
+      say(`Reading ${name}: ${number.format(rows)} rows so far.`);
+    } while (after);
+    const file = element('a', []);
+    file.href = URL.createObjectURL(new Blob(parts, { type: 'text/csv' }));
+    file.download = `${name}.csv`;
+    file.click();
+    setTimeout(() => URL.revokeObjectURL(file.href), 60000);
+    say(`${file.download} has ${number.format(rows)} ${rows === 1 ? 'row' : 'rows'}.`);
+  } catch (e) {
+    say(`Nothing was saved. ${e.message}`, true);
+  } finally {
+    byId('download').disabled = false;
   }
 }
 
@@ -207,6 +236,7 @@ byId('reverse').addEventListener('change', () => {
 });
 byId('next').addEventListener('click', () => show([...pages, following]));
 byId('previous').addEventListener('click', () => show(pages.slice(0, -1)));
+byId('download').addEventListener('click', download);
 byId('close').addEventListener('click', () => byId('row').close());
 addEventListener('hashchange', choose);
 choose();

@@ -125,6 +125,12 @@ final class Browser implements AutoCloseable {
     call("Page.navigate", Map.of("url", page.toString()));
   }
 
+  void saveDownloadsIn(Path directory) {
+    call(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
+  }
+
   /** Evaluates a JavaScript expression in the page, and returns its value as text. */
   String evaluate(String expression) {
     String answer =

@@ -13,6 +13,7 @@ import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
 import io.github.multipaxos.text.Settings;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,8 @@ class TablesPageTest {
       Deadlines<Long> retries,
       Table<String, Note> notes,
       Table<Long, String> mails,
-      Cell<Long> limit) {}
+      Cell<Long> limit,
+      Table<Long, String> many) {}
 
   static final class Jobs extends TableMachine<State, String, Long> {
     Jobs() {
@@ -82,10 +84,13 @@ class TablesPageTest {
       }
       state().retries().schedule(17L, 4_102_444_800_000L);
       Map<String, Long> counts = new LinkedHashMap<>(Map.of("__proto__", 1L));
-      String wide = "wide".repeat(500) + "\nend\u202e";
+      String wide = "wide".repeat(500) + "\nend\u202e\u2060\u00ad\udb40\udc41";
       state().notes().put(SCRIPT, new Note(SCRIPT, wide, List.of(SCRIPT), counts, Long.MAX_VALUE));
       state().notes().put("plain", new Note("", "a", List.of(), Map.of(), 1));
       state().limit().set(5L);
+      for (long id = 0; id < 1200; id++) {
+        state().many().put(id, "é" + id);
+      }
       return 0L;
     }
   }
@@ -210,13 +215,39 @@ class TablesPageTest {
       click("#rows button");
 
       assertThat(textOf("#parts"))
-          .contains(SCRIPT, "wide".repeat(500) + "\nend\\u202e", "__proto__", "" + Long.MAX_VALUE);
+          .contains(
+              SCRIPT,
+              "wide".repeat(500) + "\nend\\u202e\\u2060\\u00ad\\ue0041",
+              "__proto__",
+              "" + Long.MAX_VALUE);
       assertThat(browser.evaluate("`${byId('row').scrollWidth <= byId('row').clientWidth}`"))
           .isEqualTo("true");
       assertThat(browser.evaluate("`${document.querySelectorAll('body script, img').length}`"))
           .isEqualTo("0");
       browser.screenshot("wide-row-" + width);
     }
+  }
+
+  @Test
+  void downloadsAllPagesOfTheSelection(@TempDir Path downloads) throws Exception {
+    browser.saveDownloadsIn(downloads);
+    open("tables.html#table=many", 1100, false);
+    awaitText("#position", "of 1,200");
+    search("100", "");
+    awaitText("#row[open]", "many 100");
+    click("#close");
+    click("#next");
+    awaitText("#position", "Rows 26 to 50");
+
+    click("#download");
+
+    Path file = downloads.resolve("many.csv");
+    await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(file) && Files.size(file) > 0);
+    assertThat(Files.readAllLines(file))
+        .hasSize(1101)
+        .startsWith("\uFEFFkey,value", "100,é100")
+        .endsWith("1199,é1199");
+    awaitText("#message", "many.csv has 1,100 rows.");
   }
 
   @Test

@@ -6,24 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Tokens;
 import io.github.multipaxos.codec.StoredName;
-import io.github.multipaxos.operations.command.file.FileCommands;
-import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
-import io.github.multipaxos.system.compatibility.Commands;
 import io.github.multipaxos.table.Cell;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.index.Index;
-import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.math.BigDecimal;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,60 +143,9 @@ class RowsTest {
     return new Job(id % 5 == 0 ? "acme2" : "acme", id % 3 == 0 ? Status.FAILED : Status.READY);
   }
 
-  /** A member with its status port. */
-  private static final class Member implements AutoCloseable {
-    final int port = Loopback.freePort();
-    final Replica<State, String, Long> replica;
-    String err = "";
-
+  private static final class Member extends RowMember<String, Long> {
     Member(Path data, Map<String, Object> more) throws IOException {
-      Settings own =
-          Settings.of(
-              Map.of("data", data, "segment-bytes", "1m", "status.listen", "127.0.0.1:" + port));
-      replica = Replica.start(new Jobs(), own.or(Settings.of(more)));
-      replica.whenReady().join();
-    }
-
-    int run(Writer out, String... words) {
-      StringWriter errors = new StringWriter();
-      Stream<String> place =
-          words[0].equals("export") ? Stream.of() : Stream.of("--endpoint", "127.0.0.1:" + port);
-      int code =
-          FileCommands.execute(
-              Commands.paxos().setOut(new PrintWriter(out)).setErr(new PrintWriter(errors)),
-              Stream.concat(Stream.of(words), place).toArray(String[]::new));
-      err = errors.toString();
-      return code;
-    }
-
-    /** Returns the lines of the output, with apostrophes in place of quotation marks. */
-    List<String> paxos(String... words) {
-      StringWriter out = new StringWriter();
-      assertThat(run(out, words)).as(() -> err).isZero();
-      return out.toString().replace('"', '\'').lines().toList();
-    }
-
-    String failure(int exitCode, String... words) {
-      StringWriter out = new StringWriter();
-      assertThat(run(out, words)).as(() -> out + err).isEqualTo(exitCode);
-      assertThat(out.toString()).isEmpty();
-      return err;
-    }
-
-    /** Returns the whole answer. A socket can send any header, also {@code Host}. */
-    String http(String request, String... headers) throws IOException {
-      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        String lines = String.join("", Stream.of(headers).map(it -> it + "\r\n").toList());
-        socket
-            .getOutputStream()
-            .write((request + " HTTP/1.0\r\n" + lines + "\r\n").getBytes(UTF_8));
-        return new String(socket.getInputStream().readAllBytes(), UTF_8);
-      }
-    }
-
-    @Override
-    public void close() {
-      replica.close();
+      super(new Jobs(), data, more);
     }
   }
 
@@ -406,10 +348,12 @@ class RowsTest {
             .forEach(it -> lines.addAll(it.group(1).strip().lines().toList()));
       }
 
-      assertThat(lines).hasSize(7);
+      assertThat(lines).hasSize(8);
       for (String line : lines) {
         String[] stages =
-            line.replaceAll(" +#.*", "").replace("8081", "" + member.port).split(" \\| ", 2);
+            line.replaceAll(" +#.*| > \\w+\\.csv", "")
+                .replace("8081", "" + member.port)
+                .split(" \\| ", 2);
         String program = stages[stages.length - 1];
         StringWriter out = new StringWriter();
         if (line.startsWith("paxos ")) {

@@ -50,10 +50,12 @@ public record Schema<S>(
    * @param place the record and the component, for messages
    * @param empty its rows in a new cluster; null for {@code Tokens}
    * @param getter returns it from a state. Null is possible only in the backup of a RecordMachine
+   * @param isSecret whether it is {@code Masked} as a whole
    */
   public record Part(
       String name,
       String place,
       @Nullable StoredRows empty,
-      Function<Object, @Nullable Object> getter) {}
+      Function<Object, @Nullable Object> getter,
+      boolean isSecret) {}
 }

@@ -2,7 +2,8 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.operations.text.TerminalText;
 import java.net.http.HttpResponse;
-import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  paxos get jobs 17",
-      "  paxos get byTenant '{\"tenant\":\"acme\",\"id\":17}' | jq .value"
+      "  paxos get byTenant '{\"tenant\":\"acme\",\"id\":17}' --format plain"
     })
 final class GetCommand implements Callable<Integer> {
   private static final int NO_ROW = 1;
@@ -48,21 +49,21 @@ final class GetCommand implements Callable<Integer> {
       description = "The key of the row. A cell and tokens have none.")
   private @Nullable String key;
 
+  @Mixin private final FormatOption format = new FormatOption();
   @Mixin private final RowPaths member = new RowPaths();
 
   @Override
   public Integer call() throws Exception {
-    boolean isText = member.wantsTable();
-    HttpResponse<String> answer =
-        member.get(
-            RowPaths.path(
-                table, "row", Collections.<String, @Nullable String>singletonMap("key", key)),
-            isText);
+    boolean isText = format.wantsTable(member);
+    Map<String, @Nullable String> parameters = new LinkedHashMap<>();
+    parameters.put("key", key);
+    parameters.put("format", format.name());
+    HttpResponse<String> answer = member.get(RowPaths.path(table, "row", parameters), isText);
     if (answer.statusCode() != 200) {
       spec.commandLine().getErr().println(TerminalText.line(answer.body().strip()));
       return NO_ROW;
     }
-    RowPaths.print(spec.commandLine().getOut(), answer, isText);
+    format.print(spec.commandLine().getOut(), answer, isText);
     return 0;
   }
 }

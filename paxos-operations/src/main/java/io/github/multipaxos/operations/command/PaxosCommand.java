@@ -1,8 +1,5 @@
 package io.github.multipaxos.operations.command;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.github.multipaxos.operations.command.file.FileCommands;
 import io.github.multipaxos.operations.data.KnownCodecs;
 import io.github.multipaxos.operations.json.Json;
@@ -12,8 +9,6 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.OutputStreamWriter;
-import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -90,10 +85,7 @@ public final class PaxosCommand implements Callable<Integer> {
       Signals.take(Termination::onSignal);
     }
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
-    // Without a locale, the default would print question marks for names and values.
-    Charset charset = Charset.defaultCharset().equals(US_ASCII) ? UTF_8 : Charset.defaultCharset();
-    CommandLine command =
-        commandLine().setOut(new PrintWriter(new OutputStreamWriter(out, charset)));
+    CommandLine command = commandLine().setOut(new StandardOutput(out, Charset.defaultCharset()));
     System.exit(FileCommands.execute(command, quoteUsersWords(arguments)));
   }
 

@@ -44,7 +44,7 @@ final class RowPaths {
 
   /** From JDK 22 on, there may be a console although the output is redirected. */
   @SuppressWarnings("SystemConsoleNull") // JDK 17 has no isTerminal()
-  private static boolean isTerminal() {
+  static boolean isTerminal() {
     Console console = System.console();
     try {
       return console != null && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
@@ -89,6 +89,12 @@ final class RowPaths {
       return answer;
     } else if (status == 404 && text.contains("status.rows")) {
       throw new Failure(Endpoint.NOT_ALLOWED, text);
+    } else if (status == 400
+        && answer.headers().firstValue("Paxos-Formats").isEmpty()
+        && path.matches(".*[?&]format=.*")) {
+      throw new Failure(
+          FileCommands.USAGE,
+          "this member runs a release without --format; upgrade it, name another member with --endpoint, or leave the option out");
     } else if (status == 400) {
       throw new Failure(FileCommands.USAGE, text);
     } else if (status == 409 || status == 500 || status == 503) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
       "  paxos scan jobs --reverse --limit 5",
       "  paxos scan jobs --from 100 --to 200",
       "  paxos scan byTenant --index standing --prefix='[\"acme\",\"FAILED\"]' --count",
-      "  paxos scan jobs | jq -c 'select(.value.attempts > 3)'"
+      "  paxos scan jobs --format csv > jobs.csv"
     })
 final class ScanCommand implements Callable<Integer> {
   /** The exit code for an output that cannot be written. */
@@ -94,6 +94,7 @@ final class ScanCommand implements Callable<Integer> {
   @Option(names = "--count", description = "Prints only the number of the rows.")
   private boolean isCount;
 
+  @Mixin private final FormatOption format = new FormatOption();
   @Mixin private final RowPaths member = new RowPaths();
 
   private long rows;
@@ -105,8 +106,10 @@ final class ScanCommand implements Callable<Integer> {
           FileCommands.USAGE, "--limit must be at least 1; leave it out for all rows");
     } else if (isCount && limit != Long.MAX_VALUE) {
       throw new Failure(FileCommands.USAGE, "--count counts the whole range; remove --limit");
+    } else if (isCount && format.name() != null) {
+      throw new Failure(FileCommands.USAGE, "--count prints only a number; remove --format");
     }
-    boolean isText = member.wantsTable();
+    boolean isText = format.wantsTable(member);
     try {
       if (!scan(isText)) {
         return CLOSED_PIPE;
@@ -132,7 +135,7 @@ final class ScanCommand implements Callable<Integer> {
     String next = null;
     do {
       HttpResponse<String> page = member.get(pathAfter(next), isText);
-      if (!isCount && !RowPaths.print(out, page, isText)) {
+      if (!isCount && !format.print(out, page, isText)) {
         if (Files.isRegularFile(Path.of("/dev/stdout"))) {
           throw new IOException("cannot write the output, which is incomplete; check its disk");
         }
@@ -162,6 +165,7 @@ final class ScanCommand implements Callable<Integer> {
     parameters.put("to", to);
     parameters.put("after", position);
     if (!isCount) {
+      parameters.put("format", format.name());
       parameters.put("reverse", Boolean.toString(isReverse));
       parameters.put("limit", Long.toString(Math.min(limit - rows, Integer.MAX_VALUE)));
     }

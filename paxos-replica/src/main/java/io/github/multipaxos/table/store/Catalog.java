@@ -2,6 +2,7 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.codec.CborView;
 import io.github.multipaxos.port.RowRequest;
+import io.github.multipaxos.port.RowRequest.Format;
 import io.github.multipaxos.port.RowSource.Page;
 import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
@@ -121,6 +122,12 @@ public final class Catalog {
         throw new IllegalArgumentException(
             "there is no such table; the state has " + String.join(", ", names));
       };
+    } else if (parts.get(at).isSecret()) {
+      return isTimeUp -> {
+        throw new IllegalArgumentException(
+            names.get(at)
+                + " is @Masked as a whole, so no member shows it; only a backup has its rows");
+      };
     } else if (owners[at] instanceof TokenSource source) {
       long last = source.version().last();
       return isTimeUp -> tokens(names.get(at), last, request, slot);
@@ -137,9 +144,16 @@ public final class Catalog {
     RowPages.requireNoKeys(name, request);
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     row.put("table", name);
-    row.put("value", CborView.formOf(last));
+    row.put("value", request.format() == Format.EXPORT ? CborView.formOf(last) : last);
     boolean isShown = last != 0 && request.action() != RowRequest.Action.COUNT;
     return new Page(
-        name, false, false, isShown ? List.of(row) : List.of(), last == 0 ? 0 : 1, null, slot);
+        name,
+        false,
+        false,
+        request.format() == Format.CSV ? List.of(List.of("value")) : List.of(),
+        isShown ? List.of(row) : List.of(),
+        last == 0 ? 0 : 1,
+        null,
+        slot);
   }
 }

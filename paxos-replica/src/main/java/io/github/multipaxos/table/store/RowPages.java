@@ -2,6 +2,7 @@ package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.port.RowRequest;
 import io.github.multipaxos.port.RowRequest.Action;
+import io.github.multipaxos.port.RowRequest.Format;
 import io.github.multipaxos.port.RowSource.Page;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
@@ -9,6 +10,7 @@ import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
 import io.github.multipaxos.table.tree.Tree;
 import java.io.ByteArrayOutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one page from a version of a table, of some deadlines or of a cell (rule SV13). */
@@ -62,6 +65,11 @@ final class RowPages {
           names.isEmpty()
               ? name + " has no index; 'paxos tables' shows which tables have one"
               : name + " has no such index; it has " + String.join(", ", names));
+    } else if (plain.hasSecrets()) {
+      throw new IllegalArgumentException(
+          "the rows of "
+              + name
+              + " have a @Masked component, which an index could reveal; scan the table without the index, by its keys");
     }
     return rows.indexes().get(at);
   }
@@ -199,11 +207,44 @@ final class RowPages {
     shown.accept(LINE_BYTES + name.length());
     if (hasKeys()) {
       stored.accept(key.length);
-      row.put("key", Objects.requireNonNull(plain.key(key, shown)));
+      row.put(
+          "key",
+          Objects.requireNonNull(
+              request.format() == Format.EXPORT
+                  ? plain.key(key, shown)
+                  : decoded(() -> plain.plainKey(rows.format().decodeKey(key), shown))));
     }
     stored.accept(value.length);
-    row.put("value", plain.value(value, shown));
+    row.put(
+        "value",
+        request.format() == Format.EXPORT
+            ? plain.value(value, shown)
+            : decoded(() -> plainValue(value, shown)));
     return Math.max(stored.bytes, shown.bytes);
+  }
+
+  private @Nullable Object plainValue(byte[] bytes, RowSize shown) {
+    Object value = rows.format().decodeValue(bytes);
+    if (hasDeadlines() && value instanceof Long millis) {
+      return millis == Long.MAX_VALUE ? "parked" : Instant.ofEpochMilli(millis).toString();
+    }
+    return plain.plainValue(value, shown);
+  }
+
+  /** Runs code of the application, whose messages may quote a secret. */
+  private @Nullable Object decoded(Supplier<@Nullable Object> part) {
+    try {
+      return part.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalStateException(
+          "a constructor, an accessor or a converter fails for a row of "
+              + name
+              + "; leave out the format to see the row as it is stored");
+    }
+  }
+
+  private boolean hasDeadlines() {
+    return rows.format().kind() == RowFormat.Kind.DEADLINES;
   }
 
   private String refusalOf(@Nullable Object key) {
@@ -237,7 +278,11 @@ final class RowPages {
 
   private Page page(
       List<Map<String, @Nullable Object>> found, long count, byte @Nullable [] next, long slot) {
-    boolean hasDeadlines = rows.format().kind() == RowFormat.Kind.DEADLINES;
-    return new Page(name, hasDeadlines, plain.hasRecords(), found, count, next, slot);
+    List<List<String>> columns = new ArrayList<>();
+    if (request.format() == Format.CSV) {
+      columns.addAll(hasKeys() ? plain.keyColumns() : List.of());
+      columns.addAll(plain.valueColumns());
+    }
+    return new Page(name, hasDeadlines(), plain.hasRecords(), columns, found, count, next, slot);
   }
 }

@@ -1,0 +1,80 @@
+package io.github.multipaxos.operations;
+
+import io.github.multipaxos.operations.json.PlainJson;
+import io.github.multipaxos.port.RowSource.Page;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes rows as CSV (RFC 4180) for a spreadsheet. */
+final class RowCsv {
+  static final String TYPE = "text/csv; charset=utf-8";
+
+  /** Without it, Excel reads the file in the charset of its locale. */
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /**
+   * The start of a text that a spreadsheet may run as a formula, also in the wide forms of these
+   * signs. A text that has an apostrophe there gets one more, so that a program can remove it.
+   */
+  private static final Pattern FORMULA =
+      Pattern.compile("[\t\r\n']|[\\p{Z}\\p{C}]*+[=+\\-@\\uFF1D\\uFF0B\\uFF0D\\uFF20]");
+
+  /** Some spreadsheets also split a line at a semicolon or a tab, or trim a cell. */
+  private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^ | \\z|^\\z");
+
+  private RowCsv() {}
+
+  /** Returns the lines of a page. Only the first has the header, so that pages can be joined. */
+  static String of(Page page, boolean isFirst) {
+    StringBuilder csv = new StringBuilder();
+    if (isFirst) {
+      csv.append(BYTE_ORDER_MARK);
+      csv.append(lineOf(page.columns().stream().map(it -> cellOf(nameOf(it, page)))));
+    }
+    for (Map<String, @Nullable Object> row : page.rows()) {
+      csv.append(lineOf(page.columns().stream().map(it -> cellOf(partOf(row, it)))));
+    }
+    return csv.toString();
+  }
+
+  /** Readers skip an empty line, which would lose its row. */
+  private static String lineOf(Stream<String> cells) {
+    String line = cells.collect(Collectors.joining(","));
+    return (line.isEmpty() ? "\"\"" : line) + "\r\n";
+  }
+
+  /** A component has its own name, unless that could be taken for the key or for a formula. */
+  private static String nameOf(List<String> path, Page page) {
+    boolean isValue = path.get(0).equals("value");
+    if (isValue && page.hasDeadlines()) {
+      return "deadline";
+    }
+    boolean isShort = isValue && path.size() > 1 && !path.get(1).matches("key|@.*");
+    return String.join(".", path.subList(isShort ? 1 : 0, path.size()));
+  }
+
+  private static @Nullable Object partOf(Map<String, @Nullable Object> row, List<String> path) {
+    Object part = row;
+    for (String name : path) {
+      part = part instanceof Map<?, ?> fields ? fields.get(name) : null;
+    }
+    return part;
+  }
+
+  private static String cellOf(@Nullable Object value) {
+    if (value == null) {
+      return "";
+    } else if (value instanceof String text) {
+      return quoted(FORMULA.matcher(text).lookingAt() ? "'" + text : text);
+    }
+    return quoted(PlainJson.write(value));
+  }
+
+  private static String quoted(String text) {
+    return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
+  }
+}
