@@ -26,9 +26,10 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>A key of a table or of deadlines is always shown, so a machine with a masked component in
  *       such a key does not start. Use an id or a hash of the secret as the key.
- *   <li>A member cannot tell what the function of an index reads. It therefore refuses to scan or
- *       count through any index of a table whose rows have a masked component. Your own code uses
- *       these indexes as before.
+ *   <li>A member scans and counts through an index of such rows only if that is made of components
+ *       that are shown: the function returns one of the row's own components, or a record of such
+ *       components. It refuses an index that computes its values or leaves rows out, because it
+ *       cannot tell what the function reads. Your own code uses all indexes as before.
  *   <li>If a {@link Converter} stores a class that has a masked field, all that it stores is
  *       hidden.
  *   <li>On a component of the state itself, it hides that whole table or cell, with its keys.

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,14 @@ final class PresentRows implements PlainFormat {
   @Override
   public boolean hasSecrets() {
     return hasSecrets;
+  }
+
+  @Override
+  public List<Function<Object, @Nullable Object>> shownComponents() {
+    return componentsOf(value).stream()
+        .filter(it -> !it.isSecret() && !Secrets.areIn(it.type()))
+        .<Function<Object, @Nullable Object>>map(it -> it::contentIn)
+        .toList();
   }
 
   @Override

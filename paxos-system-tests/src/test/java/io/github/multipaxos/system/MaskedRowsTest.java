@@ -58,7 +58,12 @@ class MaskedRowsTest {
 
   record Pins(Set<Pin> set, Map<Pin, Integer> map, List<Pin> list) {}
 
+  record User(String tenant, int age, Optional<String> team, @Masked int pin) {}
+
+  record Both(String tenant, int number) {}
+
   record State(
+      Table<Long, User> users,
       Table<Long, Key> keys,
       Table<Long, Deep> deep,
       Table<Long, Pins> pins,
@@ -70,6 +75,14 @@ class MaskedRowsTest {
   static final class Vault extends TableMachine<State, String, Long> {
     Vault() {
       declareIndex(State::keys, Index.of("secret", String.class, Key::secret));
+      declareIndex(State::users, Index.of("tenant", String.class, User::tenant));
+      declareIndex(State::users, Index.of("team", String.class, it -> it.team().orElse(null)));
+      declareIndex(State::users, Index.of("both", Both.class, it -> new Both(it.tenant, it.age)));
+      declareIndex(State::users, Index.of("mixed", Both.class, it -> new Both(it.tenant, it.pin)));
+      declareIndex(
+          State::users, Index.of("partial", String.class, it -> it.pin > 7 ? null : it.tenant));
+      declareIndex(
+          State::users, Index.of("rare", Integer.class, it -> it.age == 2 ? it.pin : it.age));
     }
 
     record Plain(String text) {}
@@ -90,6 +103,9 @@ class MaskedRowsTest {
       Key key = new Key("acme", SECRET);
       Login login = new Login("ann", SECRET);
       Chain chain = new Chain(key, Optional.of(new Chain(key, Optional.empty())));
+      state().users().put(1L, new User("acme", 1, Optional.of("red"), 7));
+      state().users().put(2L, new User("beta", 2, Optional.empty(), 8));
+      state().users().put(3L, new User("acme", 3, Optional.empty(), 7));
       state().keys().put(1L, key);
       state()
           .deep()
@@ -173,11 +189,24 @@ class MaskedRowsTest {
   void refusesAnIndexAndAWholeMaskedTableWhateverIsGuessed() {
     for (String guess : List.of("--prefix=hun", "--prefix=x", "--from=a", "--reverse", "--count")) {
       assertThat(member.failure(64, "scan", "keys", "--index=secret", guess))
-          .contains("which an index could reveal");
+          .contains("which this index could reveal");
       assertThat(member.failure(64, "scan", "bySecret", guess)).contains("@Masked as a whole");
     }
     assertThat(member.failure(64, "get", "bySecret", SECRET))
         .isEqualTo(member.failure(64, "get", "bySecret", "x"));
+  }
+
+  @Test
+  void readsAnIndexOnlyIfItIsMadeOfShownComponents() {
+    assertThat(member.paxos("scan", "users", "--index=tenant", "--prefix=acme"))
+        .hasSize(2)
+        .allMatch(it -> it.contains("'pin':'***'"));
+    assertThat(member.paxos("scan", "users", "--index=team")).hasSize(1);
+    assertThat(member.paxos("scan", "users", "--index=both", "--prefix=[\"acme\",3]")).hasSize(1);
+    for (String index : List.of("mixed", "partial", "rare")) {
+      assertThat(member.failure(64, "scan", "users", "--count", "--index", index))
+          .contains("which this index could reveal");
+    }
   }
 
   @Test

@@ -70,6 +70,16 @@ public final class Keys implements Comparator<Object> {
     return parts[index].order;
   }
 
+  /** Returns the number of components of a record, and 1 for another key. */
+  public int partCount() {
+    return parts.length;
+  }
+
+  /** Returns a component of a record by its position, or another key itself. */
+  public @Nullable Object partOf(Object key, int index) {
+    return parts[index].getter.apply(key);
+  }
+
   public boolean isNatural() {
     return !isRecord;
   }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.table.format;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ public interface PlainFormat {
 
   /** Returns whether a value can have a {@code Masked} component. */
   boolean hasSecrets();
+
+  /** Returns a reader for each component of a value that has no secret. It unwraps an optional. */
+  List<Function<Object, @Nullable Object>> shownComponents();
 
   /** Returns whether each value is a record. */
   boolean hasRecords();

@@ -5,6 +5,7 @@ import io.github.multipaxos.failure.Overflows;
 import io.github.multipaxos.table.format.IndexRule;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
+import io.github.multipaxos.table.format.PlainFormat;
 import io.github.multipaxos.table.format.RowFormat;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
@@ -31,6 +32,10 @@ final class IndexFunction {
   private final Keys values;
   private final Access access;
   private final IntSupplier commandVersion;
+
+  /** Null if the rows have no secrets. */
+  private final @Nullable IndexSources sources;
+
   private volatile @Nullable Throwable lastFailure;
   private volatile boolean isUnreliable;
   private volatile boolean mayHaveStaleEntries;
@@ -43,7 +48,13 @@ final class IndexFunction {
   KeyRange unswept = KeyRange.ALL;
 
   IndexFunction(
-      IndexRule rule, String description, Keys values, Access access, IntSupplier commandVersion) {
+      IndexRule rule,
+      String description,
+      Keys values,
+      PlainFormat rows,
+      Access access,
+      IntSupplier commandVersion) {
+    this.sources = rows.hasSecrets() ? new IndexSources(rows, values) : null;
     this.rule = rule;
     this.description = description;
     this.values = values;
@@ -58,6 +69,11 @@ final class IndexFunction {
   /** Returns the order of the indexed values. */
   Keys values() {
     return values;
+  }
+
+  /** Returns whether the entries, their order or their number may depend on a secret. */
+  boolean mayRevealSecrets() {
+    return sources != null && !sources.areShown();
   }
 
   @Nullable Throwable lastFailure() {
@@ -99,7 +115,11 @@ final class IndexFunction {
   private @Nullable Object run(byte[] bytes, @Nullable Object decoded, Place table) {
     access.indexing = Thread.currentThread();
     try {
-      Object value = rule.function().apply(decoded == null ? table.decode(bytes) : decoded);
+      Object row = decoded == null ? table.decode(bytes) : decoded;
+      Object value = rule.function().apply(row);
+      if (sources != null) {
+        sources.note(row, value);
+      }
       return value == null ? null : values.checked(value);
     } finally {
       access.indexing = null; // A call could overflow the stack here.
@@ -149,6 +169,9 @@ final class IndexFunction {
 
   private Failed failed(Throwable thrown) {
     lastFailure = thrown;
+    if (sources != null) {
+      sources.noteFailure();
+    }
     return new Failed(
         thrown instanceof RuntimeException unchecked
             ? unchecked

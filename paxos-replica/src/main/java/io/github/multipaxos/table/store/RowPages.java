@@ -65,11 +65,11 @@ final class RowPages {
           names.isEmpty()
               ? name + " has no index; 'paxos tables' shows which tables have one"
               : name + " has no such index; it has " + String.join(", ", names));
-    } else if (plain.hasSecrets()) {
+    } else if (rows.indexes().get(at).function().mayRevealSecrets()) {
       throw new IllegalArgumentException(
           "the rows of "
               + name
-              + " have a @Masked component, which an index could reveal; scan the table without the index, by its keys");
+              + " have a @Masked component, which this index could reveal, because it is not made of components that are shown; use another index, or the keys of the table");
     }
     return rows.indexes().get(at);
   }

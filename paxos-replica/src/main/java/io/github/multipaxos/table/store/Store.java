@@ -195,6 +195,7 @@ public final class Store<S> {
             rule,
             description,
             schema.keys().apply(rule.type(), description),
+            slot.format().plain(),
             access,
             commandVersion));
     if (!indexed.contains(slot)) {
