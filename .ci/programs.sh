@@ -109,6 +109,21 @@ install_promtool() {
   return 1
 }
 
+# A Python with the validator and with what a generated client needs, and the jar of the generator.
+has_openapi() {
+  "${OPENAPI_PYTHON:-false}" -c 'import openapi_spec_validator, pydantic, urllib3, dateutil' &&
+    ls "${OPENAPI_GENERATOR:-}"
+}
+
+install_openapi() {
+  local version=7.25.0
+  from_conda_forge openapi 'openapi-spec-validator>=0.7' 'pydantic>=2.11' 'urllib3>=2' python-dateutil &&
+    timeout 600 mvn --batch-mode --non-recursive dependency:copy -DoutputDirectory="$scratch/openapi" \
+      -Dartifact=org.openapitools:openapi-generator-cli:$version || return
+  export OPENAPI_PYTHON=$scratch/openapi/bin/python
+  export OPENAPI_GENERATOR=$scratch/openapi/openapi-generator-cli-$version.jar
+}
+
 has_etcd() {
   command -v etcd
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import io.github.multipaxos.table.format.PlainSchemas;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -43,7 +44,8 @@ record JsonScalar(
           (tree, path) -> {
             throw path.expected("null", tree);
           },
-          Map.of("type", "null"),
+          // The type null by itself makes OpenAPI Generator fail.
+          JsonShape.object("type", List.of("object", "null"), "description", "Always null."),
           null,
           AsName.NEVER);
 

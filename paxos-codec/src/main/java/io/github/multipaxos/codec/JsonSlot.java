@@ -29,7 +29,7 @@ record JsonSlot(JsonShape shape, boolean takesNull) {
   Map<String, Object> schema(PlainSchemas named) {
     Map<String, Object> schema = shape.schema(named);
     Object type = schema.get("type");
-    if (!takesNull || "null".equals(type)) {
+    if (!takesNull || type instanceof List) {
       return schema;
     } else if (type == null) {
       return JsonShape.object("anyOf", List.of(schema, Map.of("type", "null")));

@@ -50,6 +50,11 @@ record JsonType(JsonSlot slot, @Nullable OptionalKind optional) implements Plain
   }
 
   @Override
+  public Map<String, Object> schemaOfResult(PlainSchemas named) {
+    return new JsonSlot(slot.shape(), /* takesNull= */ true).schema(named);
+  }
+
+  @Override
   public @Nullable Object example() {
     return slot.shape().example(new JsonExample());
   }

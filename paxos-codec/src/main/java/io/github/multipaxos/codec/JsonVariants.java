@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sealed interface in plain JSON: an object that names its class in the field {@code @type},
+ * A sealed interface in plain JSON: an object that names its class in the field {@code @class},
  * which no component of Java can have. The components of a record follow. An enum or a converted
  * class is in the field {@code value}.
  */

@@ -2,6 +2,7 @@ package io.github.multipaxos.port;
 
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,6 +37,9 @@ public abstract class CallSource {
   /** Returns the types of requests by their names. */
   public abstract SortedMap<String, RequestType> requests();
 
+  /** Returns the JSON Schemas of all requests and results, of which none has a reserved name. */
+  public abstract Schemas schemas(Collection<String> reserved);
+
   /** Returns what a caller is told of a failed call; empty if the failure is a bug. */
   public abstract Optional<Problem> problemOf(Throwable failure);
 
@@ -54,6 +58,16 @@ public abstract class CallSource {
     /** Sends a plain request, and returns its plain result. Never throws, and never blocks. */
     CompletableFuture<@Nullable Object> call(@Nullable Object request, Headers headers);
   }
+
+  /**
+   * The JSON Schemas of a service, as plain values.
+   *
+   * @param named those to which the others refer below {@code #/components/schemas}
+   * @param requests that of each request, by its name
+   * @param results that of each result, by the name of its request
+   */
+  public record Schemas(
+      Map<String, Object> named, Map<String, Object> requests, Map<String, Object> results) {}
 
   /**
    * What travels beside a request.

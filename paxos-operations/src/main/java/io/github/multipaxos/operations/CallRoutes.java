@@ -72,6 +72,11 @@ final class CallRoutes {
         checkReader(exchange);
         Collection<RequestType> types = sourceOf(root, target).requests().values();
         exchange.send(exchange.wantsText() ? RequestList.text(types) : RequestList.json(types));
+      } else if (name.equals(OpenApiDocument.NAME)) {
+        checkReader(exchange);
+        String path = exchange.path();
+        String prefix = path.substring(0, path.length() - target.path().length());
+        exchange.send(OpenApiDocument.of(sourceOf(root, target), prefix));
       } else {
         checkCaller(exchange);
         call(exchange, sourceOf(root, target), name);

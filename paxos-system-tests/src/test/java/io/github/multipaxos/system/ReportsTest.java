@@ -208,7 +208,7 @@ class ReportsTest {
     assertThat(csv("get accounts bare")).isEqualTo(lines(header, bare));
     assertThat(csv("scan keys")).isEqualTo(lines("key.tenant,key.id,label,secret"));
     assertThat(csv("scan payments"))
-        .isEqualTo(lines("key,value.@type,last,cents", "1,Card,1234,5", "2,Cash,,7"));
+        .isEqualTo(lines("key,value.@class,last,cents", "1,Card,1234,5", "2,Cash,,7"));
     assertThat(csv("get ends 2")).isEqualTo(lines("key,deadline", "2,parked"));
     assertThat(csv("scan tokens")).matches("value\r\n\\d+\r\n");
   }

@@ -12,8 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface PlainType {
 
-  /** The field that names the record or enum to which a value of a sealed interface belongs. */
-  String TYPE_FIELD = "@type";
+  /**
+   * The field that names the record or enum to which a value of a sealed interface belongs.
+   * Generators of clients drop its first character, so the rest is a word that no component can
+   * have.
+   */
+  String TYPE_FIELD = "@class";
 
   /**
    * Returns the tree of a value, which may have a null anywhere. Its numbers are of the classes
@@ -36,6 +40,9 @@ public interface PlainType {
 
   /** Returns the JSON Schema of the trees, and adds the named schemas to which it refers. */
   Map<String, Object> schema(PlainSchemas named);
+
+  /** Does the same for a result, which may be null whatever its type says. */
+  Map<String, Object> schemaOfResult(PlainSchemas named);
 
   /** Returns a tree that fits the schema. A constructor or a converter may still refuse it. */
   @Nullable Object example();

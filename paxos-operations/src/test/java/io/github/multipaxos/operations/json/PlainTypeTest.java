@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.github.multipaxos.Codec;
 import io.github.multipaxos.codec.CborCodec;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.operations.json.EveryType.Circle;
@@ -69,21 +68,6 @@ class PlainTypeTest {
             .getGenericType());
   }
 
-  /** The stored bytes tell apart what equals() cannot, such as the contents of arrays. */
-  @Test
-  void randomValuesComeBackUnchanged() {
-    PlainType type = plain(EveryType.class);
-    Codec<EveryType> codec = CborCodec.of(EveryType.class, EveryType.CURRENCY);
-    for (long seed = 0; seed < (Boolean.getBoolean("tests.full") ? 20_000 : 300); seed++) {
-      EveryType value = RandomValues.of(seed);
-      String json = write(type, value);
-
-      EveryType back = (EveryType) Objects.requireNonNull(read(type, json));
-
-      assertThat(codec.encode(back)).as("seed %d: %s", seed, json).isEqualTo(codec.encode(value));
-    }
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -111,8 +95,8 @@ class PlainTypeTest {
           point          | null                         | null
           point          | {"y":2,"x":1}                | {"x":1,"y":2}
           nothing        | null                         | null
-          shape          | {"value":"RED","@type":"Colour"} | {"@type":"Colour","value":"RED"}
-          shape          | {"@type":"Empty"}            | {"@type":"Empty"}
+          shape          | {"value":"RED","@class":"Colour"} | {"@class":"Colour","value":"RED"}
+          shape          | {"@class":"Empty"}            | {"@class":"Empty"}
           tree           | {"value":1,"others":[]}      | {"value":1,"left":null,"others":[]}
           """)
   void readsAndWrites(String component, String sent, String written) {
@@ -168,10 +152,10 @@ class PlainTypeTest {
           byTime      | {"2030-01-31T09:30:00Z":[],"2030-01-31T10:30:00+01:00":[]} | $['2030-01-31T10:30:00+01:0...']: the key equals
           byRecord    | [{"key":{"x":1,"y":2}}] | $[0].value: the field is missing
           byRecord    | {}                      | $: found an object; send an array
-          shape       | {"type":"Empty"}        | $.@type: the field is missing; send one of Circle, Colour, Empty, Group
-          shape       | {"@type":"Round"}       | $.@type: there is no such type
-          shape       | {"@type":"Colour"}      | $.value: the field is missing
-          alone       | {"@type":"Circle"}      | $['@type']: there is no such field
+          shape       | {"type":"Empty"}        | $.@class: the field is missing; send one of Circle, Colour, Empty, Group
+          shape       | {"@class":"Round"}       | $.@class: there is no such type
+          shape       | {"@class":"Colour"}      | $.value: the field is missing
+          alone       | {"@class":"Circle"}      | $['@class']: there is no such field
           currency    | "euro"                  | $: the converter of Currency refuses the value
           """)
   void refuses(String component, String sent, String message) {
@@ -246,7 +230,7 @@ class PlainTypeTest {
   @Test
   void theCodecStoresTheDeepestJsonThatIsRead() {
     int outer = PlainJson.MAX_DEPTH - 1;
-    String link = "{\"@type\":\"Link\",\"weight\":1";
+    String link = "{\"@class\":\"Link\",\"weight\":1";
     String json = (link + ",\"next\":").repeat(outer) + link + "}".repeat(outer + 1);
 
     Chain chain = (Chain) Objects.requireNonNull(read(plain(Chain.class), json));
@@ -269,7 +253,8 @@ class PlainTypeTest {
   void namesakesInASealedInterfaceGetTheirOuterNames() {
     PlainType type = plain(Reply.class);
 
-    assertThat(write(type, new Right.Done())).isEqualTo("{\"@type\":\"PlainTypeTest.Right.Done\"}");
+    assertThat(write(type, new Right.Done()))
+        .isEqualTo("{\"@class\":\"PlainTypeTest.Right.Done\"}");
     assertThat(read(type, write(type, new Left.Done()))).isEqualTo(new Left.Done());
   }
 

@@ -251,7 +251,7 @@ final class RandomValues {
       int any = random.nextInt(0xE000, Character.MAX_CODE_POINT + 1);
       text.appendCodePoint(oneOf(random.nextInt(128), random.nextInt(0xD800), 0xFEFF, any));
     }
-    return random.nextInt(8) == 0 ? oneOf("null", "NaN", "@type", "\\\"") : text.toString();
+    return random.nextInt(8) == 0 ? oneOf("null", "NaN", "@class", "\\\"") : text.toString();
   }
 
   private byte[] bytes() {

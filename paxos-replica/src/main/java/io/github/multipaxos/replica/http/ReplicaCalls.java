@@ -21,11 +21,14 @@ import io.github.multipaxos.replica.types.MachineTypes;
 import io.github.multipaxos.replica.types.Results;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
+import io.github.multipaxos.table.format.PlainSchemas;
 import io.github.multipaxos.table.format.PlainType;
 import io.github.multipaxos.table.schema.CodecAccess;
 import io.github.multipaxos.wrapper.BoundedCodec;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,6 +100,19 @@ public final class ReplicaCalls extends CallSource {
   private boolean hasNamesake(Class<?> request) {
     return results.keySet().stream()
         .anyMatch(it -> it != request && it.getSimpleName().equals(request.getSimpleName()));
+  }
+
+  @Override
+  public Schemas schemas(Collection<String> reserved) {
+    PlainSchemas named = new PlainSchemas(reserved);
+    Map<String, Object> ofRequests = new HashMap<>();
+    Map<String, Object> ofResults = new HashMap<>();
+    for (RequestType each : requests().values()) {
+      TypedRequest type = (TypedRequest) each;
+      ofRequests.put(type.name, type.request.schema(named));
+      ofResults.put(type.name, type.result.schemaOfResult(named));
+    }
+    return new Schemas(named.byName(), ofRequests, ofResults);
   }
 
   @Override
