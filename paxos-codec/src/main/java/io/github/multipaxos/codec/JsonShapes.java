@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /** Finds the shapes of one type and of its parts. Used once. */
 final class JsonShapes {
 
-  private final Map<StoredType, JsonShape> known = new IdentityHashMap<>();
-  private final Map<StoredType, Declared> declared = new IdentityHashMap<>();
+  private final IdentityHashMap<StoredType, JsonShape> known = new IdentityHashMap<>();
+  private final IdentityHashMap<StoredType, Declared> declared = new IdentityHashMap<>();
   private boolean isMasking;
 
   /**

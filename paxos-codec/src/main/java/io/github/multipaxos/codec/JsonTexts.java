@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Date;
@@ -79,8 +80,8 @@ final class JsonTexts {
         new Look("an ISO time with an offset", "date-time", "2030-01-31T09:30:00Z"));
     add(
         Date.class,
-        it -> Instant.ofEpochMilli(it.getTime()).toString(),
-        it -> Date.from(instant(require(instant(it).getNano() % 1_000_000 == 0, it))),
+        it -> it.toInstant().toString(),
+        JsonTexts::date,
         new Look(
             "an ISO time with an offset, in whole milliseconds",
             "date-time",
@@ -218,6 +219,12 @@ final class JsonTexts {
   /** The parser would turn a leap second into the second before it. */
   private static Instant instant(String text) {
     return Instant.parse(require(!text.contains("23:59:60"), text));
+  }
+
+  private static Date date(String text) {
+    Instant time = instant(text);
+    require(time.truncatedTo(ChronoUnit.MILLIS).equals(time), text);
+    return Date.from(time);
   }
 
   /** The parser of the class would shift a time whose offset is not that of its zone. */
