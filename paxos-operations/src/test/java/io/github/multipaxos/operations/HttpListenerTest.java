@@ -3,12 +3,14 @@ package io.github.multipaxos.operations;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Wait;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -17,8 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -283,5 +287,92 @@ class HttpListenerTest {
     assertThat(rest(client)).contains("Connection: close").endsWith("\r\n\r\nok");
     assertThat(exchange.session().orElseThrow().getPeerCertificates()).isNotEmpty();
     assertThat(callers).containsExactly("paxos-operations", "paxos-operations");
+  }
+
+  private static String call(String name, int bytes) {
+    return "POST /requests/%s HTTP/1.1\r\nContent-Length: %s\r\n\r\n%s"
+        .formatted(name, bytes, " ".repeat(bytes));
+  }
+
+  @Test
+  void callsThatBlockKeepNoProbeWaitingAndFurtherOnesAreRefused() throws Exception {
+    CompletableFuture<Void> release = new CompletableFuture<>();
+    serve();
+    server.start(
+        exchange -> {
+          if (CallRoutes.serves(exchange.path())) {
+            release.join();
+          }
+          answer(exchange);
+        });
+    List<Socket> calls = new ArrayList<>();
+    try {
+      for (int i = 0; i <= CallThreads.PLACES / 2; i++) {
+        calls.add(send(call("Slow", CallThreads.BYTES_PER_PLACE)));
+        calls.get(i).shutdownOutput();
+        assertThat(ask("GET /live HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 200");
+      }
+      Wait.await().until(() -> anyHasAnswer(calls));
+    } finally {
+      release.complete(null);
+    }
+
+    assertThat(calls.stream().map(HttpListenerTest::restUnchecked))
+        .filteredOn(it -> !it.startsWith("HTTP/1.1 200"))
+        .singleElement()
+        .asString()
+        .contains("HTTP/1.1 503", "Retry-After: 1", "OVERLOADED", "\"mayBeApplied\":false");
+    assertThat(ask(call("Next", 100_000))).startsWith("HTTP/1.1 200");
+  }
+
+  private static boolean anyHasAnswer(List<Socket> sockets) throws IOException {
+    for (Socket socket : sockets) {
+      if (socket.getInputStream().available() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String restUnchecked(Socket socket) {
+    try {
+      return rest(socket);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void closingTellsEachCallWhetherItsCommandMayBeApplied() throws Exception {
+    BlockingQueue<Exchange> begun = new LinkedBlockingQueue<>();
+    serve();
+    server.start(begun::add);
+    Socket sent = send(call("Sent", 0));
+    assertThat(server.calls().beginCommand(begun.take())).isTrue();
+    Socket unsent = send(call("Unsent", 0));
+    Exchange late = begun.take();
+
+    server.close();
+
+    assertThat(rest(sent)).contains("HTTP/1.1 504", "STOPPED", "\"mayBeApplied\":true");
+    assertThat(rest(unsent)).contains("HTTP/1.1 503", "STOPPED", "\"mayBeApplied\":false");
+    assertThat(server.calls().beginCommand(late)).isFalse();
+  }
+
+  @Test
+  void anEncryptedConnectionStaysOpenAfterACall() throws Exception {
+    X509Bundle identity =
+        new CertificateBuilder().subject("CN=a").setIsCertificateAuthority(true).buildSelfSigned();
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, new TrustManager[] {identity.toTrustManager()}, null);
+    SSLContext own = SSLContext.getInstance("TLS");
+    own.init(identity.toKeyManagerFactory().getKeyManagers(), null, null);
+    serve(NEVER, Optional.of(() -> own));
+    Socket client = context.getSocketFactory().createSocket(send(""), "127.0.0.1", 0, true);
+
+    String requests = call("One", 0) + "GET /live HTTP/1.1\r\n\r\n" + call("Two", 0);
+    client.getOutputStream().write(requests.getBytes(ISO_8859_1));
+
+    assertThat(rest(client)).contains("</requests/One >").endsWith("</live >");
   }
 }

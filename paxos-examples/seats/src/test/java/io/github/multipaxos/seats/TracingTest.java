@@ -48,6 +48,8 @@ class TracingTest {
   private static final InMemorySpanExporter SPANS = InMemorySpanExporter.create();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
+  private static final String STATUS = "127.0.0.1:" + Loopback.freePort();
+
   private static ConfigurableApplicationContext member;
   private static ConfigurableApplicationContext kiosk;
 
@@ -111,6 +113,8 @@ class TracingTest {
             "--paxos.members=1=127.0.0.1:" + Loopback.freePort(),
             "--paxos.data=" + data,
             "--paxos.segment-bytes=1m",
+            "--paxos.status.listen=" + STATUS,
+            "--paxos.status.calls=true",
             "--paxos.serve.listen=" + port);
     kiosk = run(Kiosk.class, "--spring.config.name=none", "--paxos.servers=" + port);
   }
@@ -179,6 +183,27 @@ class TracingTest {
     assertThat(post(member, "/seats/1/hold?person=Ada", trace, "k1").statusCode()).isEqualTo(200);
 
     assertThat(callsInHttpSpan())
+        .map(TracingTest::describe)
+        .containsExactly("INTERNAL Hold success");
+  }
+
+  @Test
+  void aCallToTheStatusPortContinuesItsCallersTrace() throws Exception {
+    var response =
+        HTTP.send(
+            HttpRequest.newBuilder(URI.create("http://" + STATUS + "/requests/Hold"))
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
+                .header("Content-Type", "application/json")
+                .POST(
+                    HttpRequest.BodyPublishers.ofString(
+                        "{\"seat\":30,\"person\":\"Eve\",\"seconds\":60}"))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+
+    assertThat(response.body()).contains("Done");
+    List<SpanData> served = childrenOf("b7ad6b7169203331");
+    assertThat(served).map(TracingTest::describe).containsExactly("SERVER Hold success");
+    assertThat(childrenOf(served.get(0).getSpanId()))
         .map(TracingTest::describe)
         .containsExactly("INTERNAL Hold success");
   }

@@ -79,10 +79,6 @@ final class Caller implements AutoCloseable {
     return this;
   }
 
-  boolean hasAnswer() throws IOException {
-    return in.available() > 0;
-  }
-
   Answer read() throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
