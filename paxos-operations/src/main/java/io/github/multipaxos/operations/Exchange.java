@@ -41,6 +41,7 @@ final class Exchange {
 
   private final HttpConnection connection;
   private final HttpRequest request;
+  private final URI uri;
   private final byte[] content;
   private final Optional<SSLSession> session;
   private final HttpHeaders answerHeaders = new DefaultHttpHeaders(); // guarded by this
@@ -55,6 +56,7 @@ final class Exchange {
       boolean isLast) {
     this.connection = connection;
     this.request = request;
+    this.uri = URI.create(request.uri());
     this.content = content;
     this.session = session;
     if (isLast || !request.protocolVersion().isKeepAliveDefault()) {
@@ -67,12 +69,12 @@ final class Exchange {
   }
 
   String path() {
-    return URI.create(request.uri()).getPath();
+    return uri.getPath();
   }
 
   /** Returns what follows the question mark, as it was sent. */
   String rawQuery() {
-    return Objects.requireNonNullElse(URI.create(request.uri()).getRawQuery(), "");
+    return Objects.requireNonNullElse(uri.getRawQuery(), "");
   }
 
   /** Returns the address of the client, for the log. */

@@ -119,7 +119,7 @@ final class HostRoutes implements Routes {
   }
 
   private Optional<NodeRoutes> main() {
-    return Optional.ofNullable(groups.all().get(HostView.MAIN));
+    return groups.get(HostView.MAIN);
   }
 
   private Map<String, Object> json(NodeHealth health) {
@@ -243,6 +243,10 @@ final class HostRoutes implements Routes {
   /** Names that differ only in letter case are the same group. */
   @Override
   public Optional<Routes> group(String name) {
+    Optional<NodeRoutes> exact = groups.get(name); // A call should not pay for all other groups.
+    if (exact.isPresent()) {
+      return Optional.of(exact.get());
+    }
     Map<String, NodeRoutes> all = groups.all();
     return all.keySet().stream()
         .filter(name::equalsIgnoreCase)

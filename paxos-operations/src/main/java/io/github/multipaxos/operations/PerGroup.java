@@ -6,6 +6,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Role;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -75,6 +76,11 @@ final class PerGroup<T> implements AutoCloseable {
     if (entry != null) {
       discard.accept(entry.value());
     }
+  }
+
+  /** Returns the value of the group with exactly this name. Never blocks. */
+  Optional<T> get(String name) {
+    return Optional.ofNullable(entries.get(name)).map(Entry::value);
   }
 
   /** Returns a copy of the values, by the names of their groups. Never blocks. */

@@ -64,6 +64,7 @@ final class BankProcess {
     return request ->
         switch (request.verb()) {
           case "open" -> open(replica.client());
+          case "http" -> Line.of("http").with("port", HttpCalls.serve(replica.node()));
           case "sums" -> replica.read(BankProcess::sums).join();
           default -> loads.answer(request);
         };

@@ -22,6 +22,7 @@ final class PaxosSide implements Side {
 
   static final String NAME = "paxos";
   static final String BASELINE = "baseline";
+  static final String HTTP = "HTTP";
 
   private static final int MEMBERS = 3;
   private static final int LEADER_POLLS = 600;
@@ -33,6 +34,7 @@ final class PaxosSide implements Side {
   private final List<Integer> windows;
   private final List<ReplicaProcess> processes = new ArrayList<>();
   private final String library;
+  private boolean hasHttp;
 
   /** Starts the processes, on the jars of the baseline if there is one, and opens the accounts. */
   PaxosSide(Site parent, List<String> jvm, List<Integer> windows, Optional<Baseline> baseline)
@@ -56,6 +58,17 @@ final class PaxosSide implements Side {
     }
     library = leader().call(Line.of("open"), "opened").text("library");
     processes.get(MEMBERS).awaitReady();
+  }
+
+  /** Adds a process that calls the leader over HTTP, in place of the embedded caller. */
+  void addHttp(Site site, List<String> jvm)
+      throws IOException, InterruptedException, FailedRunException {
+    long port = leader().call(Line.of("http"), "http").number("port");
+    ReplicaProcess caller =
+        site.start("http", Jvm.with(jvm).main(HttpCalls.class).add(site.directory(), port));
+    caller.awaitReady();
+    processes.add(caller);
+    hasHttp = true;
   }
 
   private static String freeAddresses() {
@@ -96,12 +109,21 @@ final class PaxosSide implements Side {
   @Override
   public List<Cell> cells(Operation operation) {
     return windows.stream()
-        .flatMap(window -> Stream.of(true, false).map(it -> new Cell(operation, name, it, window)))
+        .flatMap(
+            window ->
+                Stream.of(
+                    hasHttp
+                        ? new Cell(operation, HTTP, false, window)
+                        : new Cell(operation, name, true, window),
+                    new Cell(operation, name, false, window)))
         .toList();
   }
 
   @Override
   public ReplicaProcess caller(Cell cell) throws InterruptedException, FailedRunException {
+    if (cell.side().equals(HTTP)) {
+      return processes.get(MEMBERS + 1);
+    }
     return cell.isEmbedded() ? leader() : processes.get(MEMBERS);
   }
 

@@ -69,6 +69,13 @@ public final class ServiceCommand implements Callable<Integer> {
   private @Nullable Path baseline;
 
   @Option(
+      names = "--http",
+      description =
+          "Compare the remote client with W connections to the status port of the leader, and"
+              + " leave out PostgreSQL and the embedded caller. W may be at most 200.")
+  private boolean isHttp;
+
+  @Option(
       names = "--warmup",
       paramLabel = "TIME",
       description =
@@ -118,8 +125,8 @@ public final class ServiceCommand implements Callable<Integer> {
     Optional<Baseline> other = baseline();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    Optional<Path> programs = postgresPrograms.get();
-    if (programs.isEmpty()) {
+    Optional<Path> programs = isHttp ? Optional.empty() : postgresPrograms.get();
+    if (programs.isEmpty() && !isHttp) {
       out.println(
           "PostgreSQL is not measured, because its initdb is neither in the PATH nor under"
               + " /usr/lib/postgresql. Install it to compare with it.");
@@ -132,7 +139,11 @@ public final class ServiceCommand implements Callable<Integer> {
         sides.add(new PostgresSide(site, options, programs.get(), connections));
       }
       err.println(PaxosSide.NAME + " starting");
-      sides.add(new PaxosSide(site, options.jvm(), windows, Optional.empty()));
+      PaxosSide own = new PaxosSide(site, options.jvm(), windows, Optional.empty());
+      sides.add(own);
+      if (isHttp) {
+        own.addHttp(site, options.jvm());
+      }
       if (other.isPresent()) {
         err.println(PaxosSide.BASELINE + " starting");
         sides.add(new PaxosSide(site, options.jvm(), windows, other));
@@ -144,7 +155,7 @@ public final class ServiceCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    windows.forEach(it -> options.requireRange("--window", it, 1, 4096));
+    windows.forEach(it -> options.requireRange("--window", it, 1, isHttp ? 200 : 4096));
     connections.forEach(it -> options.requireRange("--connections", it, 1, 1000));
     options.require(!windows.isEmpty(), "--window needs a number");
     options.require(!connections.isEmpty(), "--connections needs a number");

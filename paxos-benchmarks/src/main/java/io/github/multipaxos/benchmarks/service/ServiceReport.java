@@ -40,10 +40,14 @@ final class ServiceReport {
   List<String> ratios() {
     boolean hasBaseline = has(PaxosSide.BASELINE);
     boolean hasPostgres = has(PostgresSide.NAME);
-    if (!hasBaseline && !hasPostgres) {
+    boolean hasHttp = has(PaxosSide.HTTP);
+    if (!hasBaseline && !hasPostgres && !hasHttp) {
       return List.of();
     }
     List<String> header = new ArrayList<>(List.of("request", "caller", "W"));
+    if (hasHttp) {
+      header.add("HTTP gets of this");
+    }
     if (hasBaseline) {
       header.add("of baseline");
     }
@@ -55,6 +59,9 @@ final class ServiceReport {
       if (cell.side().equals(PaxosSide.NAME)) {
         List<String> row = new ArrayList<>();
         row.addAll(List.of(cell.operation().title(), cell.caller(), String.valueOf(cell.window())));
+        if (hasHttp) {
+          row.add(ratio(cell.on(PaxosSide.HTTP), cell));
+        }
         if (hasBaseline) {
           row.add(ratio(cell, cell.on(PaxosSide.BASELINE)));
         }

@@ -83,6 +83,19 @@ class ServiceCommandTest {
   }
 
   @Tag("full")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts five JVMs
+  @Test
+  void comparesCallsOverHttpWithTheRemoteClient() {
+    int code = run(new ServiceCommand(), BRIEFLY + " --http");
+
+    assertThat(code).as(err.toString()).isZero();
+    assertThat(rows("HTTP, remote *" + RATE)).hasSize(3);
+    assertThat(out.toString())
+        .contains("HTTP gets of this")
+        .containsPattern("all 3 copies of paxos are right after [1-9][0-9,]* transfers; 0 more");
+  }
+
+  @Tag("full")
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts four or five JVMs
   @Test
   void measuresBothSidesAndLeavesNoFiles() throws IOException {
