@@ -63,7 +63,8 @@ final class RowRoutes {
               "this member does not show its rows; start it with the setting status.rows=true, or"
                   + " call showRows() on an OperationsServer that your code starts"));
       return;
-    } else if (isForeign(exchange)) {
+    } else if (exchange.isFromAnotherSite()) {
+      // It cannot read an answer, but the status or the time could tell whether a key exists.
       exchange.send(
           noted(
               text(403, "another site cannot ask for rows; open the status page itself"),
@@ -88,15 +89,6 @@ final class RowRoutes {
   private static HttpAnswer noted(HttpAnswer refusal, Exchange exchange) {
     LOG.info("shows no rows status={} client={}", refusal.code(), exchange.client());
     return refusal;
-  }
-
-  /**
-   * A page of another site cannot read an answer, but its status or its time could tell whether a
-   * key exists. Browsers say where a request comes from.
-   */
-  private static boolean isForeign(Exchange exchange) {
-    String site = exchange.header("Sec-Fetch-Site");
-    return site == null ? exchange.header("Origin") != null : !site.matches("same-origin|none");
   }
 
   private static CompletableFuture<HttpAnswer> read(Exchange exchange, Routes routes, String path) {

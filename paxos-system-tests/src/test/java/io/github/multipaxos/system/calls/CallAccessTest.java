@@ -46,7 +46,8 @@ class CallAccessTest {
   @Test
   void callsAreOffUntilCodeAllowsThem() throws IOException {
     Settings others = settings(Map.of("status.changes", true, "status.rows", true));
-    try (var replica = Replica.start(new Credits(), others)) {
+    var replica = Replica.start(new Credits(), others);
+    try {
       replica.whenReady().join();
       assertThat(topUp("").problem(403, "DENIED", false)).contains("status.calls=true");
 
@@ -58,6 +59,8 @@ class CallAccessTest {
         replica.close();
         assertThat(topUp("").problem(503, "STOPPED", false)).contains("another one");
       }
+    } finally {
+      replica.close();
     }
   }
 
