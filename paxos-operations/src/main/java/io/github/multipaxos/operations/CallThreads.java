@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class CallThreads implements AutoCloseable {
 
-  /** So many calls may be in progress. No more connections stay open between two calls. */
-  static final int PLACES = HttpListener.MAX_IDLE;
+  /** So many calls may be in progress. */
+  static final int PLACES = 200;
 
   /** A call takes a further place for so many bytes, which bounds the memory of all. */
   static final int BYTES_PER_PLACE = 16 << 10;

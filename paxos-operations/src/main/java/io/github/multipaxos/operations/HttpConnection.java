@@ -60,6 +60,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private final Channel channel;
   private final WaitingClients idle;
+  private final WaitingClients idleCallers;
   private final WaitingClients slow;
   private final Executor threads;
   private final CallThreads calls;
@@ -71,18 +72,20 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private int headBytes;
   private int received;
   private boolean isEnding;
-  private boolean isCall; // whether the head is that of a call
+  private boolean isCall; // whether the latest request is a call
   private boolean isDiscarding;
 
   HttpConnection(
       Channel channel,
       WaitingClients idle,
+      WaitingClients idleCallers,
       WaitingClients slow,
       Executor threads,
       CallThreads calls,
       Consumer<Exchange> handler) {
     this.channel = channel;
     this.idle = idle;
+    this.idleCallers = idleCallers;
     this.slow = slow;
     this.threads = threads;
     this.calls = calls;
@@ -117,6 +120,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       }
       if (unanswered.isEmpty()) {
         idle.remove(channel);
+        idleCallers.remove(channel);
         slow.add(channel);
       }
       context.fireChannelRead(bytes);
@@ -303,7 +307,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else if (isEnding) {
       var unused = channel.close();
     } else {
-      (head == null ? idle : slow).add(channel);
+      (head != null ? slow : isCall ? idleCallers : idle).add(channel);
     }
   }
 
@@ -321,6 +325,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     idle.remove(channel);
+    idleCallers.remove(channel);
     slow.remove(channel);
   }
 

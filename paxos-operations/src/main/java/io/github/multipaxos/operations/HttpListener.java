@@ -33,7 +33,10 @@ final class HttpListener implements AutoCloseable {
   static final int MAX_IDLE = 200;
   static final int MAX_SLOW = 80;
 
-  private static final int BACKLOG = 512; // A probe that finds it full loses a second.
+  /** Connections between two calls are counted apart, so that they displace no other client. */
+  static final int MAX_IDLE_CALLERS = 1000;
+
+  private static final int BACKLOG = 1024; // A probe that finds it full loses a second.
   private static final long CLOSE_SECONDS = 5;
 
   private final EventLoopGroup loop = newLoop();
@@ -61,6 +64,8 @@ final class HttpListener implements AutoCloseable {
     // A connection without TLS is used again, and should outlast the pause between two scrapes.
     WaitingClients idlePlain = new WaitingClients(MAX_IDLE, limit.multipliedBy(3));
     WaitingClients idleEncrypted = new WaitingClients(MAX_IDLE, limit);
+    WaitingClients plainCallers = new WaitingClients(MAX_IDLE_CALLERS, limit.multipliedBy(3));
+    WaitingClients encryptedCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -77,7 +82,9 @@ final class HttpListener implements AutoCloseable {
                     Optional<Supplier<SSLContext>> context = HttpListener.this.tls;
                     context.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
                     WaitingClients idle = context.isEmpty() ? idlePlain : idleEncrypted;
-                    new HttpConnection(channel, idle, slow, threads, calls, handler).install();
+                    WaitingClients callers = context.isEmpty() ? plainCallers : encryptedCallers;
+                    new HttpConnection(channel, idle, callers, slow, threads, calls, handler)
+                        .install();
                   }
                 })
             .bind(address)

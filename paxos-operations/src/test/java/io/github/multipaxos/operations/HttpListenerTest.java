@@ -325,6 +325,22 @@ class HttpListenerTest {
     assertThat(ask(call("Next", 100_000))).startsWith("HTTP/1.1 200");
   }
 
+  @Test
+  void connectionsBetweenCallsAndOtherIdleOnesDoNotDisplaceEachOther() throws Exception {
+    serve();
+    Socket silent = send("");
+    List<Socket> pool = new ArrayList<>();
+    for (int i = 0; i < HttpListener.MAX_IDLE + 2; i++) {
+      pool.add(send(call("First", 0)));
+      assertThat(pool.get(i).getInputStream().read()).isEqualTo('H');
+    }
+
+    for (Socket oldest : List.of(silent, pool.get(0))) {
+      oldest.getOutputStream().write(LAST.getBytes(ISO_8859_1));
+      assertThat(rest(oldest)).endsWith("</last >");
+    }
+  }
+
   private static boolean anyHasAnswer(List<Socket> sockets) throws IOException {
     for (Socket socket : sockets) {
       if (socket.getInputStream().available() > 0) {
