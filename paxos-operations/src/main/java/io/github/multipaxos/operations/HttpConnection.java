@@ -58,16 +58,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private static final String TOO_LARGE =
       "the request is larger than 128 KiB, or has more than 200 headers\n";
 
+  /** Where a connection waits between two requests, and within one. */
+  record Waiting(WaitingClients idle, WaitingClients slow) {}
+
   private final Channel channel;
-  private final WaitingClients idle;
-  private final WaitingClients idleCallers;
-  private final WaitingClients slow;
+  private final Waiting others;
+  private final Waiting callers;
   private final Executor threads;
   private final CallThreads calls;
   private final Consumer<Exchange> handler;
   private final long openedNanos = System.nanoTime();
   private final Queue<Runnable> unanswered = new ArrayDeque<>(); // the first is being answered
   private ByteArrayOutputStream content = new ByteArrayOutputStream();
+  private @Nullable WaitingClients waitingIn;
   private @Nullable HttpRequest head;
   private int headBytes;
   private int received;
@@ -77,16 +80,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   HttpConnection(
       Channel channel,
-      WaitingClients idle,
-      WaitingClients idleCallers,
-      WaitingClients slow,
+      Waiting others,
+      Waiting callers,
       Executor threads,
       CallThreads calls,
       Consumer<Exchange> handler) {
     this.channel = channel;
-    this.idle = idle;
-    this.idleCallers = idleCallers;
-    this.slow = slow;
+    this.others = others;
+    this.callers = callers;
     this.threads = threads;
     this.calls = calls;
     this.handler = handler;
@@ -96,7 +97,22 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   void install() {
     channel.pipeline().addFirst(new Arrivals());
     channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), this);
-    idle.add(channel);
+    waitIn(others.idle());
+  }
+
+  private Waiting waiting() {
+    return isCall ? callers : others;
+  }
+
+  /** Moves the connection to a place, or to none. If it is there already, it keeps its deadline. */
+  private void waitIn(@Nullable WaitingClients next) {
+    if (waitingIn != null && waitingIn != next) {
+      waitingIn.remove(channel);
+    }
+    waitingIn = next;
+    if (next != null) {
+      next.add(channel);
+    }
   }
 
   /** Closes a connection past its TLS handler, which would wait for the client. Thread-safe. */
@@ -119,9 +135,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         return;
       }
       if (unanswered.isEmpty()) {
-        idle.remove(channel);
-        idleCallers.remove(channel);
-        slow.add(channel);
+        waitIn(waiting().slow());
       }
       context.fireChannelRead(bytes);
     }
@@ -146,6 +160,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     if (part instanceof HttpRequest request) {
       isCall = isCall(request);
+      if (unanswered.isEmpty()) {
+        waitIn(waiting().slow());
+      }
     }
     if (part.decoderResult().isFailure()) {
       refuse(part.decoderResult().cause() instanceof TooLongFrameException ? TOO_LARGE : MALFORMED);
@@ -251,7 +268,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private void enqueue(Runnable answer) {
     unanswered.add(answer);
     if (unanswered.size() == 1) {
-      slow.remove(channel);
+      waitIn(null);
       answer.run();
     }
   }
@@ -291,13 +308,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private void write(LastHttpContent end) {
     var written = channel.writeAndFlush(end);
     if (!written.isDone()) {
-      slow.add(channel);
+      waitIn(waiting().slow());
     }
     var unused = written.addListener(done -> next(done.isSuccess()));
   }
 
   private void next(boolean wasWritten) {
-    slow.remove(channel);
+    waitIn(null);
     unanswered.remove();
     received = 0;
     if (!wasWritten) {
@@ -307,7 +324,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else if (isEnding) {
       var unused = channel.close();
     } else {
-      (head != null ? slow : isCall ? idleCallers : idle).add(channel);
+      waitIn(head == null ? waiting().idle() : waiting().slow());
     }
   }
 
@@ -324,9 +341,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    idle.remove(channel);
-    idleCallers.remove(channel);
-    slow.remove(channel);
+    waitIn(null);
   }
 
   /** Logs nothing: anybody who reaches the port can cause a reset or a failed handshake. */

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -33,10 +34,17 @@ final class HttpListener implements AutoCloseable {
   static final int MAX_IDLE = 200;
   static final int MAX_SLOW = 80;
 
-  /** Connections between two calls are counted apart, so that they displace no other client. */
+  /** Connections of callers are counted apart, idle or slow, so that they displace no probe. */
   static final int MAX_IDLE_CALLERS = 1000;
 
   private static final int BACKLOG = 1024; // A probe that finds it full loses a second.
+
+  /**
+   * So many connections are accepted in one round of the loop, which is long during a flood. It is
+   * less than {@link #MAX_IDLE}, so that each is read before it can be displaced.
+   */
+  private static final int ACCEPTS = 96;
+
   private static final long CLOSE_SECONDS = 5;
 
   private final EventLoopGroup loop = newLoop();
@@ -67,6 +75,7 @@ final class HttpListener implements AutoCloseable {
     WaitingClients plainCallers = new WaitingClients(MAX_IDLE_CALLERS, limit.multipliedBy(3));
     WaitingClients encryptedCallers = new WaitingClients(MAX_IDLE_CALLERS, limit);
     WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
+    WaitingClients slowCallers = new WaitingClients(MAX_SLOW, limit);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)
@@ -83,7 +92,13 @@ final class HttpListener implements AutoCloseable {
                     context.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
                     WaitingClients idle = context.isEmpty() ? idlePlain : idleEncrypted;
                     WaitingClients callers = context.isEmpty() ? plainCallers : encryptedCallers;
-                    new HttpConnection(channel, idle, callers, slow, threads, calls, handler)
+                    new HttpConnection(
+                            channel,
+                            new HttpConnection.Waiting(idle, slow),
+                            new HttpConnection.Waiting(callers, slowCallers),
+                            threads,
+                            calls,
+                            handler)
                         .install();
                   }
                 })
@@ -95,6 +110,10 @@ final class HttpListener implements AutoCloseable {
       close();
       throw new IOException(bound.cause().getMessage(), bound.cause());
     }
+    socket
+        .config()
+        .setRecvByteBufAllocator(
+            new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS));
   }
 
   /** The thread is no daemon, unless its creator is: a program runs as long as it serves. */

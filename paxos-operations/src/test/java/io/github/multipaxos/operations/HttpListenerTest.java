@@ -341,6 +341,23 @@ class HttpListenerTest {
     }
   }
 
+  @Test
+  void slowBodiesOfCallsDisplaceNoSlowProbe() throws Exception {
+    serve();
+    Socket probe = send("GET /live HTTP/1.1\r\n");
+    String head = "POST /requests/A HTTP/1.1\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n";
+    List<Socket> slow = new ArrayList<>();
+    for (int i = 0; i <= HttpListener.MAX_SLOW; i++) {
+      slow.add(send(head));
+      assertThat(slow.get(i).getInputStream().read()).isEqualTo('H');
+    }
+
+    probe.getOutputStream().write("Connection: close\r\n\r\n".getBytes(ISO_8859_1));
+
+    assertThat(rest(probe)).endsWith("</live >");
+    assertThat(rest(slow.get(0))).contains("100 Continue").doesNotContain("200");
+  }
+
   private static boolean anyHasAnswer(List<Socket> sockets) throws IOException {
     for (Socket socket : sockets) {
       if (socket.getInputStream().available() > 0) {
