@@ -44,6 +44,7 @@ class CallRoutesTest {
       replica.whenReady().join();
       for (String path : List.of("/requests", "/groups/main/requests")) {
         note("GET", path, "");
+        note("GET", path + "/openapi.json", "");
         note("POST", path + "/Echo", "{\"value\":1}");
         note("POST", path + "/Echo", "{}");
         note("POST", path + "/None", "{}");
@@ -61,7 +62,8 @@ class CallRoutesTest {
     String type = answer.headers().firstValue("Content-Type").orElseThrow();
     String route = method + " " + path;
     lines.add(route + ", body '" + body + "': " + answer.statusCode() + " " + type);
-    if (answer.body().startsWith("{") && !path.startsWith("/groups")) {
+    // OpenAPI fixes the fields of its document.
+    if (answer.body().startsWith("{") && !path.startsWith("/groups") && !path.endsWith(".json")) {
       lines.addAll(JsonFields.of(route, answer.body()));
     }
   }
