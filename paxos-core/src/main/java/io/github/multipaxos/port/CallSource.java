@@ -74,14 +74,14 @@ public abstract class CallSource {
    *
    * @param key the idempotency key of a command; null if it has none
    * @param retention for how long the key is kept
-   * @param traceParent the header {@code traceparent}, as it was sent
-   * @param traceState the header {@code tracestate}, as it was sent
+   * @param traceparent the header {@code traceparent}, as it was sent
+   * @param tracestate the header {@code tracestate}, as it was sent
    */
   public record Headers(
       @Nullable String key,
       Duration retention,
-      @Nullable String traceParent,
-      @Nullable String traceState) {
+      @Nullable String traceparent,
+      @Nullable String tracestate) {
 
     /** Leaves out the key, which may be a secret. */
     @Override

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.benchmarks.system.Driver;
-import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.Workload;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -12,6 +11,7 @@ import io.github.multipaxos.testkit.process.Answers;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -36,7 +36,7 @@ final class HttpCalls {
   private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
 
   HttpCalls(int port) throws IOException {
-    address = new InetSocketAddress(ReplicaPlacement.HOST, port);
+    address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     Thread reader = new Thread(this::readAnswers, "http-calls");
     reader.setDaemon(true);
     reader.start();

@@ -163,7 +163,7 @@ public final class ReplicaCalls extends CallSource {
       try {
         Object read = read(plain);
         PaxosClient<?, ?, ?> open = openClient();
-        TraceHeaders caller = TraceHeaders.of(headers.traceParent(), headers.traceState());
+        TraceHeaders caller = TraceHeaders.of(headers.traceparent(), headers.tracestate());
         return LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
             .<@Nullable Object>thenApply(this::written);
       } catch (RuntimeException e) {
