@@ -149,7 +149,8 @@ class CallCommandTest {
   @Test
   void namesTheSettingThatAMemberLacks(@TempDir Path data) throws IOException {
     int other = Loopback.freePort();
-    try (var unused = startOn(other, data, /* takesCalls= */ false)) {
+    try (var member = startOn(other, data, /* takesCalls= */ false)) {
+      assertThat(member.whenReady()).isDone();
       assertThat(paxosOn(other, 77, "call", "Clear")).contains("status.calls=true");
     }
   }
