@@ -111,6 +111,8 @@ final class JsonPath {
       }
       throw refusal(
           what + " refuses the value: " + cut(reason, MAX_REASON) + "; correct the value");
+    } catch (StackOverflowError e) { // A regular expression can do that with a long text.
+      throw refusal(what + " overflows the stack; send a smaller value");
     }
   }
 

@@ -205,6 +205,23 @@ class PlainTypeTest {
         .withMessageNotContaining("x".repeat(201));
   }
 
+  record Countdown(long from) {
+    Countdown {
+      from = stepsOf(from);
+    }
+
+    private static long stepsOf(long left) {
+      return left == 0 ? 0 : 1 + stepsOf(left - 1);
+    }
+  }
+
+  @Test
+  void aConstructorThatOverflowsTheStackRefusesTheValue() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(plain(Countdown.class), "{\"from\":-1}"))
+        .withMessageStartingWith("$: the constructor of Countdown overflows the stack");
+  }
+
   @Test
   void aResultMayHaveNullsThatItDoesNotDeclare() {
     assertThat(write(plain(Point.class), null)).isEqualTo("null");
