@@ -38,6 +38,11 @@ final class AccessControl {
     return isAllowed(exchange) || hasSent(readPassword, exchange);
   }
 
+  /** Returns which texts of the status a request may see. */
+  Audience audienceOf(Exchange exchange) {
+    return isAllowed(exchange) ? Audience.OPERATOR : Audience.STAFF;
+  }
+
   /** Returns the status for a request that is not allowed: 403 if it may only read, or else 401. */
   int refusalStatus(Exchange exchange) {
     return hasSent(readPassword, exchange) ? 403 : 401;

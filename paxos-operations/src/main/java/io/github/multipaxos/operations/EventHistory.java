@@ -17,6 +17,7 @@ import java.util.Optional;
 final class EventHistory implements NodeListener {
 
   private static final int LIMIT = 50;
+  private static final String STOPPED = "stopped: ";
 
   private final InstantSource clock;
   private final Deque<TimedEvent> entries = new ArrayDeque<>();
@@ -31,7 +32,14 @@ final class EventHistory implements NodeListener {
    * @param text what happened
    * @param count how many times in a row
    */
-  record TimedEvent(Instant time, String text, int count) {}
+  record TimedEvent(Instant time, String text, int count) {
+
+    TimedEvent shownTo(Audience audience) {
+      return text.startsWith(STOPPED)
+          ? new TimedEvent(time, STOPPED + audience.quote(text.substring(STOPPED.length())), count)
+          : this;
+    }
+  }
 
   EventHistory(InstantSource clock) {
     this.clock = clock;
@@ -90,7 +98,7 @@ final class EventHistory implements NodeListener {
     } else if (event instanceof NodeEvent.MembersChanged changed) {
       return Optional.of("the voters are " + changed.members().membership().voters());
     } else if (event instanceof NodeEvent.Stopped stopped) {
-      return Optional.of(stopped.failure().map(it -> "stopped: " + it).orElse("closed"));
+      return Optional.of(stopped.failure().map(it -> STOPPED + it).orElse("closed"));
     }
     return Optional.empty();
   }
@@ -100,8 +108,9 @@ final class EventHistory implements NodeListener {
   }
 
   /** Returns the last events, the newest first. */
-  synchronized List<TimedEvent> newestFirst() {
+  synchronized List<TimedEvent> newestFirst(Audience audience) {
     List<TimedEvent> all = new ArrayList<>(entries);
+    all.replaceAll(it -> it.shownTo(audience));
     Collections.reverse(all);
     return all;
   }

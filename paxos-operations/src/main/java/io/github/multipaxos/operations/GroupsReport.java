@@ -29,9 +29,10 @@ final class GroupsReport {
   static List<Map<String, Object>> json(
       SortedMap<String, NodeRoutes> groups,
       Map<String, NodeHealth> starting,
-      List<String> unstarted) {
+      List<String> unstarted,
+      Audience audience) {
     List<Map<String, Object>> lines = new ArrayList<>();
-    groups.forEach((name, group) -> lines.add(line(name, group.details())));
+    groups.forEach((name, group) -> lines.add(line(name, group.details(), audience)));
     starting.forEach(
         (name, health) -> lines.add(line(name, health.isLive() ? "not ready" : "blocked", health)));
     for (String name : unstarted) {
@@ -56,9 +57,9 @@ final class GroupsReport {
     return String.valueOf(line.getOrDefault(column.equals("group") ? "name" : column, "-"));
   }
 
-  private static Map<String, Object> line(String name, NodeDetails details) {
+  private static Map<String, Object> line(String name, NodeDetails details, Audience audience) {
     NodeStatus status = details.status();
-    NodeHealth health = details.health();
+    NodeHealth health = audience.healthOf(details);
     String running = !health.isLive() ? "blocked" : health.isReady() ? "ready" : "not ready";
     Map<String, Object> line =
         line(name, HostProbes.isStopped(details) ? "stopped" : running, health);

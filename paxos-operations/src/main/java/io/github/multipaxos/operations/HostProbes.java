@@ -47,10 +47,10 @@ final class HostProbes implements AutoCloseable {
       wasUnfounded |= obstacle == Obstacle.UNFOUNDED;
     }
 
-    synchronized Seen see(String name, Obstacle obstacle) {
+    synchronized Seen see(String name, Obstacle obstacle, Audience audience) {
       NodeDetails details = node.details();
       note(details, obstacle);
-      NodeHealth health = details.health();
+      NodeHealth health = audience.healthOf(details);
       boolean isStopped = isStopped(details);
       boolean wasReady = health.isReady() || (ready.isDone() && !ready.isCompletedExceptionally());
       boolean isStarting = !isStopped && !wasReady;
@@ -97,24 +97,35 @@ final class HostProbes implements AutoCloseable {
     return details.status().role() == Role.STOPPED || details.status().failure().isPresent();
   }
 
-  private List<Seen> see() {
+  private List<Seen> see(Audience audience) {
     return replicas.all().entrySet().stream()
-        .map(it -> it.getValue().see(it.getKey(), host.obstacleOf(it.getKey())))
+        .map(it -> it.getValue().see(it.getKey(), host.obstacleOf(it.getKey()), audience))
         .toList();
   }
 
   boolean isBlocked() {
-    return see().stream().anyMatch(Seen::isBlocked);
+    return see(Audience.OPERATOR).stream().anyMatch(Seen::isBlocked);
   }
 
   NodeHealth health() {
+    return health(Audience.OPERATOR);
+  }
+
+  NodeHealth health(Audience audience) {
     Optional<String> end = host.end();
     if (end.isPresent()) {
-      return new NodeHealth(false, false, List.of(end.get()));
+      String why = end.get();
+      return new NodeHealth(
+          false,
+          false,
+          List.of(
+              audience == Audience.OPERATOR
+                  ? why
+                  : "the host has stopped: " + audience.quote(why)));
     }
     boolean isHeld = host.isHeld();
     Map<String, StartProgress> starts = host.starts(); // first, since a group moves from there
-    List<Seen> all = see();
+    List<Seen> all = see(audience);
     Optional<NodeHealth> main = all.stream().filter(Seen::isMain).map(Seen::health).findAny();
     boolean isLive =
         main.map(NodeHealth::isLive).orElse(true)

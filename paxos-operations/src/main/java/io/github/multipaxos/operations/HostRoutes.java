@@ -50,8 +50,8 @@ final class HostRoutes implements Routes {
   }
 
   @Override
-  public NodeHealth health() {
-    return probes.health();
+  public NodeHealth health(Audience audience) {
+    return probes.health(audience);
   }
 
   @Override
@@ -60,30 +60,32 @@ final class HostRoutes implements Routes {
   }
 
   @Override
-  public Optional<HttpAnswer> read(String path, Exchange exchange) {
+  public Optional<HttpAnswer> read(String path, Exchange exchange, Audience audience) {
     return Optional.ofNullable(
         switch (path) {
           case "/groups", "/groups/" ->
               exchange.wantsJson()
-                  ? HttpAnswer.json(Map.of("groups", lines()))
-                  : HttpAnswer.text(GroupsReport.text(lines()));
+                  ? HttpAnswer.json(Map.of("groups", lines(audience)))
+                  : HttpAnswer.text(GroupsReport.text(lines(audience)));
           case "/groups.txt" -> names(exchange);
-          case "/status" -> HttpAnswer.json(json(health(exchange)));
-          case "/status.txt" -> HttpAnswer.text(text(health(exchange)));
+          case "/status" -> HttpAnswer.json(json(health(exchange, audience), audience));
+          case "/status.txt" -> HttpAnswer.text(text(health(exchange, audience), audience));
           case "/members" -> members.read(groups.all(), exchange.wantsJson());
-          case "/erase" -> soleGroup().flatMap(it -> it.read(path, exchange)).orElse(null);
+          case "/erase" ->
+              soleGroup().flatMap(it -> it.read(path, exchange, audience)).orElse(null);
           default -> null;
         });
   }
 
-  private List<Map<String, Object>> lines() {
+  private List<Map<String, Object>> lines(Audience audience) {
     Map<String, NodeHealth> starting = starting();
     SortedMap<String, NodeRoutes> running = groups.all();
     starting.keySet().removeAll(running.keySet());
     return GroupsReport.json(
         running,
         starting,
-        host.unstarted().stream().filter(it -> !starting.containsKey(it)).toList());
+        host.unstarted().stream().filter(it -> !starting.containsKey(it)).toList(),
+        audience);
   }
 
   /** Returns the groups that are starting, and those that the application may start next. */
@@ -112,8 +114,8 @@ final class HostRoutes implements Routes {
     return HttpAnswer.text(names.stream().map(it -> it + "\n").collect(Collectors.joining()));
   }
 
-  private NodeHealth health(Exchange exchange) {
-    NodeHealth health = health();
+  private NodeHealth health(Exchange exchange, Audience audience) {
+    NodeHealth health = health(audience);
     exchange.setHeader(OperationsServer.READY_HEADER, String.valueOf(health.isReady()));
     return health;
   }
@@ -122,7 +124,7 @@ final class HostRoutes implements Routes {
     return groups.get(HostView.MAIN);
   }
 
-  private Map<String, Object> json(NodeHealth health) {
+  private Map<String, Object> json(NodeHealth health, Audience audience) {
     Map<String, Object> own = new LinkedHashMap<>();
     own.put("cluster", host.cluster());
     own.put("node", host.id());
@@ -132,27 +134,27 @@ final class HostRoutes implements Routes {
     Optional<NodeRoutes> main = main();
     Map<String, Object> json = new LinkedHashMap<>();
     if (main.isPresent()) {
-      json.putAll(main.get().report().json(main.get().details()));
+      json.putAll(main.get().report().json(main.get().details(), audience));
     } else {
       json.putAll(own);
-      json.put("tables", tables.read().stream().map(StatusTables.Content::json).toList());
+      json.put("tables", tables.read(audience).stream().map(StatusTables.Content::json).toList());
     }
     json.put("host", own);
-    json.put("groups", lines());
+    json.put("groups", lines(audience));
     return json;
   }
 
-  private String text(NodeHealth health) {
+  private String text(NodeHealth health, Audience audience) {
     List<String> parts = new ArrayList<>();
     Optional<NodeRoutes> main = main();
-    main.ifPresent(it -> parts.add(it.report().text(it.details())));
+    main.ifPresent(it -> parts.add(it.report().text(it.details(), audience)));
     StringBuilder own = new StringBuilder("host " + host.id() + " of cluster " + host.cluster());
     own.append(" is ").append(StatusText.verdict(health)).append('\n');
     health.reasons().forEach(it -> own.append(TerminalText.line(it)).append('\n'));
     parts.add(own.toString());
-    parts.add(GroupsReport.text(lines()));
+    parts.add(GroupsReport.text(lines(audience)));
     if (main.isEmpty()) {
-      tables.read().forEach(it -> parts.add(it.text()));
+      tables.read(audience).forEach(it -> parts.add(it.text()));
     }
     return String.join("\n", parts);
   }

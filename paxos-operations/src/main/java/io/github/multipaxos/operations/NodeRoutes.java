@@ -51,8 +51,8 @@ final class NodeRoutes implements Routes {
   }
 
   @Override
-  public NodeHealth health() {
-    return details().health();
+  public NodeHealth health(Audience audience) {
+    return audience.healthOf(details());
   }
 
   @Override
@@ -62,11 +62,11 @@ final class NodeRoutes implements Routes {
   }
 
   @Override
-  public Optional<HttpAnswer> read(String path, Exchange exchange) {
+  public Optional<HttpAnswer> read(String path, Exchange exchange, Audience audience) {
     return Optional.ofNullable(
         switch (path) {
-          case "/status" -> HttpAnswer.json(report.json(status(exchange)));
-          case "/status.txt" -> HttpAnswer.text(report.text(status(exchange)));
+          case "/status" -> HttpAnswer.json(report.json(status(exchange), audience));
+          case "/status.txt" -> HttpAnswer.text(report.text(status(exchange), audience));
           case "/members" ->
               exchange.wantsJson()
                   ? HttpAnswer.json(StatusReport.membersJson(details()))

@@ -86,7 +86,7 @@ final class RequestHandler {
     if (RowRoutes.serves(target.path())
         && target.routes().isPresent()
         && access.mayRead(exchange)) {
-      rows.handle(exchange, target.routes().get(), target.path());
+      rows.handle(exchange, target.routes().get(), target.path(), access.audienceOf(exchange));
     } else {
       exchange.send(answer(exchange, target));
     }
@@ -96,8 +96,9 @@ final class RequestHandler {
     String path = target.path();
     Optional<Routes> routes = target.routes();
     boolean isAllowed = access.mayRead(exchange);
+    Audience audience = access.audienceOf(exchange);
     if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
-      return probe(routes.get(), path.substring(1), isAllowed);
+      return probe(routes.get(), path.substring(1), isAllowed, audience);
     }
     if (!isAllowed) {
       exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
@@ -121,13 +122,14 @@ final class RequestHandler {
           .orElseGet(() -> new HttpAnswer(404, TEXT, MetricsText.MISSING));
     }
     return Optional.ofNullable(files.get(path))
-        .or(() -> routes.get().read(path, exchange))
+        .or(() -> routes.get().read(path, exchange, audience))
         .orElseGet(() -> new HttpAnswer(404, TEXT, "not found; / is the status page\n"));
   }
 
   /** Answers a probe. Probes need no password, but then do not learn the reasons. */
-  private static HttpAnswer probe(Routes routes, String what, boolean isAllowed) {
-    NodeHealth health = afterPause(routes);
+  private static HttpAnswer probe(
+      Routes routes, String what, boolean isAllowed, Audience audience) {
+    NodeHealth health = afterPause(routes, audience);
     boolean isWell = what.equals("live") ? health.isLive() : health.isReady();
     List<String> reasons = isAllowed ? health.reasons() : List.of();
     String text = (isWell ? what : "not " + what) + "\n" + String.join("\n", reasons);
@@ -138,8 +140,8 @@ final class RequestHandler {
    * Returns the health. If the whole process was paused, gives the node half a second to process
    * events again: otherwise the first probe after a pause would have it restarted.
    */
-  private static NodeHealth afterPause(Routes routes) {
-    NodeHealth health = routes.health();
+  private static NodeHealth afterPause(Routes routes, Audience audience) {
+    NodeHealth health = routes.health(audience);
     if (health.isLive()) {
       return health;
     }
@@ -150,6 +152,6 @@ final class RequestHandler {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return routes.health();
+    return routes.health(audience);
   }
 }

@@ -14,13 +14,13 @@ import java.util.concurrent.CompletableFuture;
 interface Routes extends AutoCloseable {
 
   /** Returns what the probes answer. */
-  NodeHealth health();
+  NodeHealth health(Audience audience);
 
   /** Returns whether something runs, but has processed no events for too long. */
   boolean isBlocked();
 
   /** Answers a {@code GET}; empty if there is no such path. */
-  Optional<HttpAnswer> read(String path, Exchange exchange);
+  Optional<HttpAnswer> read(String path, Exchange exchange, Audience audience);
 
   /**
    * Begins a change, and returns the sentence that reports it.

@@ -55,7 +55,7 @@ final class RowRoutes {
   }
 
   /** Begins to read what a request asks for, and answers it later. */
-  void handle(Exchange exchange, Routes routes, String path) {
+  void handle(Exchange exchange, Routes routes, String path, Audience audience) {
     if (!isOn) {
       exchange.send(
           text(
@@ -81,7 +81,7 @@ final class RowRoutes {
     }
     var unused =
         answer
-            .exceptionally(failure -> noted(failed(failure), exchange))
+            .exceptionally(failure -> noted(failed(failure, audience), exchange))
             .thenAccept(exchange::send);
   }
 
@@ -151,13 +151,18 @@ final class RowRoutes {
   }
 
   /** The message of an unexpected failure may quote a row, so neither answer nor log has it. */
-  private static HttpAnswer failed(Throwable failure) {
+  private static HttpAnswer failed(Throwable failure, Audience audience) {
     Throwable cause =
         failure instanceof CompletionException
             ? Objects.requireNonNullElse(failure.getCause(), failure)
             : failure;
-    if (cause instanceof RejectedException) {
-      return text(503, cause.getMessage() + ". 'paxos status' shows the state of this member");
+    if (cause instanceof RejectedException rejected) {
+      // The message of a member that has stopped quotes the exception of the application.
+      String why =
+          audience == Audience.OPERATOR
+              ? cause.getMessage()
+              : "this member cannot read now (" + rejected.code() + ")";
+      return text(503, why + ". 'paxos status' shows the state of this member");
     } else if (cause instanceof StartingRoutes.TooEarly) {
       return text(503, StartingRoutes.TOO_EARLY);
     } else if (cause instanceof IllegalArgumentException) {

@@ -33,7 +33,7 @@ record StartingRoutes(StartProgress start) implements Routes {
   }
 
   @Override
-  public NodeHealth health() {
+  public NodeHealth health(Audience audience) {
     return healthOf(start);
   }
 
@@ -54,12 +54,12 @@ record StartingRoutes(StartProgress start) implements Routes {
   }
 
   @Override
-  public Optional<HttpAnswer> read(String path, Exchange exchange) {
+  public Optional<HttpAnswer> read(String path, Exchange exchange, Audience audience) {
     exchange.setHeader(OperationsServer.READY_HEADER, "false");
     return Optional.ofNullable(
         switch (path) {
-          case "/status" -> HttpAnswer.json(json(health()));
-          case "/status.txt" -> HttpAnswer.text(text(health()));
+          case "/status" -> HttpAnswer.json(json(health(audience)));
+          case "/status.txt" -> HttpAnswer.text(text(health(audience)));
           case "/members", "/erase" -> new HttpAnswer(503, HttpAnswer.TEXT, TOO_EARLY + "\n");
           default -> null;
         });

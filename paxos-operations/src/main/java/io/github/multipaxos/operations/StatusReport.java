@@ -45,16 +45,18 @@ final class StatusReport {
   }
 
   /** Returns the text for terminals. */
-  String text(NodeDetails details) {
+  String text(NodeDetails details, Audience audience) {
     StringBuilder text =
-        new StringBuilder(StatusText.of(details, serveCertificate.get(), history.newestFirst()));
-    tables.read().forEach(it -> text.append('\n').append(it.text()));
+        new StringBuilder(
+            StatusText.of(
+                details, serveCertificate.get(), history.newestFirst(audience), audience));
+    tables.read(audience).forEach(it -> text.append('\n').append(it.text()));
     return text.toString();
   }
 
-  Map<String, Object> json(NodeDetails details) {
+  Map<String, Object> json(NodeDetails details, Audience audience) {
     NodeStatus status = details.status();
-    NodeHealth health = details.health();
+    NodeHealth health = audience.healthOf(details);
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("cluster", status.identity().cluster().name());
     details.clusterId().ifPresent(it -> report.put("clusterId", it));
@@ -62,7 +64,7 @@ final class StatusReport {
     report.put("live", health.isLive());
     report.put("ready", health.isReady());
     report.put("reasons", health.reasons());
-    report.put("warnings", details.warnings().stream().map(StatusReport::warning).toList());
+    report.put("warnings", details.warnings().stream().map(it -> warning(it, audience)).toList());
     report.put("lagMillis", details.lag().toMillis());
     report.put("stallMillis", details.stall().toMillis());
     report.put("role", name(status.role()));
@@ -89,26 +91,27 @@ final class StatusReport {
         .get()
         .ifPresent(it -> report.put("serveCertificateValidSeconds", it.toSeconds()));
     if (!details.skippedCommands().isEmpty()) {
-      report.put("skipped", details.skippedCommands().stream().map(StatusReport::skipped).toList());
+      report.put(
+          "skipped", details.skippedCommands().stream().map(it -> skipped(it, audience)).toList());
     }
     report.put("state", StateReport.json(details.statistics()));
     if (!details.statistics().migrations().isEmpty()) {
       report.put("migrations", new MigrationReport(details).json());
     }
     disk.ifPresent(it -> report.put("disk", disk(it)));
-    report.put("events", history.newestFirst().stream().map(StatusReport::event).toList());
-    List<StatusTables.Content> contents = tables.read();
+    report.put("events", history.newestFirst(audience).stream().map(StatusReport::event).toList());
+    List<StatusTables.Content> contents = tables.read(audience);
     if (!contents.isEmpty()) {
       report.put("tables", contents.stream().map(StatusTables.Content::json).toList());
     }
     return report;
   }
 
-  private static Map<String, Object> skipped(SkippedCommand command) {
+  private static Map<String, Object> skipped(SkippedCommand command, Audience audience) {
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("slot", command.slot());
     report.put("id", command.id().toString());
-    report.put("command", command.description());
+    report.put("command", audience.quote(command.description()));
     return report;
   }
 
@@ -193,10 +196,10 @@ final class StatusReport {
     }
   }
 
-  private static Map<String, Object> warning(NodeWarning warning) {
+  private static Map<String, Object> warning(NodeWarning warning, Audience audience) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("code", warning.code());
-    json.put("message", warning.message());
+    json.put("message", audience.messageOf(warning));
     warning.peer().ifPresent(it -> json.put("node", it.value()));
     return json;
   }

@@ -49,6 +49,12 @@ final class StatusTables implements AutoCloseable {
   record Content(
       String title, List<String> columns, List<List<String>> rows, int more, String problem) {
 
+    Content shownTo(Audience audience) {
+      return problem.isEmpty()
+          ? this
+          : new Content(title, columns, rows, more, audience.quote(problem));
+    }
+
     Map<String, Object> json() {
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("title", title);
@@ -94,6 +100,11 @@ final class StatusTables implements AutoCloseable {
       add(title, columns, rows);
       offered.add(title);
     }
+  }
+
+  /** Reads the tables. A problem may be the message of an exception of the application. */
+  List<Content> read(Audience audience) {
+    return read().stream().map(it -> it.shownTo(audience)).toList();
   }
 
   private boolean has(String title) {

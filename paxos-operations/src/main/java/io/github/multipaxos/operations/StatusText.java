@@ -29,9 +29,10 @@ final class StatusText {
   static String of(
       NodeDetails details,
       Optional<Duration> serveCertificate,
-      List<EventHistory.TimedEvent> newestFirst) {
+      List<EventHistory.TimedEvent> newestFirst,
+      Audience audience) {
     NodeStatus status = details.status();
-    NodeHealth health = details.health();
+    NodeHealth health = audience.healthOf(details);
     StringBuilder text = new StringBuilder();
     add(
         text,
@@ -89,7 +90,16 @@ final class StatusText {
         status.snapshotSlot(),
         status.pendingOperations());
     add(text, "the cluster uses %s\n", MembersText.versions(status.members()));
-    details.skippedCommands().forEach(it -> add(text, "skipped: %s\n", it));
+    details
+        .skippedCommands()
+        .forEach(
+            it ->
+                add(
+                    text,
+                    "skipped: slot %s, command %s: %s\n",
+                    it.slot(),
+                    it.id(),
+                    audience.quote(it.description())));
     status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
     serveCertificate.ifPresent(
         it -> add(text, "certificate of the client port: %s\n", validity(it)));

@@ -103,7 +103,7 @@ class MachineMetricsTest {
       NodeMetrics.bind(node, registry);
 
       assertThat(value("paxos.certificate.valid")).isEqualTo(Duration.ofDays(9).toSeconds());
-      assertThat(StatusText.of(node.details(), Optional.empty(), List.of()))
+      assertThat(StatusText.of(node.details(), Optional.empty(), List.of(), Audience.OPERATOR))
           .contains("expires in 9 days");
     }
   }

@@ -23,7 +23,9 @@ class MemberColumnsTest {
       NodeDetails details = node.details();
 
       assertThat(
-              List.of(StatusText.of(details, Optional.empty(), List.of()), MembersText.of(details)))
+              List.of(
+                  StatusText.of(details, Optional.empty(), List.of(), Audience.OPERATOR),
+                  MembersText.of(details)))
           .allSatisfy(
               it ->
                   assertThat(it)

@@ -218,10 +218,21 @@ class NodeMetricsTest {
 
       String text =
           StatusText.of(
-              cluster.node(1).details().withWarnings(warnings), Optional.empty(), List.of());
+              cluster.node(1).details().withWarnings(warnings),
+              Optional.empty(),
+              List.of(),
+              Audience.OPERATOR);
 
       assertThat(text)
           .contains(" is ready\n", "warnings: NOT_COMPARED, SNAPSHOT_FAILED, COMMAND_HANGS\n");
+      List<NodeWarning> quoting =
+          List.of(
+              NodeWarning.of(NodeWarning.COMMAND_HANGS, "Key[hunter2]"),
+              NodeWarning.of(NodeWarning.OVERLOADED, "too much"));
+      assertThat(Audience.STAFF.healthOf(cluster.node(1).details().withWarnings(quoting)).reasons())
+          .contains("too much")
+          .anyMatch(it -> it.startsWith("the warning COMMAND_HANGS (not shown"))
+          .noneMatch(it -> it.contains("hunter2"));
       for (Field code : NodeWarning.class.getFields()) {
         assertThat(registry.find("paxos.warning").tag("code", code.getName()).gauge())
             .as(code.getName())

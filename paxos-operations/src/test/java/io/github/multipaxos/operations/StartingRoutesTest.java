@@ -30,11 +30,11 @@ class StartingRoutesTest {
       start.onRestore(7, 1000);
       assertThat(probes.health().isReady()).isFalse();
       assertThat(probes.health().isLive()).isTrue();
-      assertThat(alone.health().isLive()).isTrue();
+      assertThat(alone.health(Audience.OPERATOR).isLive()).isTrue();
 
       nanos += Duration.ofMinutes(21).toNanos();
       assertThat(probes.health().isLive()).isFalse();
-      assertThat(alone.health().isLive()).isFalse();
+      assertThat(alone.health(Audience.OPERATOR).isLive()).isFalse();
     }
   }
 
