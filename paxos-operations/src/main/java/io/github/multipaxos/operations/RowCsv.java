@@ -16,12 +16,25 @@ final class RowCsv {
   /** Without it, Excel reads the file in the charset of its locale. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+  /** The signs that begin a formula, also in their wide forms. */
+  private static final String SIGN = "[=+\\-@\\uFF1D\\uFF0B\\uFF0D\\uFF20]";
+
   /**
-   * The start of a text that a spreadsheet may run as a formula, also in the wide forms of these
-   * signs. A text that has an apostrophe there gets one more, so that a program can remove it.
+   * The start of a text that a spreadsheet may run as a formula. A text that has an apostrophe
+   * there gets one more, so that a program can remove it.
    */
-  private static final Pattern FORMULA =
-      Pattern.compile("[\t\r\n']|[\\p{Z}\\p{C}]*+[=+\\-@\\uFF1D\\uFF0B\\uFF0D\\uFF20]");
+  private static final Pattern FORMULA = Pattern.compile("[\t\r\n']|[\\p{Z}\\p{C}]*+" + SIGN);
+
+  private static final String LATER_SIGN = "[\\p{Z}\\p{C}\"&&[^\t\r\n]]*+" + SIGN;
+
+  /**
+   * The same within a text. A spreadsheet that splits only at semicolons, as is usual in much of
+   * Europe, or only at tabs, ignores quotes that follow a comma, and so begins a cell here.
+   */
+  private static final Pattern INNER_FORMULA = Pattern.compile("[;\t\r\n](?='|" + LATER_SIGN + ")");
+
+  /** JSON has a semicolon only within a string, where an escape keeps the value. */
+  private static final Pattern FORMULA_IN_JSON = Pattern.compile(";(?=" + LATER_SIGN + ")");
 
   /** Some spreadsheets also split a line at a semicolon or a tab, or trim a cell. */
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]|^ | \\z|^\\z");
@@ -47,13 +60,15 @@ final class RowCsv {
     return (line.isEmpty() ? "\"\"" : line) + "\r\n";
   }
 
-  /** A component has its own name, unless that could be taken for the key or for a formula. */
   private static String nameOf(List<String> path, Page page) {
+    return path.get(0).equals("value") && page.hasDeadlines() ? "deadline" : nameOf(path);
+  }
+
+  /** A component has its own name, unless that could be taken for another column or a formula. */
+  static String nameOf(List<String> path) {
     boolean isValue = path.get(0).equals("value");
-    if (isValue && page.hasDeadlines()) {
-      return "deadline";
-    }
-    boolean isShort = isValue && path.size() > 1 && !path.get(1).matches("key|@.*");
+    String first = path.stream().dropWhile("value"::equals).findFirst().orElse("");
+    boolean isShort = isValue && path.size() > 1 && !first.matches("key|@.*");
     return String.join(".", path.subList(isShort ? 1 : 0, path.size()));
   }
 
@@ -65,13 +80,14 @@ final class RowCsv {
     return part;
   }
 
-  private static String cellOf(@Nullable Object value) {
+  static String cellOf(@Nullable Object value) {
     if (value == null) {
       return "";
     } else if (value instanceof String text) {
-      return quoted(FORMULA.matcher(text).lookingAt() ? "'" + text : text);
+      String guarded = INNER_FORMULA.matcher(text).replaceAll("$0'");
+      return quoted(FORMULA.matcher(text).lookingAt() ? "'" + guarded : guarded);
     }
-    return quoted(PlainJson.write(value));
+    return quoted(FORMULA_IN_JSON.matcher(PlainJson.write(value)).replaceAll("\\\\u003b"));
   }
 
   private static String quoted(String text) {
