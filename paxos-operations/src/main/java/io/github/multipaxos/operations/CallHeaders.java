@@ -27,6 +27,9 @@ final class CallHeaders {
 
   private static final Pattern ENCODED = Pattern.compile("%\"(?:[^\"%]|%[0-9a-fA-F]{2})*+\"");
 
+  /** Other services take a key under these names. Ignoring one would let a repeat run again. */
+  private static final Pattern LIKE_KEY = Pattern.compile("(?i)(x[-_])?idempotency[-_]?key");
+
   private CallHeaders() {}
 
   /**
@@ -37,7 +40,10 @@ final class CallHeaders {
   static Headers of(Exchange exchange) {
     String key = single(exchange, KEY);
     String retention = single(exchange, RETENTION);
-    if (key == null && retention != null) {
+    if (key == null && exchange.headerNames().stream().anyMatch(LIKE_KEY.asMatchPredicate())) {
+      throw new IllegalArgumentException(
+          "the header of the key has another name; name it exactly " + KEY);
+    } else if (key == null && retention != null) {
       throw new IllegalArgumentException(
           RETENTION + " has no effect without " + KEY + "; add a key");
     }

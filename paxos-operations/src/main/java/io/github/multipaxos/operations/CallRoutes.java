@@ -23,8 +23,12 @@ final class CallRoutes {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.operations.calls");
   private static final String LIST = "/requests";
   private static final Pattern PATHS = Pattern.compile("(?s)(/groups/[^/]+)?/requests(/.*)?");
+
+  /** JSON with any parameters (RFC 9110), of which only the charset has a meaning. */
   private static final Pattern JSON =
-      Pattern.compile("(?i)application/json *(; *charset=(utf-?8|\"utf-?8\"))?");
+      Pattern.compile(
+          "(?i)application/json(?:[ \t]*+;[ \t]*+(?:charset=(?:utf-?8|\"utf-?8\")"
+              + "|(?!charset=)[^\\s;,=\"]++=(?:[^\\s;,\"]++|\"[^\"]*+\"))?)*+");
 
   /** Ends a request that goes no further. */
   static final class Refusal extends RuntimeException {
@@ -123,6 +127,11 @@ final class CallRoutes {
       throw new Refusal(
           CallProblems.invalid(
               415, "the content type must be application/json, in UTF-8, as curl --json sends it"));
+    } else if (!exchange.headers("Content-Encoding").stream()
+        .allMatch("identity"::equalsIgnoreCase)) {
+      throw new Refusal(
+          CallProblems.invalid(
+              415, "a call cannot be compressed; send it without Content-Encoding"));
     } else if (!exchange.rawQuery().isEmpty()) {
       throw new Refusal(
           CallProblems.invalid(

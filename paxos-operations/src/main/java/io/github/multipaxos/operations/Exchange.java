@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,11 @@ final class Exchange {
   /** Returns all headers of the request with this name. */
   List<String> headers(String name) {
     return request.headers().getAll(name);
+  }
+
+  /** Returns the names of the headers of the request. */
+  Set<String> headerNames() {
+    return request.headers().names();
   }
 
   /** Returns whether a browser says that a page of another site has caused the request. */

@@ -55,6 +55,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   // The refusals quote nothing, because a request may hold a password.
   private static final String MALFORMED =
       "the request is malformed; send HTTP/1.1, and percent-encode the URL\n";
+  private static final String TWO_SLASHES =
+      "the path begins with two slashes; remove the slash at the end of the base URL\n";
   private static final String TOO_LARGE =
       "the request is larger than 128 KiB, or has more than 200 headers\n";
 
@@ -177,7 +179,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     head = request;
     headBytes = request.uri().length();
     request.headers().forEach(it -> headBytes += it.getKey().length() + it.getValue().length());
-    if (!isUnderstood(request)) {
+    if (request.uri().startsWith("//")) {
+      refuse(TWO_SLASHES); // A URI takes the first segment for a host: //all/members is /members.
+    } else if (!isUnderstood(request)) {
       refuse(MALFORMED);
     } else if (HttpUtil.getContentLength(request, 0L) > RequestDecoder.MAX_BYTES - headBytes) {
       isDiscarding =
@@ -196,10 +200,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private static boolean isCall(HttpRequest request) {
+    String target = request.uri().startsWith("//") ? request.uri().substring(1) : request.uri();
     try {
-      return CallRoutes.serves(new URI(request.uri()).getPath());
+      return CallRoutes.serves(new URI(target).getPath());
     } catch (URISyntaxException e) {
-      return CallRoutes.serves(request.uri());
+      return CallRoutes.serves(target);
     }
   }
 

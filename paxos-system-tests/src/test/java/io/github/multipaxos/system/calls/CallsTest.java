@@ -149,6 +149,8 @@ class CallsTest {
             List.of(KEY + "\"secret1\", \"secret2\""),
             List.of(KEY + "%\"secret%f\""),
             List.of(KEY),
+            List.of("X-Idempotency-Key: secret"),
+            List.of("idempotency_key: secret"),
             List.of(KEY + "secret".repeat(43)),
             List.of(KEY + "\"" + "secret".repeat(9000) + "\""),
             List.of("Paxos-Key-Retention: 1h"),
@@ -231,6 +233,30 @@ class CallsTest {
     }
     caller.ask("POST /requests/Clear", "Content-Type: text/plain").problem(415, "INVALID", false);
     assertThat(balances()).isEqualTo("{}");
+  }
+
+  @Test
+  void theContentTypeMayHaveParametersButTheBodyIsNotCompressed() throws IOException {
+    String call = Caller.post("/requests/Balances", "{}");
+    for (String rest : List.of(";", ";\tcharset=utf-8", "; v=\"a;b\"; Charset=\"UTF-8\"; x.y=1")) {
+      assertThat(caller.send(call.replace(JSON, JSON + rest)).read().result()).isEqualTo("{}");
+    }
+    for (String rest : List.of("p", "; v=1; charset=latin1", "; charset=utf-8x", ", text/plain")) {
+      caller.send(call.replace(JSON, JSON + rest)).read().problem(415, "INVALID", false);
+    }
+    assertThat(caller.call("Clear", "{}", "Content-Encoding: gzip").problem(415, "INVALID", false))
+        .contains("Content-Encoding");
+    caller.call("Clear", "{}", "Content-Encoding: identity").result();
+  }
+
+  @Test
+  void twoSlashesDoNotLeadToAnotherPath() throws IOException {
+    assertThat(last(Caller.post("//requests/TopUp", TOP_UP)).problem(400, "INVALID", false))
+        .contains("two slashes");
+    Answer members = last(Caller.head("GET //all/members"));
+
+    assertThat(members.status()).isEqualTo(400);
+    assertThat(members.body()).contains("two slashes");
   }
 
   @Test
