@@ -56,7 +56,7 @@ final class BulkLoader implements Tree.Loader {
     private @Nullable Row last;
     private final Queue<Row> unpacked = new ArrayDeque<>();
 
-    @SuppressWarnings("UnusedVariable") // see Node.prefetch
+    @SuppressWarnings("UnusedVariable") // see Node.prefetchRows
     private int prefetched;
 
     boolean takes(Row row) {
@@ -98,7 +98,7 @@ final class BulkLoader implements Tree.Loader {
     void moveNextTo(Queue<Row> firsts) {
       if (unpacked.isEmpty() && !leaves.isEmpty()) {
         Node leaf = leaves.remove();
-        prefetched = leaf.prefetch();
+        prefetched = leaf.prefetchRows();
         for (int i = 0; i < leaf.width(); i++) {
           unpacked.add(new Row(leaf.keys().get(i), leaf.slots()[i], this));
         }
@@ -175,7 +175,7 @@ final class BulkLoader implements Tree.Loader {
     Node[] parents = new Node[(nodes.length + width - 1) / width];
     for (int i = 0, from = 0; i < parents.length; i++) {
       int to = from + (nodes.length - from) / (parents.length - i);
-      parents[i] = Node.over(null, Arrays.copyOfRange(nodes, from, to)).tightened(order);
+      parents[i] = Node.over(null, Arrays.copyOfRange(nodes, from, to)).withTightKeys(order);
       from = to;
     }
     return parents;

@@ -24,6 +24,10 @@ public final class HeapTree implements Tree {
     private Node leaf = Node.EMPTY;
     private int index;
     private byte @Nullable [] found;
+    private long keyHash;
+
+    @SuppressWarnings("UnusedVariable") // see Node.prefetchRows
+    private int prefetched;
 
     /** The value after the last change that has taken effect. */
     private byte @Nullable [] present;
@@ -45,12 +49,12 @@ public final class HeapTree implements Tree {
 
     @Override
     public long keyHash() {
-      return leaf.keys().hashAt(index);
+      return keyHash;
     }
 
     @Override
     public void keepKeyHash(long hash) {
-      leaf.keys().keepHash(index, hash);
+      leaf.keepHash(index, hash);
     }
   }
 
@@ -59,7 +63,7 @@ public final class HeapTree implements Tree {
   private Node root;
   private @Nullable Object token;
 
-  @SuppressWarnings("UnusedVariable") // see Node.prefetch
+  @SuppressWarnings("UnusedVariable") // see Node.prefetchRows
   private int prefetched;
 
   /** Creates an empty tree. */
@@ -81,8 +85,29 @@ public final class HeapTree implements Tree {
   @Override
   public Position find(Object key) {
     Found at = new Found(key, order.sortBytes(key));
-    at.rank = rankOf(at.sortBytes, at);
-    return at;
+    long start = SortedKeys.head(at.sortBytes, 0);
+    int rank = 0;
+    int sum = 0;
+    for (Node node = root; ; ) {
+      sum += node.height() <= 1 ? node.prefetchSearch() : 0;
+      int index = node.search(at.sortBytes, start, key, order);
+      if (node.isLeaf()) {
+        if (index >= 0) {
+          at.keyHash = node.hashAt(index); // The processor fetches it beside the row.
+          at.key = node.get(index);
+          at.found = (byte[]) node.slots()[index];
+          at.present = at.found;
+          at.leaf = node;
+          at.index = index;
+        }
+        at.rank = rank + (index < 0 ? ~index : index);
+        at.prefetched = sum;
+        return at;
+      }
+      int child = index < 0 ? ~index : index + 1;
+      rank += node.rowsBefore(child);
+      node = node.child(child);
+    }
   }
 
   /** Descends with all keys together, so that the processor fetches their nodes at once. */
@@ -102,15 +127,15 @@ public final class HeapTree implements Tree {
     }
     for (int height = root.height(); height > 0; height--) {
       for (int i = 0; i < count; i++) {
-        int index = nodes[i].keys().search(sortBytes[i], starts[i], keys[i], order);
+        int index = nodes[i].search(sortBytes[i], starts[i], keys[i], order);
         nodes[i] = nodes[i].child(index < 0 ? ~index : index + 1);
       }
       for (int i = 0; height <= 2 && i < count; i++) {
-        sum += nodes[i].keys().prefetch() + nodes[i].width();
+        sum += nodes[i].prefetchSearch();
       }
     }
     for (int i = 0; i < count; i++) {
-      int index = nodes[i].keys().search(sortBytes[i], starts[i], keys[i], order);
+      int index = nodes[i].search(sortBytes[i], starts[i], keys[i], order);
       values[i] = index < 0 ? null : nodes[i].slots()[index];
     }
     for (int i = 0; i < count; i++) {
@@ -119,26 +144,17 @@ public final class HeapTree implements Tree {
     prefetched = sum;
   }
 
-  /** Returns the number of rows before a bound, or before a key whose row it then notes. */
-  private int rankOf(byte[] sortBytes, @Nullable Found at) {
-    Object key = at == null ? null : at.key;
-    long start = SortedKeys.head(sortBytes, 0);
+  /** Returns the number of rows before a bound. */
+  private int rankOf(byte[] bound) {
+    long start = SortedKeys.head(bound, 0);
     int rank = 0;
     for (Node node = root; ; ) {
-      int index = node.keys().search(sortBytes, start, key, order);
+      int index = ~node.search(bound, start, null, order);
       if (node.isLeaf()) {
-        if (at != null && index >= 0) {
-          at.key = node.keys().get(index);
-          at.found = (byte[]) node.slots()[index];
-          at.present = at.found;
-          at.leaf = node;
-          at.index = index;
-        }
-        return rank + (index < 0 ? ~index : index);
+        return rank + index;
       }
-      int child = index < 0 ? ~index : index + 1;
-      rank += node.rowsBefore(child);
-      node = node.child(child);
+      rank += node.rowsBefore(index);
+      node = node.child(index);
     }
   }
 
@@ -213,20 +229,14 @@ public final class HeapTree implements Tree {
         value == null
             ? node.withoutRow(own, index)
             : node.withRow(own, index, at.key, at.sortBytes, value);
+    int added = value == null ? -1 : 1;
     boolean isKeyOfAncestor = index == 0 && at.rank > 0;
-    int level = path.length - 1;
-    for (;
-        level >= 0 && (isKeyOfAncestor || isSparse(fresh) || fresh.width() > maxWidth);
-        level--) {
-      fresh = withChild(own, path[level], turns[level], fresh, mayReadKeys);
-      isKeyOfAncestor &= turns[level] == 0;
-    }
-    if (level >= 0) {
-      link(path, turns, level, fresh, value == null ? -1 : 1);
-    } else if (fresh.width() > maxWidth) {
-      root = parentOf(own, fresh, mayReadKeys);
+    if (path.length > 0 && !isKeyOfAncestor && fits(fresh)) {
+      link(path, turns, path.length - 1, fresh, added);
     } else {
-      root = fresh.width() == 1 && !fresh.isLeaf() ? ownChild(own, fresh, 0) : fresh;
+      boolean isAppended = value != null && at.rank == root.size();
+      new Reshaping(own, isAppended, mayReadKeys)
+          .replace(path, turns, fresh, added, isKeyOfAncestor);
     }
   }
 
@@ -246,42 +256,86 @@ public final class HeapTree implements Tree {
   }
 
   private boolean isSparse(Node node) {
-    return node.width() < Math.max(2, maxWidth / 4);
+    return node.width() < minWidth();
   }
 
-  /** Returns a node with another child, which is merged with a neighbour or split if need be. */
-  private Node withChild(Object own, Node parent, int index, Node child, boolean mayReadKeys) {
-    int from = index;
-    int to = index + 1;
-    Node merged = child;
-    if (isSparse(child)) {
-      merged =
-          index > 0
-              ? parent.child(--from).followedBy(own, child)
-              : child.followedBy(own, parent.child(to++));
-    }
-    Node next = parent.replacing(own, from, to, parentOf(own, merged, mayReadKeys));
-    return mayReadKeys ? next.tightened(order) : next;
+  private int minWidth() {
+    return Math.max(2, maxWidth / 4);
   }
 
-  /** Returns the parent of a node, or of its two halves if it is too wide. */
-  private Node parentOf(Object own, Node node, boolean mayReadKeys) {
-    if (node.width() <= maxWidth) {
-      return Node.over(own, node);
+  private boolean fits(Node node) {
+    return !isSparse(node) && node.width() <= maxWidth;
+  }
+
+  /** The rare change that splits or merges nodes, or that gives an ancestor another key. */
+  private final class Reshaping {
+    private final Object own;
+    private final boolean isAppended;
+    private final boolean mayReadKeys;
+
+    Reshaping(Object own, boolean isAppended, boolean mayReadKeys) {
+      this.own = own;
+      this.isAppended = isAppended;
+      this.mayReadKeys = mayReadKeys;
     }
-    Node left = node.slice(own, 0, node.width() / 2);
-    Node right = node.slice(own, left.width(), node.width());
-    return mayReadKeys
-        ? Node.over(own, left.tightened(order), right.tightened(order))
-        : Node.over(own, left, right);
+
+    /** Puts a leaf at the end of a path, and rebuilds as much of that path as it must. */
+    void replace(Node[] path, int[] turns, Node leaf, int added, boolean hasNewFirstKey) {
+      Node fresh = leaf;
+      boolean isKeyOfAncestor = hasNewFirstKey;
+      int level = path.length - 1;
+      for (; level >= 0 && (isKeyOfAncestor || !fits(fresh)); level--) {
+        fresh = withChild(path[level], turns[level], fresh);
+        isKeyOfAncestor &= turns[level] == 0;
+      }
+      if (level >= 0) {
+        link(path, turns, level, fresh, added);
+      } else if (fresh.width() > maxWidth) {
+        root = parentOf(fresh);
+      } else {
+        root = fresh.width() == 1 && !fresh.isLeaf() ? ownChild(own, fresh, 0) : fresh;
+      }
+    }
+
+    /** Returns a node with another child, which is merged with a neighbour or split if need be. */
+    private Node withChild(Node parent, int index, Node child) {
+      int from = index;
+      int to = index + 1;
+      Node merged = child;
+      if (isSparse(child)) {
+        Node left = index > 0 ? parent.child(--from) : child;
+        merged = left.followedBy(own, index > 0 ? child : parent.child(to++));
+      }
+      return tightened(parent.replacing(own, from, to, parentOf(merged)));
+    }
+
+    /**
+     * Returns the parent of a node, or of its two parts if it is too wide. If keys ascend, the left
+     * part gets no further rows, so it keeps as many as it can.
+     */
+    private Node parentOf(Node node) {
+      Node[] parts = {node};
+      if (node.width() > maxWidth) {
+        int[] cuts = {0, isAppended ? node.width() - minWidth() : node.width() / 2, node.width()};
+        parts = new Node[2];
+        for (int i = 0; i < parts.length; i++) {
+          parts[i] = tightened(node.slice(own, cuts[i], cuts[i + 1]));
+        }
+      }
+      return Node.over(own, parts);
+    }
+
+    private Node tightened(Node node) {
+      return mayReadKeys ? node.withTightKeys(order) : node;
+    }
   }
 
   private int start(KeyRange range) {
-    return range.isAll() ? 0 : rankOf(range.from(), null);
+    return range.isAll() ? 0 : rankOf(range.from());
   }
 
   private int end(KeyRange range) {
-    return range.isAll() ? root.size() : rankOf(range.to(), null);
+    return range.isAll() ? root.size() : rankOf(range.to());
   }
 
   @Override

@@ -8,17 +8,53 @@ import org.jspecify.annotations.Nullable;
  * A leaf with its values, or an inner node with its children. Its keys never change. Only the tree
  * whose token is its owner may change its slots and its counts; all methods return new nodes.
  *
- * @param height 0 for a leaf
- * @param keys of an inner node, exactly the first key below each child but the first. So no removed
- *     key stays reachable
- * @param ends for each child, the number of rows below it and the children before it
+ * <p>The keys of an inner node are exactly the first key below each child but the first. So no
+ * removed key stays reachable. A node inherits its keys only to be one object with them, which
+ * saves a search one wait for the memory on each level.
  */
-@SuppressWarnings("ArrayRecordComponent") // nodes are never compared
-record Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots, int[] ends) {
+final class Node extends SortedKeys {
 
   private static final int[] NO_CHILDREN = {};
 
   static final Node EMPTY = leaf(null, SortedKeys.NONE, new Object[0]);
+
+  private final @Nullable Object owner;
+
+  /** Is 0 for a leaf. */
+  private final int height;
+
+  private final Object[] slots;
+
+  /** Has for each child the number of rows below it and the children before it. */
+  private final int[] ends;
+
+  private Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots, int[] ends) {
+    super(keys);
+    this.owner = owner;
+    this.height = height;
+    this.slots = slots;
+    this.ends = ends;
+  }
+
+  @Nullable Object owner() {
+    return owner;
+  }
+
+  int height() {
+    return height;
+  }
+
+  SortedKeys keys() {
+    return this;
+  }
+
+  Object[] slots() {
+    return slots;
+  }
+
+  int[] ends() {
+    return ends;
+  }
 
   static Node leaf(@Nullable Object owner, SortedKeys keys, Object[] values) {
     return new Node(owner, 0, keys, values, NO_CHILDREN);
@@ -76,46 +112,51 @@ record Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots,
    * Reads a little of each row of this leaf, so that the processor fetches them all at once. The
    * caller must keep the meaningless result, or the compiler leaves out the reads.
    */
-  int prefetch() {
+  int prefetchRows() {
     int sum = 0;
     for (int i = 0; i < slots.length; i++) {
-      sum += ((byte[]) slots[i]).length + (keys.get(i) instanceof String text ? text.length() : 0);
+      sum += ((byte[]) slots[i]).length + (get(i) instanceof String text ? text.length() : 0);
     }
     return sum;
   }
 
+  /** Likewise reads what a search of this node needs, and the slot that it will find. */
+  @SuppressWarnings("ReferenceEquality") // only the reads matter
+  int prefetchSearch() {
+    int last = keyCount() - 1;
+    return last < 0 ? 0 : prefetchHeads() + (slots[last >> 1] == slots[last] ? 0 : 1);
+  }
+
   private SortedKeys firstKey() {
-    return isLeaf() ? keys.slice(0, 1) : child(0).firstKey();
+    Node node = this;
+    while (!node.isLeaf()) {
+      node = node.child(0);
+    }
+    return node.slice(0, 1);
   }
 
   Node copyFor(Object token) {
-    return new Node(token, height, keys, slots.clone(), isLeaf() ? ends : ends.clone());
+    return new Node(token, height, this, slots.clone(), isLeaf() ? ends : ends.clone());
   }
 
   /** The result shares the slots of this node, so it must take its place. */
-  Node tightened(Keys order) {
-    return new Node(owner, height, keys.tightened(order), slots, ends);
+  Node withTightKeys(Keys order) {
+    return new Node(owner, height, tightened(order), slots, ends);
   }
 
   Node withRow(Object token, int index, Object key, byte[] sortBytes, byte[] value) {
-    return leaf(
-        token,
-        keys.inserting(index, key, sortBytes),
-        slotsWith(index, index, new Object[] {value}));
+    return leaf(token, inserting(index, key, sortBytes), with(slots, index, value));
   }
 
   Node withoutRow(Object token, int index) {
-    return leaf(
-        token,
-        keys.replacing(index, index + 1, SortedKeys.NONE),
-        slotsWith(index, index + 1, EMPTY.slots));
+    return leaf(token, removing(index), without(slots, index));
   }
 
   /** Returns this node with the slots of another of the same height in place of some of its own. */
   Node replacing(@Nullable Object token, int from, int to, Node other) {
     Object[] next = slotsWith(from, to, other.slots);
     if (isLeaf()) {
-      return leaf(token, keys.replacing(from, to, other.keys), next);
+      return leaf(token, replacing(from, to, other), next);
     }
     int[] counts = Arrays.copyOf(ends, next.length);
     int before = rowsBefore(from);
@@ -126,9 +167,8 @@ record Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots,
     for (int i = to; i < ends.length; i++) {
       counts[i + next.length - ends.length] = ends[i] + added;
     }
-    SortedKeys firsts = from == 0 ? other.keys : other.firstKey().followedBy(other.keys);
-    return new Node(
-        token, height, keys.replacing(Math.max(0, from - 1), to - 1, firsts), next, counts);
+    SortedKeys firsts = from == 0 ? other : other.firstKey().followedBy(other);
+    return new Node(token, height, replacing(Math.max(0, from - 1), to - 1, firsts), next, counts);
   }
 
   Node followedBy(@Nullable Object token, Node other) {
@@ -147,13 +187,13 @@ record Node(@Nullable Object owner, int height, SortedKeys keys, Object[] slots,
   Node slice(@Nullable Object token, int from, int to) {
     Object[] some = Arrays.copyOfRange(slots, from, to);
     if (isLeaf()) {
-      return leaf(token, keys.slice(from, to), some);
+      return leaf(token, slice(from, to), some);
     }
     int[] counts = new int[some.length];
     for (int i = 0; i < counts.length; i++) {
       counts[i] = ends[from + i] - rowsBefore(from);
     }
-    return new Node(token, height, keys.slice(from, to - 1), some, counts);
+    return new Node(token, height, slice(from, to - 1), some, counts);
   }
 
   /** Returns a node with some of the rows, at least one. The nodes at its edges may be sparse. */

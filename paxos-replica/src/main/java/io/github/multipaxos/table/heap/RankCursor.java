@@ -12,7 +12,7 @@ final class RankCursor implements Tree.Cursor {
   private Node leaf = Node.EMPTY;
   private int rowsBeforeLeaf;
 
-  @SuppressWarnings("UnusedVariable") // see Node.prefetch
+  @SuppressWarnings("UnusedVariable") // see Node.prefetchRows
   private int prefetched;
 
   RankCursor(Node root, int from, int to, boolean isDescending) {
@@ -37,7 +37,7 @@ final class RankCursor implements Tree.Cursor {
         node = node.child(child);
       }
       if (leaf.width() > 0) { // Most scans end within their first leaf.
-        prefetched = node.prefetch();
+        prefetched = node.prefetchRows();
       }
       leaf = node;
       rowsBeforeLeaf = before;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The keys of one node. Beside them it has a prefix that all their sort bytes share, and the next
  * eight bytes of each as its <em>head</em>. So a search seldom reads a key. The keys never change.
  */
-final class SortedKeys {
+sealed class SortedKeys permits Node {
 
   private static final VarHandle WORD =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -25,6 +25,10 @@ final class SortedKeys {
 
   private final long prefixTail;
   private final int prefixLength;
+
+  /** The length of the arrays, which a search thus knows before it has fetched them. */
+  private final int size;
+
   private final long[] heads;
   private final Object[] keys;
 
@@ -36,8 +40,25 @@ final class SortedKeys {
     this.prefixHead = head(prefix, 0);
     this.prefixTail = head(prefix, Long.BYTES);
     this.prefixLength = prefix.length;
+    this.size = keys.length;
     this.heads = heads;
     this.keys = keys;
+  }
+
+  /** Creates keys that have the prefix of some others. */
+  private SortedKeys(SortedKeys like, long[] heads, Object[] keys) {
+    this.prefix = like.prefix;
+    this.prefixHead = like.prefixHead;
+    this.prefixTail = like.prefixTail;
+    this.prefixLength = like.prefixLength;
+    this.size = keys.length;
+    this.heads = heads;
+    this.keys = keys;
+  }
+
+  SortedKeys(SortedKeys same) {
+    this(same, same.heads, same.keys);
+    this.hashes = same.hashes;
   }
 
   /** Takes at least one key, in ascending order, and the sort bytes of each. */
@@ -71,14 +92,21 @@ final class SortedKeys {
     return keys[index];
   }
 
-  /** Reads a little of what a search needs, like {@link Node#prefetch}. */
-  int prefetch() {
-    int last = heads.length - 1;
-    return last < 0 ? 0 : (int) (heads[last / 2] + heads[last]);
+  int keyCount() {
+    return size;
+  }
+
+  /** Reads a little of what a search needs, like {@link Node#prefetchRows}. */
+  int prefetchHeads() {
+    int last = size - 1;
+    return last < 0
+        ? 0
+        : (int) (heads[last >> 2] + heads[last >> 1] + heads[last - (last >> 2)] + heads[last]);
   }
 
   long hashAt(int index) {
-    return hashes == null ? 0 : hashes[index];
+    long[] known = hashes;
+    return known == null ? 0 : known[index];
   }
 
   void keepHash(int index, long hash) {
@@ -102,11 +130,11 @@ final class SortedKeys {
     int bits = Byte.SIZE * prefixLength;
     long own = start & ~(-1L >>> bits);
     if (own != prefixHead) {
-      return Long.compareUnsigned(own, prefixHead) < 0 ? ~0 : ~keys.length;
+      return Long.compareUnsigned(own, prefixHead) < 0 ? ~0 : ~size;
     }
     long head = start << bits;
     int first = firstNotBelow(head);
-    return first < heads.length && heads[first] == head ? first : ~first;
+    return first < size && heads[first] == head ? first : ~first;
   }
 
   /** Returns 0 if some bytes begin with the prefix, and otherwise on which side of it they lie. */
@@ -129,11 +157,11 @@ final class SortedKeys {
   private int searchBytes(byte[] bytes, long start, @Nullable Object key, Keys order) {
     int side = compareWithPrefix(bytes, start);
     if (side != 0) {
-      return side < 0 ? ~0 : ~keys.length;
+      return side < 0 ? ~0 : ~size;
     }
     long head = head(bytes, prefixLength);
     int first = firstNotBelow(head);
-    if (first == heads.length || heads[first] != head) {
+    if (first == size || heads[first] != head) {
       return ~first;
     } else if (bytes.length <= prefixLength + Long.BYTES) {
       return key == null ? ~first : first;
@@ -145,7 +173,7 @@ final class SortedKeys {
   private int firstNotBelow(long head) {
     long wanted = head + Long.MIN_VALUE;
     int first = 0;
-    for (int open = heads.length + 1; open > 1; open -= open >>> 1) {
+    for (int open = size + 1; open > 1; open -= open >>> 1) {
       int next = first + (open >>> 1);
       first = heads[next - 1] + Long.MIN_VALUE < wanted ? next : first;
     }
@@ -179,49 +207,79 @@ final class SortedKeys {
     return from == to
         ? NONE
         : new SortedKeys(
-            prefix, Arrays.copyOfRange(heads, from, to), Arrays.copyOfRange(keys, from, to));
+            this, Arrays.copyOfRange(heads, from, to), Arrays.copyOfRange(keys, from, to));
   }
 
   SortedKeys inserting(int index, Object key, byte[] bytes) {
-    return replacing(index, index, new SortedKeys(bytes, new long[1], new Object[] {key}));
+    if (size == 0 || compareWithPrefix(bytes, head(bytes, 0)) != 0) {
+      return replacing(index, index, new SortedKeys(bytes, new long[1], new Object[] {key}));
+    }
+    long[] nextHeads = Arrays.copyOf(heads, size + 1);
+    System.arraycopy(heads, index, nextHeads, index + 1, size - index);
+    nextHeads[index] = head(bytes, prefixLength);
+    return new SortedKeys(this, nextHeads, with(keys, index, key));
+  }
+
+  SortedKeys removing(int index) {
+    if (size == 1) {
+      return NONE;
+    }
+    long[] nextHeads = Arrays.copyOf(heads, size - 1);
+    System.arraycopy(heads, index + 1, nextHeads, index, size - 1 - index);
+    return new SortedKeys(this, nextHeads, without(keys, index));
+  }
+
+  /** Returns a copy of an array with a further element. */
+  static Object[] with(Object[] elements, int index, Object element) {
+    Object[] next = Arrays.copyOf(elements, elements.length + 1, Object[].class);
+    System.arraycopy(elements, index, next, index + 1, elements.length - index);
+    next[index] = element;
+    return next;
+  }
+
+  /** Returns a copy of an array without an element. */
+  static Object[] without(Object[] elements, int index) {
+    Object[] next = Arrays.copyOf(elements, elements.length - 1, Object[].class);
+    System.arraycopy(elements, index + 1, next, index, next.length - index);
+    return next;
   }
 
   SortedKeys followedBy(SortedKeys others) {
     return replacing(keys.length, keys.length, others);
   }
 
-  /** Returns these keys with others in place of some. The prefix can only get shorter. */
+  /**
+   * Returns these keys with others in place of some. The prefix can only get shorter, and the bytes
+   * that it loses move into the heads.
+   *
+   * <p>Splitting and merging call this in many places. The JIT compiler does not inline a method of
+   * this length, so do not break it up.
+   */
   SortedKeys replacing(int from, int to, SortedKeys others) {
-    if (to - from == keys.length) {
+    if (to - from == size) {
       return others;
     }
-    int added = others.keys.length;
-    int shared = added == 0 ? prefix.length : sharedLength(prefix, others.prefix);
-    int size = keys.length - (to - from) + added;
-    SortedKeys result =
-        new SortedKeys(
-            shared == prefix.length ? prefix : Arrays.copyOf(prefix, shared),
-            new long[size],
-            new Object[size]);
-    copy(0, from, result, 0);
-    others.copy(0, added, result, from);
-    copy(to, keys.length - to, result, from + added);
-    return result;
-  }
-
-  /** The bytes that the target's prefix lacks move into the heads. */
-  private void copy(int from, int count, SortedKeys target, int at) {
-    System.arraycopy(keys, from, target.keys, at, count);
-    int lost = prefix.length - target.prefix.length;
-    if (lost <= 0) {
-      System.arraycopy(heads, from, target.heads, at, count);
-      return;
+    int shared = others.size == 0 ? prefixLength : sharedLength(prefix, others.prefix);
+    long[] nextHeads = new long[size - (to - from) + others.size];
+    Object[] nextKeys = new Object[nextHeads.length];
+    SortedKeys[] sources = {this, others, this};
+    int[] starts = {0, 0, to};
+    int[] counts = {from, others.size, size - to};
+    for (int part = 0, at = 0; part < sources.length; at += counts[part++]) {
+      SortedKeys source = sources[part];
+      System.arraycopy(source.keys, starts[part], nextKeys, at, counts[part]);
+      System.arraycopy(source.heads, starts[part], nextHeads, at, counts[part]);
+      int lost = source.prefixLength - shared;
+      if (lost > 0) {
+        long first = head(source.prefix, shared);
+        for (int i = at; i < at + counts[part]; i++) {
+          nextHeads[i] = lost < Long.BYTES ? first | (nextHeads[i] >>> (Byte.SIZE * lost)) : first;
+        }
+      }
     }
-    long first = head(prefix, target.prefix.length);
-    for (int i = 0; i < count; i++) {
-      target.heads[at + i] =
-          lost < Long.BYTES ? first | (heads[from + i] >>> (Byte.SIZE * lost)) : first;
-    }
+    return shared == prefixLength
+        ? new SortedKeys(this, nextHeads, nextKeys)
+        : new SortedKeys(Arrays.copyOf(prefix, shared), nextHeads, nextKeys);
   }
 
   /** Returns these keys with the longest prefix, if equal heads show that they may need it. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.codec.StoredName;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.table.tree.Tree;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -238,11 +239,19 @@ public final class KeyRows {
   }
 
   private void remove(Long page) {
+    Object[] keys = new Object[PAGE_KEYS];
+    int count = 0;
     for (ByteBuffer entries = entriesOf(expiring, page); entries.hasRemaining(); skip(entries, 0)) {
-      UUID key = new UUID(entries.getLong(), entries.getLong());
-      byte[] row = used.bytesOf(key);
+      keys[count++] = new UUID(entries.getLong(), entries.getLong());
+    }
+    Tree tree = used.rows().tree();
+    if (!tree.isOnDisk()) { // The processor then fetches the nodes of all keys at once.
+      tree.findAll(keys, count, new Object[count]);
+    }
+    for (int i = 0; i < count; i++) {
+      byte[] row = used.bytesOf(keys[i]);
       if (row != null && pageOf(row) == page) { // Otherwise the key has been used again.
-        used.replace(key, null);
+        used.replace(keys[i], null);
       }
     }
     outcomes.replace(page, null);
