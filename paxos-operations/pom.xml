@@ -37,7 +37,7 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
-    <!-- Loaded only when somebody types a key as JSON. -->
+    <!-- Loaded only for a call, and when somebody types a key as JSON. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
@@ -197,6 +197,7 @@
               <outputFile>${project.build.directory}/paxos.jar</outputFile>
               <artifactSet>
                 <includes>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.github.multipaxos:paxos-client</include>
                   <include>io.github.multipaxos:paxos-codec</include>

@@ -30,7 +30,8 @@ import java.lang.annotation.Target;
  *   <li>A member scans and counts through an index of such rows only if that is made of components
  *       that are shown: the function returns one of the row's own components, or a record of such
  *       components. It refuses an index that computes its values or leaves rows out, because it
- *       cannot tell what the function reads. Your own code uses all indexes as before.
+ *       cannot tell what the function reads. It decides by all rows that it has indexed since its
+ *       start. Your own code uses all indexes as before.
  *   <li>If a {@link Converter} stores a class that has a masked field, all that it stores is
  *       hidden.
  *   <li>On a component of the state itself, it hides that whole table or cell, with its keys.

@@ -130,7 +130,9 @@ final class PresentRows implements PlainFormat {
   private String describe(StoredType type, String label) {
     String components =
         componentsOf(type).stream()
-            .map(it -> typeOf(it, label) + " " + it.presentName())
+            .map(
+                it ->
+                    (it.isSecret() ? "@Masked " : "") + typeOf(it, label) + " " + it.presentName())
             .collect(Collectors.joining(", "));
     return nameOf(label) + (components.isEmpty() ? "" : "(" + components + ")");
   }

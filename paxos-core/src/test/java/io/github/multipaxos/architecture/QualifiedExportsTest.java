@@ -27,7 +27,7 @@ class QualifiedExportsTest {
       node.state.hash: testkit
       node.state.names: codec operations testkit
       node.state.skip: testkit
-      port: client operations replica
+      port: client operations replica spring
       protocol: testkit
       protocol.epoch: testkit
       protocol.slots: log testkit

@@ -29,6 +29,7 @@ class PackagesTest {
           "replica.migration",
           "replica.outbox",
           "replica.run",
+          "replica.http",
           "replica.replay",
           "replica.check");
 

@@ -167,7 +167,7 @@ class MaskedRowsTest {
         .containsExactly("{'table':'keys','key':1,'value':{'tenant':'acme','secret':'***'}}")
         .isEqualTo(member.paxos("get", "keys", "1", "--format=plain"));
     assertThat(member.paxos("tables"))
-        .anyMatch(it -> it.contains("Key(String tenant, String secret)"));
+        .anyMatch(it -> it.contains("Key(String tenant, @Masked String secret)"));
   }
 
   @Test

@@ -90,10 +90,11 @@ class ReportsTest {
 
   sealed interface Request {}
 
-  record SetCredit(String tenant, BigDecimal credit) implements Request, Command<Billing, Boolean> {
+  record SetCredit(String tenant, BigDecimal credit)
+      implements Request, Command<Billing, BigDecimal> {
     @Override
-    public Boolean applyTo(Billing billing, Moment at) {
-      return billing.state().credits().replace(tenant, credit) != null;
+    public BigDecimal applyTo(Billing billing, Moment at) {
+      return billing.state().credits().replace(tenant, credit); // the earlier credit
     }
   }
 
@@ -276,7 +277,7 @@ class ReportsTest {
             .orElseThrow()
             .group(1);
 
-    assertThat(member.paxos(line.replace("'", "").split(" "))).containsExactly("true");
+    assertThat(member.paxos(line.replace("'", "").split(" "))).containsExactly("1");
     assertThat(csv("get credits acme")).isEqualTo(lines("key,value", "acme,12.50"));
   }
 }

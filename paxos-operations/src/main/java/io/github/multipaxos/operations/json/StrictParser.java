@@ -78,7 +78,7 @@ final class StrictParser {
       throw refusal(
           in.currentLocation(),
           "is malformed or cut off",
-          "check its double quotes, commas and brackets");
+          "check its double quotes, commas and brackets near there, and remove comments");
     }
   }
 

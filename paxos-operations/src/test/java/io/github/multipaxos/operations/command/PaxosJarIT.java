@@ -1,9 +1,11 @@
 package io.github.multipaxos.operations.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
@@ -12,6 +14,8 @@ import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -131,6 +135,28 @@ class PaxosJarIT {
 
       assertThat(candidate.terminate()).isEqualTo(143);
       assertThat(candidate.output()).doesNotContain("io.netty");
+    }
+  }
+
+  @Test
+  void readsTheProblemOfACall() throws IOException {
+    byte[] problem = "{\"code\":\"STARTING\",\"mayBeApplied\":false}".getBytes(UTF_8);
+    HttpServer member =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    member.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(503, problem.length);
+          exchange.getResponseBody().write(problem);
+          exchange.close();
+        });
+    member.start();
+    try {
+      String endpoint = "127.0.0.1:" + member.getAddress().getPort();
+      assertThat(run("call", "TopUp", "--endpoint", endpoint)).isEqualTo(75);
+      assertThat(process.errors()).contains("STARTING");
+    } finally {
+      member.stop(0);
     }
   }
 

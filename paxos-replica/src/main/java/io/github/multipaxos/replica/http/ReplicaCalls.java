@@ -7,6 +7,7 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
@@ -31,6 +32,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -165,10 +167,24 @@ public final class ReplicaCalls extends CallSource {
         PaxosClient<?, ?, ?> open = openClient();
         TraceHeaders caller = TraceHeaders.of(headers.traceparent(), headers.tracestate());
         return LinkedClient.serve(open, read, caller, () -> send(open, read, headers))
-            .<@Nullable Object>thenApply(this::written);
+            .<@Nullable Object>thenApply(this::written)
+            .exceptionallyCompose(e -> CompletableFuture.failedFuture(certain(e, plain, read)));
       } catch (RuntimeException e) {
         return CompletableFuture.failedFuture(e);
       }
+    }
+
+    /**
+     * Withdraws a {@code KEY_REUSED} if the same JSON gives another command each time, as with a
+     * constructor that draws an id. The first use of the key may then have been this very call.
+     */
+    private Throwable certain(Throwable failure, @Nullable Object plain, Object sent) {
+      if (Futures.unwrapped(failure) instanceof RefusedException refusal
+          && refusal.code().equals(ClientCodes.KEY_REUSED)
+          && !Objects.equals(request.toPlain(sent), request.toPlain(read(plain)))) {
+        return lost("the key of " + name + " is used").withCode(ClientCodes.KEY_USED);
+      }
+      return failure;
     }
 
     private Object read(@Nullable Object plain) {

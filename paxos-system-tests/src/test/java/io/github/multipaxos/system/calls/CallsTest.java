@@ -66,6 +66,13 @@ class CallsTest {
     return caller.call("Balances", "").result();
   }
 
+  @Test
+  void theSameJsonIsNeverCalledAnotherCommand() throws IOException {
+    caller.call("Draw", "{}", KEY + "draw").result();
+
+    caller.call("Draw", "{}", KEY + "draw").problem(409, "KEY_USED", true);
+  }
+
   /** Sends a request after which the port closes the connection. */
   private Answer last(String text) throws IOException {
     try (Caller own = new Caller(port)) {
@@ -93,7 +100,7 @@ class CallsTest {
     List<String> lines =
         caller.ask("GET /groups/main/requests", "Accept: text/plain").result().lines().toList();
 
-    assertThat(lines).hasSize(9).contains("Clear     command  {}");
+    assertThat(lines).hasSize(10).contains("Clear     command  {}");
     for (String line : lines.subList(1, lines.size())) {
       String[] cells = line.split(" +", 3);
       assertThat(caller.call(cells[0], cells[2]).body()).doesNotContain("INVALID");

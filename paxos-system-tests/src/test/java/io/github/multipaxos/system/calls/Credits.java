@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** A service of prepaid credits, with a request for each way in which a call can end. */
@@ -38,6 +39,18 @@ final class Credits extends TableMachine<Credits.State, Credits.Request, Object>
 
   record Label(Map<String, Long> limits, Set<String> tags)
       implements Request, Command<Credits, Long> {
+    @Override
+    public Long applyTo(Credits machine, Moment at) {
+      return at.slot();
+    }
+  }
+
+  /** Is another command each time that it is made without an id. */
+  record Draw(Optional<UUID> id) implements Request, Command<Credits, Long> {
+    Draw {
+      id = id.or(() -> Optional.of(UUID.randomUUID()));
+    }
+
     @Override
     public Long applyTo(Credits machine, Moment at) {
       return at.slot();
