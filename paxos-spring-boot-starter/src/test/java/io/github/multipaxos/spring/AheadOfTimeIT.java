@@ -29,6 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
@@ -264,12 +267,56 @@ class AheadOfTimeIT {
     assertHas("store erased", java(0, MAIN + member()));
   }
 
+  @Test
+  void theCommandsOfTheManualBuildAndUseAnArchive() throws Exception {
+    List<String> commands =
+        Files.readAllLines(Path.of("../docs/operate/deploying.md")).stream()
+            .filter(it -> it.startsWith("java ") && it.endsWith(" -jar app/app.jar"))
+            .map(it -> it.substring("java ".length()))
+            .toList();
+    layOutAsExtracted(Files.createDirectory(directory.resolve("app")));
+
+    assertLeftNothing(java(0, commands.get(0) + member()));
+    String output =
+        java(0, "-Xshare:on -Xlog:class+load:file=loaded " + commands.get(1) + member());
+
+    assertHas("sum=5", output);
+    assertTrue(
+        Files.readString(directory.resolve("loaded"))
+            .contains(Replica.class.getName() + " source: shared objects file"));
+  }
+
+  /** Writes a jar whose manifest names the jars of the class path, as Spring's tool does. */
+  private static void layOutAsExtracted(Path app) throws Exception {
+    var tool = java.util.spi.ToolProvider.findFirst("jar").orElseThrow();
+    List<String> names = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      Path jar = app.resolve(names.size() + ".jar");
+      if (Files.isDirectory(Path.of(entry))) {
+        assertEquals(0, tool.run(System.out, System.err, "c0Mf", "" + jar, "-C", entry, "."));
+      } else if (Files.exists(Path.of(entry))) {
+        Files.copy(Path.of(entry), jar);
+      } else {
+        continue;
+      }
+      names.add(jar.getFileName().toString());
+    }
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, MAIN);
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", names));
+    new JarOutputStream(Files.newOutputStream(app.resolve("app.jar")), manifest).close();
+  }
+
   private static void assertHas(String text, String output) {
     assertTrue(output.contains(text), output);
   }
 
   private void train(String arguments) throws Exception {
-    String output = java(0, TRAINING + arguments);
+    assertLeftNothing(java(0, TRAINING + arguments));
+  }
+
+  private void assertLeftNothing(String output) throws Exception {
     assertFalse(output.contains("database called"), output);
     assertFalse(Files.exists(directory.resolve("data")), output);
     try (Stream<Path> left = Files.list(directory.resolve("tmp"))) {

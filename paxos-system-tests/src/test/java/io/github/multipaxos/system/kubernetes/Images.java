@@ -62,6 +62,7 @@ final class Images {
   /** Returns a command of a container as one of this machine. */
   static List<String> local(List<String> command, List<String> jvmOptions) {
     List<String> words = new ArrayList<>(command);
+    words.removeIf(it -> it.startsWith("-XX:SharedArchiveFile=/opt/")); // See ImageArchiveIT.
     if (words.get(0).equals("paxos")) {
       words.remove(0);
       words.addAll(0, List.of("java", "-jar", "/opt/paxos.jar"));
