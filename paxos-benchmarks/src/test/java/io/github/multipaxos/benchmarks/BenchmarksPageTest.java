@@ -22,6 +22,7 @@ class BenchmarksPageTest {
         Files.readString(PAGE)
             .replace("\\\n", "")
             .lines()
+            .map(it -> it.replaceFirst("^\\| `(bench [^`]*)`.*", "$1"))
             .filter(it -> it.startsWith("bench "))
             .toList();
 

@@ -84,7 +84,7 @@ public final class CommitCommand implements Callable<Integer> {
 
   @Option(
       names = "--jvm",
-      defaultValue = "-Xms512m -Xmx512m -XX:+UseParallelGC",
+      defaultValue = "-Xms512m -Xmx512m",
       paramLabel = "OPTIONS",
       description = "The options of all JVMs, in one argument. Default: \"${DEFAULT-VALUE}\".")
   private String jvm = "";

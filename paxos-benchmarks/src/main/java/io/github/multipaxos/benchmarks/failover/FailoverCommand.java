@@ -60,13 +60,7 @@ public final class FailoverCommand implements Callable<Integer> {
       description = "The seconds of writes before each fault. Default: ${DEFAULT-VALUE}.")
   private double warmupSeconds = 3;
 
-  /**
-   * With the default size of the metaspace, a young process collects its whole heap once, when it
-   * has loaded about 4,700 classes. Whether that falls into the failover is a matter of chance.
-   */
-  @Mixin
-  private final ProcessOptions processes =
-      new ProcessOptions("-Xmx1g -XX:+UseParallelGC -XX:MetaspaceSize=128m");
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx1g");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -35,7 +35,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
   private static final int MOST_GROUPS = 1000;
   private static final int LARGE_BYTES = 16 << 10;
-  private static final String WARM_JVM = "-Xms1g -Xmx1g -XX:+UseParallelGC";
+  private static final String WARM_JVM = "-Xms1g -Xmx1g";
   private static final List<String> SMALL_HEAP = List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError");
 
   @Option(

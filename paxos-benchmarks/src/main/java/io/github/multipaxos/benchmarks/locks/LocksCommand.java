@@ -75,7 +75,7 @@ public final class LocksCommand implements Callable<Integer> {
 
   @Option(
       names = "--jvm",
-      defaultValue = "-Xms512m -Xmx512m -XX:+UseParallelGC",
+      defaultValue = "-Xms512m -Xmx512m",
       paramLabel = "OPTIONS",
       description =
           "The JVM options of servers and clients, in one argument. Default: \"${DEFAULT-VALUE}\".")

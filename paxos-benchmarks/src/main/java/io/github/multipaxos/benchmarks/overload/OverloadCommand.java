@@ -89,7 +89,7 @@ public final class OverloadCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}.")
   private int parallel = 1;
 
-  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx2g -XX:+UseParallelGC");
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xmx2g");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

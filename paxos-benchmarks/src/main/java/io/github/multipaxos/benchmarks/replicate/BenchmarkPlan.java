@@ -29,7 +29,7 @@ record BenchmarkPlan(
    *
    * @param isCold whether each measurement has new processes, and begins with their first command
    * @param nodes the number of replicas
-   * @param warmupSeconds the duration of the warm-up of new processes
+   * @param warmupSeconds the longest duration of the warm-up of new processes
    * @param settleSeconds the duration of a load before its measurement starts
    * @param seconds the duration of the measurement
    * @param readPercent the percentage of operations that are linearizable reads

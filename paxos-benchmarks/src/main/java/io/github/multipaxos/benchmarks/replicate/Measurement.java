@@ -51,7 +51,6 @@ final class Measurement {
   /** Applies the load without a fault, and discards the results. */
   void warmUp(double seconds) throws InterruptedException, FailedRunException {
     ReplicaProcess driver = drive(driven(cluster.awaitLeader()));
-    cluster.usage(driver); // the first requests load classes, which a measurement must not count
     driver.call(Line.of("mark"), "marked");
     cluster.pause(seconds);
     driver.call(Line.of("collect"), "figures");

@@ -173,6 +173,11 @@ final class ProcessCluster implements AutoCloseable {
     return usage.number(name) < 0 ? Double.NaN : (double) usage.number(name);
   }
 
+  /** Returns the counters of the threads of all processes. */
+  ThreadCounters threads() {
+    return threads;
+  }
+
   /** Returns the highest resident memory of a process, as of the last {@link #usage}. */
   long peakBytes() {
     return peakBytes;

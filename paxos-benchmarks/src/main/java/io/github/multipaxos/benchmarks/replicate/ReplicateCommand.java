@@ -17,7 +17,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -121,11 +123,14 @@ public final class ReplicateCommand implements Callable<Integer> {
 
   private List<BenchmarkRun> measure(Site site, BenchmarkPlan plan, Progress progress)
       throws IOException, InterruptedException {
+    Map<String, Warmup.Result> warmups = new LinkedHashMap<>();
     List<BenchmarkRun> runs =
         new BenchmarkRunner(
                 plan,
                 progress,
-                system -> new WarmProcesses(site, system, plan, progress::report),
+                system ->
+                    new WarmProcesses(
+                        site, system, plan, progress::report, it -> warmups.put(system.name(), it)),
                 this::write)
             .run();
     List<String> lines = new ArrayList<>(Table.lines(Summary.of(runs)));
@@ -138,6 +143,10 @@ public final class ReplicateCommand implements Callable<Integer> {
       lines.addAll(
           Table.paths(
               runs, plan.paths().stream().map(ReplicatedSystem::name).toList(), plan.yardstick()));
+    }
+    if (!warmups.isEmpty()) {
+      lines.add("");
+      warmups.forEach((name, warmup) -> lines.add(name + ": " + warmup.text()));
     }
     report(plan, lines);
     return runs;

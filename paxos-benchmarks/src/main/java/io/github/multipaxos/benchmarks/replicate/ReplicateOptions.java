@@ -20,7 +20,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The options of the command {@code replicate}. picocli sets the fields. */
 final class ReplicateOptions {
 
-  private static final String WARM_JVM = "-Xms1g -Xmx1g -XX:+UseParallelGC";
+  private static final String WARM_JVM = "-Xms1g -Xmx1g";
 
   @Option(
       names = "--cold",
@@ -79,16 +79,16 @@ final class ReplicateOptions {
   @Option(
       names = "--seconds",
       paramLabel = "TIME",
-      description = "The duration of each measurement in seconds. Default: 5; with --cold 20.")
+      description = "The duration of each measurement in seconds. Default: 10; with --cold 20.")
   private @Nullable Double seconds;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The seconds of warm-up for the processes of each system, which then serve all loads and"
-              + " repeats; at most 10 for limit. With a fault, each measurement has new processes."
-              + " Default: 45.")
+          "The most seconds of warm-up for the processes of each system, which then serve all loads"
+              + " and repeats. On Linux, it ends as soon as their compilers are idle. With a fault,"
+              + " each measurement has new processes. Default: 180.")
   private @Nullable Double warmupSeconds;
 
   @Option(
@@ -225,11 +225,11 @@ final class ReplicateOptions {
   }
 
   private double seconds() {
-    return Objects.requireNonNullElse(seconds, isCold ? 20.0 : 5.0);
+    return Objects.requireNonNullElse(seconds, isCold ? 20.0 : 10.0);
   }
 
   private double warmupSeconds() {
-    return Objects.requireNonNullElse(warmupSeconds, isCold ? 0.0 : 45.0);
+    return Objects.requireNonNullElse(warmupSeconds, isCold ? 0.0 : 180.0);
   }
 
   private List<ReplicatedSystem> systems() {
@@ -296,8 +296,8 @@ final class ReplicateOptions {
   String conditions() {
     return String.format(
         Locale.ROOT,
-        "%d replicas%s, durability %s, proposed at the %s, %d %% reads%s; %d repeats of %s s after %s"
-            + " s of warm-up; %d processors, java %s, %s",
+        "%d replicas%s, durability %s, proposed at the %s, %d %% reads%s; %d repeats of %s s after at"
+            + " most %s s of warm-up; %d processors, java %s, %s",
         nodes,
         isInOneJvm ? " in one process" : "",
         durability,

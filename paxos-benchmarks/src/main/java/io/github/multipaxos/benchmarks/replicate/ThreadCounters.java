@@ -35,6 +35,7 @@ public final class ThreadCounters {
 
   private final List<Path> processes = new ArrayList<>();
   private final Set<Path> others = new HashSet<>();
+  private final Set<Path> optimizers = new HashSet<>();
   private final Map<Path, Long> ticks = new HashMap<>();
   private final Map<Path, Long> wakeUps = new HashMap<>();
 
@@ -51,12 +52,23 @@ public final class ThreadCounters {
         Matcher times = COMPILER_TICKS.matcher(stat);
         if (times.find()) {
           ticks.put(thread, Long.parseLong(times.group(1)) + Long.parseLong(times.group(2)));
+          if (stat.contains("(C2 ")) {
+            optimizers.add(thread);
+          }
         } else if (!stat.contains("(java)")) { // the name of a thread that has not yet set its own
           others.add(thread);
         }
       }
     }
     return sum(ticks) / TICKS_PER_SECOND;
+  }
+
+  /** Returns the part of {@link #compilerSeconds} that the optimizing compiler took. */
+  synchronized double optimizerSeconds() {
+    return Double.isNaN(compilerSeconds())
+        ? Double.NaN
+        : optimizers.stream().mapToDouble(it -> ticks.getOrDefault(it, 0L)).sum()
+            / TICKS_PER_SECOND;
   }
 
   /** Returns the voluntary context switches of all threads so far, or NaN if none was seen. */

@@ -12,16 +12,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the processes of a system warm for all loads. Replaces them after a fault or a failure. */
 final class WarmProcesses implements MeasuredSystem {
 
-  /** The code of {@code limit} is so small that it is compiled within this time. */
-  private static final double LIMIT_WARMUP_SECONDS = 10;
-
-  /** The share of the warm-up for each of the two passes over all loads. */
-  private static final double PASS_SHARE = 0.2;
+  /** Some other libraries connect a new client for each burst, so their bursts are longer. */
+  private static final double PEER_BURST_SECONDS = 1;
 
   /** Code is compiled after a number of calls, and this load has the most batches per second. */
   private static final LoadParameters MANY_BATCHES = new LoadParameters(128, 16);
@@ -31,15 +29,22 @@ final class WarmProcesses implements MeasuredSystem {
   private final List<LoadParameters> loads;
   private final Setting setting;
   private final Consumer<String> progress;
+  private final Consumer<Warmup.Result> warmed;
   private @Nullable ProcessCluster cluster;
   private @Nullable FailedRunException failedStart;
 
-  WarmProcesses(Site site, ReplicatedSystem system, BenchmarkPlan plan, Consumer<String> progress) {
+  WarmProcesses(
+      Site site,
+      ReplicatedSystem system,
+      BenchmarkPlan plan,
+      Consumer<String> progress,
+      Consumer<Warmup.Result> warmed) {
     this.site = site;
     this.system = system;
     this.loads = plan.loads();
     this.setting = plan.setting();
     this.progress = progress;
+    this.warmed = warmed;
   }
 
   @Override
@@ -72,25 +77,22 @@ final class WarmProcesses implements MeasuredSystem {
     }
   }
 
-  /** Begins with all loads, so that no later one takes a path that the compiler has left out. */
-  private void warmUp(ProcessCluster started, List<LoadParameters> all)
+  private void warmUp(ProcessCluster started, List<LoadParameters> measured)
       throws InterruptedException, FailedRunException {
-    double seconds =
-        system.name().equals(Systems.LIMIT)
-            ? Math.min(setting.warmupSeconds(), LIMIT_WARMUP_SECONDS)
-            : setting.warmupSeconds();
-    if (seconds > 0) {
-      apply(started, all, seconds * PASS_SHARE);
-      apply(started, List.of(MANY_BATCHES), seconds * (1 - 2 * PASS_SHARE));
-      apply(started, all, seconds * PASS_SHARE);
-    }
-  }
-
-  private void apply(ProcessCluster started, List<LoadParameters> all, double seconds)
-      throws InterruptedException, FailedRunException {
-    progress.accept(system.name() + " warming up");
-    for (LoadParameters load : all) {
-      new Measurement(started, system, load, setting).warmUp(seconds / all.size());
+    if (setting.warmupSeconds() > 0) {
+      progress.accept(system.name() + " warming up");
+      // The first of these requests loads classes, which a measurement must not count.
+      started.usage(started.driver(1));
+      Warmup.Result result =
+          new Warmup(started.threads())
+              .run(
+                  Stream.concat(measured.stream(), Stream.of(MANY_BATCHES)).distinct().toList(),
+                  Systems.isPeer(system.name()) ? PEER_BURST_SECONDS : Warmup.BURST_SECONDS,
+                  setting.warmupSeconds(),
+                  (load, seconds) ->
+                      new Measurement(started, system, load, setting).warmUp(seconds));
+      progress.accept(system.name() + ": " + result.text());
+      warmed.accept(result);
     }
   }
 

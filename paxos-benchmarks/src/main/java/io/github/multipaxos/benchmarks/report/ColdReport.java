@@ -139,14 +139,29 @@ public final class ColdReport {
 
   private static String median(
       String format, List<ColdRun> repeats, ToDoubleFunction<ColdRun> figure) {
+    double median = median(repeats, figure);
+    return Double.isNaN(median) ? "" : String.format(Locale.ROOT, format, median);
+  }
+
+  private static double median(List<ColdRun> repeats, ToDoubleFunction<ColdRun> figure) {
     List<Double> known =
         repeats.stream().map(figure::applyAsDouble).filter(Double::isFinite).toList();
-    return known.isEmpty() ? "" : String.format(Locale.ROOT, format, Spread.of(known).median());
+    return known.isEmpty() ? Double.NaN : Spread.of(known).median();
   }
 
   private String ratio(
       List<ColdRun> repeats, Predicate<String> others, ToDoubleFunction<ColdRun> figure) {
+    ColdRun own = repeats.get(0);
+    double highestMedian =
+        groups().stream()
+            .filter(it -> others.test(it.get(0).system()) && it.get(0).load().equals(own.load()))
+            .filter(it -> it.get(0).isAfterKill() == own.isAfterKill())
+            .mapToDouble(it -> median(it, figure))
+            .filter(Double::isFinite)
+            .max()
+            .orElse(Double.NaN);
     return Table.ratio(
+        median(repeats, figure) / highestMedian,
         repeats.stream().map(run -> figure.applyAsDouble(run) / highest(run, others, figure)));
   }
 

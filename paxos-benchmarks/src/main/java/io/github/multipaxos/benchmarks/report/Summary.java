@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.report;
 
+import io.github.multipaxos.benchmarks.child.Systems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.function.ToDoubleFunction;
  * @param system the name of the system
  * @param load the load on the system
  * @param runs the runs, ordered by repeat
- * @param ratio the throughput relative to {@code limit}; empty if that was not measured
+ * @param ratio the median throughput relative to that of {@code limit}, with the range of single
+ *     repeats; empty if {@code limit} was not measured
  */
 public record Summary(
     String system, LoadParameters load, List<BenchmarkRun> runs, Optional<Spread> ratio) {
@@ -41,8 +43,17 @@ public record Summary(
     List<BenchmarkRun> own = select(runs, load, system);
     List<Double> ratios =
         own.stream().map(BenchmarkRun::ofLimit).filter(it -> !it.isNaN()).toList();
-    Optional<Spread> ratio = ratios.isEmpty() ? Optional.empty() : Optional.of(Spread.of(ratios));
-    return new Summary(system, load, own, ratio);
+    List<BenchmarkRun> limits = select(runs, load, Systems.LIMIT);
+    if (ratios.isEmpty() || limits.isEmpty()) {
+      return new Summary(system, load, own, Optional.empty());
+    }
+    Spread range = Spread.of(ratios);
+    Spread ratio = new Spread(medianRate(own) / medianRate(limits), range.min(), range.max());
+    return new Summary(system, load, own, Optional.of(ratio));
+  }
+
+  private static double medianRate(List<BenchmarkRun> runs) {
+    return Spread.of(runs.stream().map(it -> it.figures().operationsPerSecond()).toList()).median();
   }
 
   private static List<BenchmarkRun> select(

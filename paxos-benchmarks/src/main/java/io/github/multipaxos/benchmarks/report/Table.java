@@ -43,7 +43,7 @@ public final class Table {
     return aligned(rows, TEXT_COLUMNS);
   }
 
-  /** Returns a table of one system's figures as ratios to those of another in the same repeat. */
+  /** Returns a table of one system's figures as ratios to those of another. */
   public static List<String> ratios(List<BenchmarkRun> runs, String system, String other) {
     List<ToDoubleFunction<BenchmarkRun.Figures>> figures =
         List.of(
@@ -57,7 +57,7 @@ public final class Table {
       if (summary.system().equals(system)) {
         List<String> row = new ArrayList<>(List.of(summary.load().toString()));
         for (ToDoubleFunction<BenchmarkRun.Figures> figure : figures) {
-          row.add(ratio(summary.runs().stream().map(run -> quotient(run, runs, other, figure))));
+          row.add(ratio(summary, runs, other, figure));
         }
         rows.add(row);
       }
@@ -84,12 +84,28 @@ public final class Table {
                 summary.load().toString(),
                 summary.system(),
                 number("%,.0f", summary, rate),
-                ratio(summary.runs().stream().map(run -> quotient(run, runs, other, rate))),
+                ratio(summary, runs, other, rate),
                 number("%,.2f", summary, it -> it.cpuSecondsPer100k() * MICROS_EACH),
                 number("%,.2f", summary, it -> it.ownCpuSecondsPer100k() * MICROS_EACH)));
       }
     }
     return aligned(rows, TEXT_COLUMNS);
+  }
+
+  private static String ratio(
+      Summary own,
+      List<BenchmarkRun> runs,
+      String other,
+      ToDoubleFunction<BenchmarkRun.Figures> figure) {
+    return Summary.of(runs).stream()
+        .filter(it -> it.system().equals(other) && it.load().equals(own.load()))
+        .map(
+            it ->
+                ratio(
+                    own.spread(figure).median() / it.spread(figure).median(),
+                    own.runs().stream().map(run -> quotient(run, runs, other, figure))))
+        .findFirst()
+        .orElse("");
   }
 
   private static double quotient(
@@ -145,10 +161,17 @@ public final class Table {
     return Double.isNaN(median) ? "" : String.format(Locale.ROOT, format, median);
   }
 
-  /** Returns the median and range of the ratios that are known, or nothing if none is. */
-  public static String ratio(Stream<Double> ratios) {
-    List<Double> known = ratios.filter(Double::isFinite).toList();
-    return known.isEmpty() ? "" : ratio(Spread.of(known));
+  /**
+   * Returns a ratio of two medians, with the range of the ratios within single turns. Returns
+   * nothing if either is unknown.
+   */
+  public static String ratio(double ofMedians, Stream<Double> ofTurns) {
+    List<Double> known = ofTurns.filter(Double::isFinite).toList();
+    if (known.isEmpty() || !Double.isFinite(ofMedians)) {
+      return "";
+    }
+    Spread range = Spread.of(known);
+    return ratio(new Spread(ofMedians, range.min(), range.max()));
   }
 
   private static String ratio(Spread ratio) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.service;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.benchmarks.system.Driver;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.Workload;
@@ -10,9 +11,11 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.testkit.process.Answers;
 import io.github.multipaxos.testkit.process.Line;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** A process with a member of the {@link ServiceBank}, or with its remote client. */
@@ -26,8 +29,8 @@ final class BankProcess {
   private BankProcess() {}
 
   /**
-   * The arguments are the directory, the id of the member or 0 for the client, all members, and
-   * their addresses for clients.
+   * The arguments are the directory, the id of the member or 0 for the client, all members, their
+   * addresses for clients, and the duration of a lease.
    */
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
@@ -37,7 +40,7 @@ final class BankProcess {
         () ->
             id == ReplicaPlacement.CLIENT
                 ? remoteClient(args[3])
-                : member(directory.resolve("member-" + id), id, args[2], args[3]));
+                : member(directory.resolve("member-" + id), id, args[2], args[3], args[4]));
   }
 
   private static Answers remoteClient(String addresses) {
@@ -46,9 +49,12 @@ final class BankProcess {
     return new Loads(() -> false, (operation, workload) -> driver(client, operation, workload));
   }
 
-  private static Answers member(Path data, int id, String members, String addresses)
+  private static Answers member(Path data, int id, String members, String addresses, String lease)
       throws IOException {
-    var replica = Replica.start(new ServiceBank(), id, members, data);
+    Settings settings =
+        Settings.of(
+            Map.of("id", id, "members", members, "data", data.toString(), "lease-duration", lease));
+    var replica = Replica.start(new ServiceBank(), settings);
     String own = addresses.split(",", -1)[id - 1];
     var unused =
         ClientServer.builder(replica.endpoint())
@@ -108,6 +114,14 @@ final class BankProcess {
                   client
                       .call(new ServiceBank.Find(ServiceBank.anyAccount()))
                       .thenApply(Optional::orElseThrow);
+          case LEASE_READ ->
+              () ->
+                  client
+                      .call(
+                          Consistency.LEASE,
+                          new ServiceBank.Find(ServiceBank.anyAccount()),
+                          client.options().timeout())
+                      .thenApply(it -> it.value().orElseThrow());
         });
   }
 }

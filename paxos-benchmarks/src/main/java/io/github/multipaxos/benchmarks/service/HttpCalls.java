@@ -62,6 +62,7 @@ final class HttpCalls {
           case KEYED_TRANSFER ->
               () -> transfer(retention + "Idempotency-Key: " + ServiceBank.anyKey() + "\r\n");
           case READ -> () -> call("Find", "", "{\"id\":" + ServiceBank.anyAccount() + "}");
+          case LEASE_READ -> throw new IllegalArgumentException("--http measures no leases");
         });
   }
 

@@ -33,8 +33,7 @@ final class Loads implements Answers {
 
             @Override
             public Driver driver(Workload workload) {
-              return drivers.apply(
-                  operation, operation == Operation.READ ? workload : counted(workload));
+              return drivers.apply(operation, operation.isRead() ? workload : counted(workload));
             }
 
             @Override

@@ -15,15 +15,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
-/** Three members with default settings, and a remote client in a fourth process. */
+/**
+ * Three members, and a remote client in a fourth process. The members have default settings, but
+ * leases if a read needs them. Those change no other request, because only such a read asks for
+ * one.
+ */
 final class PaxosSide implements Side {
 
   static final String NAME = "paxos";
   static final String BASELINE = "baseline";
   static final String HTTP = "HTTP";
 
+  private static final String LEASE = "500ms";
+  private static final String NO_LEASE = "0";
   private static final int MEMBERS = 3;
   private static final int LEADER_POLLS = 600;
 
@@ -31,16 +37,30 @@ final class PaxosSide implements Side {
   private static final Duration KEY_LIFE = BankProcess.RETENTION.plusSeconds(1);
 
   private final String name;
-  private final List<Integer> windows;
+  private final List<Cell> cells = new ArrayList<>();
+  private final Predicate<Cell> isMeasured;
+  private final String lease;
   private final List<ReplicaProcess> processes = new ArrayList<>();
   private final String library;
-  private boolean hasHttp;
 
-  /** Starts the processes, on the jars of the baseline if there is one, and opens the accounts. */
-  PaxosSide(Site parent, List<String> jvm, List<Integer> windows, Optional<Baseline> baseline)
+  /**
+   * Starts the processes, on the jars of the baseline if there is one, and opens the accounts.
+   *
+   * @param loads the loads of the warm-up, which are the same for each build
+   * @param isMeasured selects those that also take turns
+   */
+  PaxosSide(
+      Site parent,
+      List<String> jvm,
+      List<Cell> loads,
+      Predicate<Cell> isMeasured,
+      Optional<Baseline> baseline)
       throws IOException, InterruptedException, FailedRunException {
     this.name = baseline.isPresent() ? BASELINE : NAME;
-    this.windows = windows;
+    this.isMeasured = isMeasured;
+    loads.forEach(it -> cells.add(it.on(name)));
+    lease =
+        loads.stream().anyMatch(it -> it.operation() == Operation.LEASE_READ) ? LEASE : NO_LEASE;
     Site site = parent.nested();
     String members = freeAddresses();
     String addresses = freeAddresses();
@@ -54,13 +74,14 @@ final class PaxosSide implements Side {
       }
       Jvm command = Jvm.with(jvm).main(BankProcess.class).environment(classPath);
       processes.add(
-          site.start(name + "-" + id, command.add(site.directory(), id, members, addresses)));
+          site.start(
+              name + "-" + id, command.add(site.directory(), id, members, addresses, lease)));
     }
     library = leader().call(Line.of("open"), "opened").text("library");
     processes.get(MEMBERS).awaitReady();
   }
 
-  /** Adds a process that calls the leader over HTTP, in place of the embedded caller. */
+  /** Adds a process that calls the leader over HTTP, with the loads of the remote client. */
   void addHttp(Site site, List<String> jvm)
       throws IOException, InterruptedException, FailedRunException {
     long port = leader().call(Line.of("http"), "http").number("port");
@@ -68,7 +89,7 @@ final class PaxosSide implements Side {
         site.start("http", Jvm.with(jvm).main(HttpCalls.class).add(site.directory(), port));
     caller.awaitReady();
     processes.add(caller);
-    hasHttp = true;
+    cells.addAll(cells.stream().map(it -> it.on(HTTP)).toList());
   }
 
   private static String freeAddresses() {
@@ -98,7 +119,10 @@ final class PaxosSide implements Side {
 
   @Override
   public String settings() {
-    return "three members with default settings, from " + library;
+    return "three members with default settings"
+        + (lease.equals(NO_LEASE) ? "" : " and lease-duration=" + lease)
+        + ", from "
+        + library;
   }
 
   @Override
@@ -107,16 +131,13 @@ final class PaxosSide implements Side {
   }
 
   @Override
-  public List<Cell> cells(Operation operation) {
-    return windows.stream()
-        .flatMap(
-            window ->
-                Stream.of(
-                    hasHttp
-                        ? new Cell(operation, HTTP, false, window)
-                        : new Cell(operation, name, true, window),
-                    new Cell(operation, name, false, window)))
-        .toList();
+  public List<Cell> cells() {
+    return cells.stream().filter(isMeasured).toList();
+  }
+
+  @Override
+  public List<Cell> warmupCells() {
+    return cells;
   }
 
   @Override

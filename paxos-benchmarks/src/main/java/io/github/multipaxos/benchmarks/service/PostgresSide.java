@@ -15,7 +15,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,7 +63,7 @@ final class PostgresSide implements Side {
           "VACUUM ANALYZE accounts",
           "CHECKPOINT");
 
-  private final List<Integer> connections;
+  private final List<Cell> cells = new ArrayList<>();
 
   /** One connection to each server. The first is that to the primary. */
   private final List<Connection> servers = new ArrayList<>();
@@ -72,11 +71,15 @@ final class PostgresSide implements Side {
   private final ReplicaProcess clients;
   private final String version;
 
-  /** Starts the servers. Their directories are beside the site's, because their owner differs. */
-  PostgresSide(Site site, ProcessOptions options, Path programs, List<Integer> connections)
+  /**
+   * Starts the servers. Their directories are beside the site's, because their owner differs.
+   *
+   * @param loads what the turns measure in any case
+   * @param most the largest number of connections that a load may have
+   */
+  PostgresSide(Site site, ProcessOptions options, Path programs, List<Cell> loads, int most)
       throws IOException, InterruptedException, FailedRunException, SQLException {
-    this.connections = connections;
-    int most = Collections.max(connections);
+    cells.addAll(loads);
     String password = UUID.randomUUID().toString();
     String login = "?user=" + USER + "&password=" + password;
     List<PostgresProcess> processes = new ArrayList<>();
@@ -115,7 +118,7 @@ final class PostgresSide implements Side {
             Jvm.with(options.jvm())
                 .main(SqlProcess.class)
                 .environment(Map.of(SqlProcess.URL, processes.get(0).url() + login))
-                .add(site.directory(), most));
+                .add(site.directory()));
     clients.awaitReady();
     awaitReplay();
   }
@@ -180,8 +183,36 @@ final class PostgresSide implements Side {
   }
 
   @Override
-  public List<Cell> cells(Operation operation) {
-    return connections.stream().map(it -> new Cell(operation, NAME, false, it)).toList();
+  public List<Long> pids() throws FailedRunException {
+    List<Long> pids = new ArrayList<>(List.of(clients.pid()));
+    for (Connection server : servers) {
+      try (Statement statement = server.createStatement();
+          ResultSet rows = statement.executeQuery("SELECT pid FROM pg_stat_activity")) {
+        while (rows.next()) {
+          pids.add(rows.getLong(1));
+        }
+      } catch (SQLException e) {
+        throw new FailedRunException("PostgreSQL failed: " + e.getMessage());
+      }
+    }
+    return pids;
+  }
+
+  /** Lets the turns measure a further load, unless they already do. */
+  void add(Cell cell) {
+    if (!cells.contains(cell)) {
+      cells.add(cell);
+    }
+  }
+
+  @Override
+  public List<Cell> cells() {
+    return cells;
+  }
+
+  @Override
+  public List<Cell> warmupCells() {
+    return cells;
   }
 
   @Override

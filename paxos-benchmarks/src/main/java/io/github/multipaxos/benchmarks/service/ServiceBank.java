@@ -41,9 +41,13 @@ final class ServiceBank extends TableMachine<ServiceBank.State, ServiceBank.Requ
   }
 
   static Transfer anyTransfer() {
-    long from = anyAccount();
-    return new Transfer(
-        from, (from + ThreadLocalRandom.current().nextInt(1, ACCOUNTS)) % ACCOUNTS, 125);
+    return anyTransfer(ACCOUNTS);
+  }
+
+  static Transfer anyTransfer(int accounts) {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    long from = random.nextInt(accounts);
+    return new Transfer(from, (from + random.nextInt(1, accounts)) % accounts, 125);
   }
 
   static String anyKey() {

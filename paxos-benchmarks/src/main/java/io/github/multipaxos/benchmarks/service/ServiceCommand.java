@@ -10,11 +10,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,18 +31,33 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description =
         "Measures a bank of 100,000 accounts with record rows and an index: a transfer, a transfer"
-            + " with an idempotency key, and a point read. The caller is in the leader's process"
+            + " with an idempotency key, a point read, and one with a lease. The caller is in the"
+            + " leader's process"
             + " (embedded), or has a remote client. The same bank runs on a primary and two"
             + " standbys of PostgreSQL, if that is installed. All take turns, and the sums of all"
             + " copies are checked at the end. As root, PostgreSQL runs as the user nobody, who"
-            + " must be able to enter --directory. JIT is the share of the machine's CPU time that"
-            + " the compilers took; if it is high, use a longer --warmup, or add"
-            + " -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 to --jvm.",
+            + " must be able to enter --directory. CPU is the time of all processes of a side, with its"
+            + " callers. JIT is the share of the machine's CPU time that the compilers took. A ratio"
+            + " is that of two median rates, with the range of single turns.",
     footerHeading = "%nExit codes: 0 success, 1 a failure or a wrong sum, 2 invalid options.%n")
 public final class ServiceCommand implements Callable<Integer> {
 
   /** Only the driver of PostgreSQL needs compilers, and its code is small. */
   private static final double POSTGRES_WARMUP_SECONDS = 20;
+
+  private static final double SEARCH_SECONDS = 3;
+
+  @Option(
+      names = "--requests",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "Of transfer, keyed, read and lease. With lease, the members have leases, which no other"
+              + " request uses. Default: all; with --http all but lease.")
+  private List<String> requests = List.of();
+
+  @Option(names = "--remote-only", description = "Leave out the embedded caller.")
+  private boolean isRemoteOnly;
 
   @Option(
       names = "--window",
@@ -53,11 +70,12 @@ public final class ServiceCommand implements Callable<Integer> {
   @Option(
       names = "--connections",
       split = ",",
-      defaultValue = "8,16,32,64,128,256",
+      defaultValue = "8,16,32,64,128,256,512,1024",
       paramLabel = "COUNT",
       description =
-          "The numbers of connections with which PostgreSQL is measured in each turn. Its best is"
-              + " the one with the highest median. Default: ${DEFAULT-VALUE}.")
+          "The numbers of connections that PostgreSQL tries before the turns, until its rate has"
+              + " twice been below its best. The turns measure that best number, and the smallest W."
+              + " Default: ${DEFAULT-VALUE}.")
   private List<Integer> connections = List.of();
 
   @Option(
@@ -67,6 +85,15 @@ public final class ServiceCommand implements Callable<Integer> {
           "A built checkout of another version of the library, or a directory with its jars. The"
               + " same bank runs on those jars, and takes turns as baseline.")
   private @Nullable Path baseline;
+
+  @Option(
+      names = "--baseline-only",
+      split = ",",
+      paramLabel = "REQUEST:W",
+      description =
+          "Measure the baseline only with these loads, such as keyed:256,read:16. It still warms up"
+              + " with all. Default: all.")
+  private List<String> baselineLoads = List.of();
 
   @Option(
       names = "--http",
@@ -79,9 +106,9 @@ public final class ServiceCommand implements Callable<Integer> {
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The seconds of warm-up for each build; at most 20 for PostgreSQL. Default:"
-              + " ${DEFAULT-VALUE}.")
-  private double warmupSeconds = 100;
+          "The most seconds of warm-up for each build, and at most 20 for PostgreSQL. On Linux, it"
+              + " ends as soon as the compilers are idle. Default: ${DEFAULT-VALUE}.")
+  private double warmupSeconds = 300;
 
   @Option(
       names = "--settle",
@@ -95,16 +122,15 @@ public final class ServiceCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "TIME",
       description = "The duration of each measurement in seconds. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 2;
+  private double seconds = 10;
 
   @Option(
       names = "--repeat",
       paramLabel = "COUNT",
       description = "The number of turns. Default: ${DEFAULT-VALUE}.")
-  private int repeats = 5;
+  private int repeats = 3;
 
-  @Mixin
-  private final ProcessOptions options = new ProcessOptions("-Xms1g -Xmx1g -XX:+UseParallelGC");
+  @Mixin private final ProcessOptions options = new ProcessOptions("-Xms1g -Xmx1g");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -136,17 +162,25 @@ public final class ServiceCommand implements Callable<Integer> {
       List<Side> sides = new ArrayList<>();
       if (programs.isPresent()) {
         err.println(PostgresSide.NAME + " starting");
-        sides.add(new PostgresSide(site, options, programs.get(), connections));
+        sides.add(
+            new PostgresSide(
+                site, options, programs.get(), sqlLoads(), Collections.max(connections)));
       }
       err.println(PaxosSide.NAME + " starting");
-      PaxosSide own = new PaxosSide(site, options.jvm(), windows, Optional.empty());
+      PaxosSide own = new PaxosSide(site, options.jvm(), loads(), it -> true, Optional.empty());
       sides.add(own);
       if (isHttp) {
         own.addHttp(site, options.jvm());
       }
       if (other.isPresent()) {
         err.println(PaxosSide.BASELINE + " starting");
-        sides.add(new PaxosSide(site, options.jvm(), windows, other));
+        sides.add(
+            new PaxosSide(
+                site,
+                options.jvm(),
+                loads(),
+                it -> baselineLoads.isEmpty() || baselineLoads.contains(word(it)),
+                other));
       }
       measure(sides, err).forEach(out::println);
       out.flush();
@@ -156,7 +190,7 @@ public final class ServiceCommand implements Callable<Integer> {
 
   private void checkOptions() {
     windows.forEach(it -> options.requireRange("--window", it, 1, isHttp ? 200 : 4096));
-    connections.forEach(it -> options.requireRange("--connections", it, 1, 1000));
+    connections.forEach(it -> options.requireRange("--connections", it, 1, 2048));
     options.require(!windows.isEmpty(), "--window needs a number");
     options.require(!connections.isEmpty(), "--connections needs a number");
     options.requireRange("--warmup", warmupSeconds, 0, 600);
@@ -167,6 +201,80 @@ public final class ServiceCommand implements Callable<Integer> {
     options.requireRange("--repeat", repeats, 1, 1000);
     windows = windows.stream().distinct().toList();
     connections = connections.stream().distinct().toList();
+    List<String> known = offered().map(Operation::word).toList();
+    options.require(
+        known.containsAll(requests), "--requests must be among " + known + ", was " + requests);
+    options.require(
+        baselineLoads.isEmpty() || baseline != null, "--baseline-only needs --baseline");
+    List<String> loads = loads().stream().map(ServiceCommand::word).distinct().toList();
+    options.require(
+        loads.containsAll(baselineLoads),
+        "--baseline-only must be among " + loads + ", was " + baselineLoads);
+  }
+
+  private Stream<Operation> offered() {
+    return Stream.of(Operation.values()).filter(it -> !isHttp || it != Operation.LEASE_READ);
+  }
+
+  private List<Operation> operations() {
+    return offered().filter(it -> requests.isEmpty() || requests.contains(it.word())).toList();
+  }
+
+  private List<Operation> sqlOperations() {
+    return operations().stream().map(Operation::inSql).distinct().toList();
+  }
+
+  private static String word(Cell cell) {
+    return cell.operation().word() + ":" + cell.window();
+  }
+
+  private List<Cell> loads() {
+    List<Cell> loads = new ArrayList<>();
+    for (Operation operation : operations()) {
+      for (int window : windows) {
+        if (!isHttp && !isRemoteOnly) {
+          loads.add(new Cell(operation, PaxosSide.NAME, true, window));
+        }
+        loads.add(new Cell(operation, PaxosSide.NAME, false, window));
+      }
+    }
+    return loads;
+  }
+
+  private List<Cell> sqlLoads() {
+    int fewest = Math.min(Collections.min(windows), Collections.max(connections));
+    return sqlOperations().stream().map(it -> sqlLoad(it, fewest)).toList();
+  }
+
+  private static Cell sqlLoad(Operation operation, int connections) {
+    return new Cell(operation, PostgresSide.NAME, false, connections);
+  }
+
+  /** Adds the best number of connections for each request to the turns. Returns its findings. */
+  private List<String> search(PostgresSide postgres, Turns turns, PrintWriter err)
+      throws InterruptedException, FailedRunException {
+    List<String> lines = new ArrayList<>();
+    for (Operation operation : sqlOperations()) {
+      ConnectionSearch search =
+          ConnectionSearch.of(
+              connections,
+              it -> {
+                Cell cell = sqlLoad(operation, it);
+                // A new connection must first fill its caches.
+                double rate =
+                    turns
+                        .run(postgres, cell, 3 * settleSeconds, Math.min(seconds, SEARCH_SECONDS))
+                        .rate();
+                postgres.awaitRest(operation);
+                return rate;
+              });
+      postgres.add(sqlLoad(operation, search.best()));
+      String line =
+          PostgresSide.NAME + ", " + operation.title() + ", by connections: " + search.text();
+      err.println(line);
+      lines.add(line);
+    }
+    return lines;
   }
 
   private Optional<Baseline> baseline() {
@@ -180,27 +288,30 @@ public final class ServiceCommand implements Callable<Integer> {
   private List<String> measure(List<Side> sides, PrintWriter err)
       throws InterruptedException, FailedRunException {
     Turns turns = new Turns(sides, err::println);
+    List<String> preparation = new ArrayList<>();
     for (Side side : sides) {
-      turns.warmUp(
-          side,
+      double limit =
           side instanceof PostgresSide
               ? Math.min(warmupSeconds, POSTGRES_WARMUP_SECONDS)
-              : warmupSeconds);
+              : warmupSeconds;
+      preparation.add(side.name() + ": " + turns.warmUp(side, limit).text());
+      if (side instanceof PostgresSide postgres) {
+        preparation.addAll(search(postgres, turns, err));
+      }
     }
     ServiceReport report = new ServiceReport(turns.measure(repeats, settleSeconds, seconds));
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
             Locale.ROOT,
-            "Medians of %d turns of %s s after %s s of warm-up; %d processors, java %d, %s",
+            "Medians of %d turns of %s s; %d processors, java %d, %s",
             repeats,
             seconds,
-            warmupSeconds,
             Runtime.getRuntime().availableProcessors(),
             Runtime.version().feature(),
             options.jvm().isEmpty() ? "default JVM options" : String.join(" ", options.jvm())));
     sides.forEach(side -> lines.add(side.name() + ": " + side.settings()));
-    for (List<String> table : List.of(report.rates(), report.ratios())) {
+    for (List<String> table : List.of(preparation, report.rates(), report.ratios())) {
       if (!table.isEmpty()) {
         lines.add("");
         lines.addAll(table);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The tables of the command {@code service}. Each ratio compares results of the same turn. */
+/** The tables of the command {@code service}. Each ratio is that of two median rates. */
 final class ServiceReport {
 
   private final Map<Cell, List<Turns.Result>> results;
@@ -22,7 +22,7 @@ final class ServiceReport {
   /** Returns the medians of each cell. */
   List<String> rates() {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("request", "caller", "W", "requests/s", "p99 ms", "JIT %"));
+    rows.add(List.of("request", "caller", "W", "requests/s", "p99 ms", "CPU µs/request", "JIT %"));
     for (Cell cell : results.keySet()) {
       rows.add(
           List.of(
@@ -31,6 +31,7 @@ final class ServiceReport {
               String.valueOf(cell.window()),
               number("%,.0f", median(cell, Turns.Result::rate)),
               number("%,.1f", median(cell, Turns.Result::p99Millis)),
+              number("%,.1f", median(cell, Turns.Result::cpuMicros)),
               number("%.0f", 100 * median(cell, Turns.Result::compilerShare))));
     }
     return Table.aligned(rows, 2);
@@ -66,8 +67,8 @@ final class ServiceReport {
           row.add(ratio(cell, cell.on(PaxosSide.BASELINE)));
         }
         if (hasPostgres) {
-          Cell best = bestOfPostgres(cell.operation());
-          row.add(ratio(cell, new Cell(cell.operation(), PostgresSide.NAME, false, cell.window())));
+          Cell best = bestOfPostgres(cell.operation().inSql());
+          row.add(ratio(cell, new Cell(best.operation(), PostgresSide.NAME, false, cell.window())));
           row.addAll(List.of(ratio(cell, best), String.valueOf(best.window())));
         }
         rows.add(row);
@@ -90,7 +91,11 @@ final class ServiceReport {
   private String ratio(Cell cell, Cell other) {
     List<Turns.Result> own = turns(cell);
     List<Turns.Result> others = turns(other);
+    if (own.isEmpty() || others.isEmpty()) {
+      return "";
+    }
     return Table.ratio(
+        median(cell, Turns.Result::rate) / median(other, Turns.Result::rate),
         IntStream.range(0, others.size())
             .mapToObj(it -> own.get(it).rate() / others.get(it).rate()));
   }
@@ -104,6 +109,6 @@ final class ServiceReport {
   }
 
   private static String number(String format, double value) {
-    return Double.isNaN(value) ? "" : String.format(Locale.ROOT, format, value);
+    return !Double.isFinite(value) ? "" : String.format(Locale.ROOT, format, value);
   }
 }

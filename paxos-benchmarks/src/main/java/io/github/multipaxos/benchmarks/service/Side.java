@@ -16,8 +16,16 @@ interface Side {
   /** Returns the JVMs, each of which has {@link Loads}. */
   List<ReplicaProcess> processes();
 
-  /** Returns what this side measures of an operation. */
-  List<Cell> cells(Operation operation);
+  /** Returns the processes whose CPU time counts, which include those of the callers. */
+  default List<Long> pids() throws FailedRunException {
+    return processes().stream().map(ReplicaProcess::pid).toList();
+  }
+
+  /** Returns what this side measures. */
+  List<Cell> cells();
+
+  /** Returns the loads of its warm-up. */
+  List<Cell> warmupCells();
 
   /** Returns the process in which the load of a cell runs. */
   ReplicaProcess caller(Cell cell) throws InterruptedException, FailedRunException;

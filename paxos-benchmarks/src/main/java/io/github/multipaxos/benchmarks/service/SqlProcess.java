@@ -43,8 +43,16 @@ final class SqlProcess {
   private record Statements(
       PreparedStatement transfer, PreparedStatement keyedTransfer, PreparedStatement read) {}
 
-  private SqlProcess(String url, int connections) throws SQLException {
-    for (int i = 0; i < connections; i++) {
+  private final String url;
+  private int connections;
+
+  private SqlProcess(String url) {
+    this.url = url;
+  }
+
+  /** Opens connections only when a load needs them, because idle ones also cost the server. */
+  private synchronized void connect(int needed) throws SQLException {
+    for (; connections < needed; connections++) {
       Connection connection = DriverManager.getConnection(url + "&prepareThreshold=1");
       idle.add(
           new Statements(
@@ -54,13 +62,13 @@ final class SqlProcess {
     }
   }
 
-  /** The arguments are the directory, and the largest number of connections. */
+  /** The argument is the directory. */
   public static void main(String[] args) {
     Answers.serve(
         Path.of(args[0]),
         () -> {
           String url = System.getenv().getOrDefault(URL, "");
-          return new Loads(() -> false, new SqlProcess(url, Integer.parseInt(args[1]))::driver);
+          return new Loads(() -> false, new SqlProcess(url)::driver);
         });
   }
 
@@ -71,6 +79,12 @@ final class SqlProcess {
         if (Thread.currentThread() instanceof Caller caller) {
           caller.continueAt(startNanos); // It has completed one request, so no thread must wake.
         } else {
+          try {
+            connect(operations);
+          } catch (SQLException e) {
+            throw new IllegalStateException(
+                "PostgreSQL refused a connection: " + e.getMessage(), e);
+          }
           // Starting a thread takes long beside busy ones, so all begin together.
           Phaser gate = new Phaser(1);
           for (int i = 0; i < operations; i++) {
@@ -135,7 +149,7 @@ final class SqlProcess {
             statements.keyedTransfer().setString(6, ServiceBank.anyKey());
             yield withAnyTransfer(statements.keyedTransfer());
           }
-          case READ -> {
+          case READ, LEASE_READ -> {
             statements.read().setLong(1, ServiceBank.anyAccount());
             yield statements.read();
           }

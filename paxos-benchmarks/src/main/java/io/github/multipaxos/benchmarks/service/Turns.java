@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.service;
 
 import io.github.multipaxos.benchmarks.replicate.ThreadCounters;
+import io.github.multipaxos.benchmarks.replicate.Warmup;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.process.FailedRunException;
 import io.github.multipaxos.testkit.process.Line;
@@ -20,17 +21,15 @@ import java.util.stream.Stream;
 /** Warms up the sides, lets them take turns, and checks their sums. */
 final class Turns {
 
-  /** A later pass finds the paths that the compilers have left out after an earlier one. */
-  private static final int WARMUP_PASSES = 3;
-
   private static final int DRAINS = 6;
 
   /**
    * One measurement of a cell.
    *
+   * @param cpuMicros the CPU time of all processes of its side for a request
    * @param compilerShare the share of the machine's CPU time that the compilers of all sides took
    */
-  record Result(double rate, double p99Millis, double compilerShare) {}
+  record Result(double rate, double p99Millis, double cpuMicros, double compilerShare) {}
 
   private final List<Side> sides;
   private final Consumer<String> lines;
@@ -39,22 +38,35 @@ final class Turns {
   Turns(List<Side> sides, Consumer<String> lines) {
     this.sides = sides;
     this.lines = lines;
-    for (Side side : sides) {
-      side.processes().forEach(it -> threads.add(Path.of("/proc", String.valueOf(it.pid()))));
-    }
+    sides.forEach(side -> watch(side, threads));
   }
 
-  /** Runs every load of a side, for the given time in all. */
-  void warmUp(Side side, double seconds) throws InterruptedException, FailedRunException {
-    List<Cell> cells =
-        Stream.of(Operation.values()).flatMap(it -> side.cells(it).stream()).toList();
-    for (int pass = 1; seconds > 0 && pass <= WARMUP_PASSES; pass++) {
-      lines.accept(side.name() + " warming up, pass " + pass + " of " + WARMUP_PASSES);
-      for (Cell cell : cells) {
-        run(side, cell, 0, seconds / WARMUP_PASSES / cells.size());
-      }
-    }
+  private static void watch(Side side, ThreadCounters counters) {
+    side.processes().forEach(it -> counters.add(Path.of("/proc", String.valueOf(it.pid()))));
+  }
+
+  /** Runs every load of a side until its compilers are idle, but at most for the given time. */
+  Warmup.Result warmUp(Side side, double limitSeconds)
+      throws InterruptedException, FailedRunException {
+    lines.accept(side.name() + " warming up");
+    ThreadCounters own = new ThreadCounters();
+    watch(side, own);
+    Warmup.Result result =
+        new Warmup(own)
+            .run(
+                side.warmupCells(),
+                Warmup.BURST_SECONDS,
+                limitSeconds,
+                (cell, seconds) -> {
+                  ReplicaProcess caller = drive(side, cell);
+                  caller.call(Line.of("mark"), "marked");
+                  pause(seconds);
+                  caller.call(Line.of("collect"), "figures");
+                  drain(caller);
+                });
+    lines.accept(side.name() + ": " + result.text());
     side.awaitRest(Operation.KEYED_TRANSFER);
+    return result;
   }
 
   /** Returns the results of each cell, in the order of the turns. */
@@ -92,7 +104,9 @@ final class Turns {
   private List<Map.Entry<Cell, Side>> order(Operation operation, int turn) {
     List<Map.Entry<Cell, Side>> cells = new ArrayList<>();
     for (Side side : sides) {
-      side.cells(operation).forEach(cell -> cells.add(Map.entry(cell, side)));
+      side.cells().stream()
+          .filter(cell -> cell.operation() == operation)
+          .forEach(cell -> cells.add(Map.entry(cell, side)));
     }
     cells.sort(
         Map.Entry.comparingByKey(
@@ -103,7 +117,7 @@ final class Turns {
     return cells;
   }
 
-  private Result run(Side side, Cell cell, double settleSeconds, double seconds)
+  private static ReplicaProcess drive(Side side, Cell cell)
       throws InterruptedException, FailedRunException {
     ReplicaProcess caller = side.caller(cell);
     caller.call(
@@ -113,12 +127,21 @@ final class Turns {
             .with("payload", 0)
             .with("reads", 0),
         "driving");
+    return caller;
+  }
+
+  /** Measures one cell once. */
+  Result run(Side side, Cell cell, double settleSeconds, double seconds)
+      throws InterruptedException, FailedRunException {
+    ReplicaProcess caller = drive(side, cell);
     pause(settleSeconds);
+    CpuTimes cpu = new CpuTimes(side.pids());
     double compilerSeconds = threads.compilerSeconds();
     caller.call(Line.of("mark"), "marked");
     pause(seconds);
     Line figures = caller.call(Line.of("collect"), "figures");
     compilerSeconds = threads.compilerSeconds() - compilerSeconds;
+    double cores = cpu.cores();
     drain(caller);
     long failed = figures.number("failed");
     if (failed > 0) {
@@ -130,9 +153,11 @@ final class Turns {
               + figures.text("failure"));
     }
     double elapsed = figures.number("nanos") / 1e9;
+    double rate = figures.number("operations") / elapsed;
     return new Result(
-        figures.number("operations") / elapsed,
+        rate,
         figures.number("p99") / 1e6,
+        1e6 * cores / rate,
         compilerSeconds / elapsed / Runtime.getRuntime().availableProcessors());
   }
 

@@ -55,8 +55,7 @@ public final class StateCommand implements Callable<Integer> {
           "The seconds of load before it, with the first comparison. Default: ${DEFAULT-VALUE}.")
   private int warmupSeconds = 10;
 
-  @Mixin
-  private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx1g -XX:+UseParallelGC");
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx1g");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 

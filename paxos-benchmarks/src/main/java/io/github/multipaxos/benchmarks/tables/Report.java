@@ -58,22 +58,27 @@ final class Report {
               List.of(
                   names.get(0),
                   names.get(1),
-                  median(pairs, Pair::value),
-                  hasRatio ? median(pairs, Pair::reference) : "",
+                  number(median(pairs, Pair::value)),
+                  hasRatio ? number(median(pairs, Pair::reference)) : "",
                   hasRatio ? ratio(pairs) : ""));
         });
     return Table.aligned(rows, 2);
   }
 
-  private static String median(List<Pair> pairs, ToDoubleFunction<Pair> part) {
-    Spread spread = Spread.of(pairs.stream().map(part::applyAsDouble).toList());
-    return String.format(Locale.ROOT, "%,.1f", spread.median());
+  private static double median(List<Pair> pairs, ToDoubleFunction<Pair> part) {
+    return Spread.of(pairs.stream().map(part::applyAsDouble).toList()).median();
   }
 
+  private static String number(double value) {
+    return String.format(Locale.ROOT, "%,.1f", value);
+  }
+
+  /** Returns the ratio of the two medians, and the range of single turns. */
   private static String ratio(List<Pair> pairs) {
+    double ratio = median(pairs, Pair::value) / median(pairs, Pair::reference);
     Spread it = Spread.of(pairs.stream().map(pair -> pair.value() / pair.reference()).toList());
     return pairs.size() == 1
-        ? String.format(Locale.ROOT, "%.2f", it.median())
-        : String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", it.median(), it.min(), it.max());
+        ? String.format(Locale.ROOT, "%.2f", ratio)
+        : String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", ratio, it.min(), it.max());
   }
 }

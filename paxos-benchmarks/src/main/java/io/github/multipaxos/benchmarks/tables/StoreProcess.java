@@ -19,6 +19,7 @@ import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
@@ -31,6 +32,8 @@ final class StoreProcess implements Answers {
 
   record State(Table<String, Order> orders, Table<Job, Long> jobs, Deadlines<String> timers) {}
 
+  private static final int SCANNED_ROWS = 20;
+
   private final SplittableRandom random = new SplittableRandom(1);
   private final Path directory;
   private final String work;
@@ -38,6 +41,7 @@ final class StoreProcess implements Answers {
   private final Object schema;
   private final Store<State> store;
   private long transactions;
+  private long scanned;
 
   @SuppressWarnings("unchecked") // Reflection finds Schema, whose package depends on the release.
   private StoreProcess(Path directory, String place, String work, int rows)
@@ -98,7 +102,7 @@ final class StoreProcess implements Answers {
             .with("cpu", RowsProcess.cpuNanos() - cpu)
             .with("elapsed", System.nanoTime() - began);
     Files.deleteIfExists(directory.resolve("snapshot"));
-    return figures.with("digest", store.digest());
+    return figures.with("digest", store.digest() + scanned);
   }
 
   /** Returns 16 characters that ascend with the number, and have a random end. */
@@ -132,6 +136,17 @@ final class StoreProcess implements Answers {
       case "timers" -> {
         state.timers().cancel((String) Objects.requireNonNull(first).key());
         state.timers().schedule(key(number), (1L << 30) + number);
+      }
+      case "inserts" -> {
+        long place = ((long) random.nextInt(rows) << 36) | random.nextLong(1L << 36);
+        state.orders().put(HexFormat.of().toHexDigits(place), new Order("Ann", number, "new"));
+      }
+      case "scans" -> {
+        Iterator<Order> orders =
+            state.orders().tailMap(key(random.nextInt(rows)), true).values().iterator();
+        for (int i = 0; i < SCANNED_ROWS && orders.hasNext(); i++) {
+          scanned += orders.next().amount();
+        }
       }
       default -> {
         String key = key(random.nextInt(rows));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +40,10 @@ import picocli.CommandLine.Spec;
           + " of the rows.",
       "keys: a day of idempotency keys in the heap and on disk, while they expire and are erased.",
       "disk-cluster: members with tables on disk under load, with snapshots, kills and a join."
-          + " They have -Xmx256m unless --jvm is given. It needs Linux, and by default 30 GiB of disk."
+          + " They have -Xmx256m unless --jvm is given. It needs Linux, and by default 30 GiB of disk.",
+      "stores: updates, inserts, scans of 20 rows, a queue, timers and their heap against --baseline.",
+      "transfers: the CPU time of one member for a transfer of the command service against"
+          + " --baseline. The figure of the process includes the caller and the collector."
     },
     footerHeading = "%nExit codes: 0 success, 1 the measurement failed, 2 invalid options.%n")
 public final class TablesCommand implements Callable<Integer> {
@@ -56,20 +60,22 @@ public final class TablesCommand implements Callable<Integer> {
           "jobs",
           "disk",
           "keys",
-          "disk-cluster");
+          "disk-cluster",
+          "stores",
+          "transfers");
 
   @Option(
       names = "--parts",
       split = ",",
       paramLabel = "PART",
-      description = "The parts to run. Default: all but disk, keys and disk-cluster.")
+      description = "The parts to run. Default: those before disk.")
   private List<String> parts = new ArrayList<>(PARTS.subList(0, PARTS.indexOf("disk")));
 
   @Option(
       names = "--rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a small table, in rows, index, propose and disk-cluster."
+          "The rows of a small table, in rows, index, propose, disk-cluster and transfers."
               + " Default: ${DEFAULT-VALUE}.")
   private int rows = 10_000;
 
@@ -77,8 +83,8 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--large-rows",
       paramLabel = "COUNT",
       description =
-          "The rows of a large table, in rows, index, growth, service, migration, disk and keys."
-              + " Default: ${DEFAULT-VALUE}.")
+          "The rows of a large table, in rows, index, growth, service, migration, disk, keys,"
+              + " stores and transfers. Default: ${DEFAULT-VALUE}.")
   private int largeRows = 1_000_000;
 
   @Option(
@@ -91,24 +97,24 @@ public final class TablesCommand implements Callable<Integer> {
       names = "--operations",
       paramLabel = "COUNT",
       description =
-          "The transactions in a turn of rows. A turn of codec has five times as many round trips."
-              + " A turn of disk has a quarter. Default: ${DEFAULT-VALUE}.")
+          "The transactions in a turn of rows and stores. A turn of codec has five times as many"
+              + " round trips. A turn of disk, and one of scans, has a quarter. Default: ${DEFAULT-VALUE}.")
   private int operations = 200_000;
 
   @Option(
       names = "--seconds",
       paramLabel = "TIME",
       description =
-          "The duration of one load in propose, service, migration and disk-cluster. In jobs, the"
-              + " load runs alone for five times as long. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 1.5;
+          "The duration of one load in propose, service, migration, disk-cluster and transfers."
+              + " In jobs, the load runs alone for five times as long. Default: ${DEFAULT-VALUE}.")
+  private double seconds = 10;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The seconds of warm-up in propose, service, migration, jobs and disk-cluster."
-              + " Default: ${DEFAULT-VALUE}.")
+          "The seconds of warm-up in propose, service, migration, jobs and disk-cluster, and its"
+              + " limit in transfers. Default: ${DEFAULT-VALUE}.")
   private int warmupSeconds = 90;
 
   @Option(
@@ -126,10 +132,12 @@ public final class TablesCommand implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
-      description = "A built checkout whose heap is the reference in disk. Default: this build.")
+      description =
+          "A built checkout that is the reference in stores and transfers, and whose heap is"
+              + " the reference in disk. Default: this build.")
   private @Nullable Path baseline;
 
-  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx4g -XX:+UseG1GC");
+  @Mixin private final ProcessOptions processes = new ProcessOptions("-Xms1g -Xmx4g");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -186,6 +194,7 @@ public final class TablesCommand implements Callable<Integer> {
         Site.in(processes.directory(), isSmall ? List.of("-Xmx256m") : processes.jvm())) {
       LocalParts local = new LocalParts(site, report, progress, repeat, operations);
       ClusterParts cluster = new ClusterParts(site, report, progress, seconds);
+      BaselineParts builds = new BaselineParts(site, report, progress, repeat, heapOptions);
       switch (part) {
         case "rows" -> local.rows(rows, largeRows);
         case "index" -> local.index(rows, largeRows);
@@ -201,6 +210,10 @@ public final class TablesCommand implements Callable<Integer> {
         case "disk-cluster" ->
             new DiskClusterPart(site, report, progress, cluster, 1024 * stateMebibytes)
                 .run(rows, warmupSeconds, repeat);
+        case "stores" -> builds.stores(largeRows, operations);
+        case "transfers" ->
+            builds.transfers(
+                Stream.of(rows, largeRows).sorted().distinct().toList(), warmupSeconds, seconds);
         default -> cluster.jobs(jobs, warmupSeconds);
       }
     }

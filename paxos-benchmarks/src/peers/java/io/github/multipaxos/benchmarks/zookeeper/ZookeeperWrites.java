@@ -10,6 +10,8 @@ import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.benchmarks.system.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
@@ -46,6 +48,7 @@ public class ZookeeperWrites implements ReplicatedSystem {
         "zookeeper.forceSync", placement.durability() == DurabilityMode.FSYNC ? "yes" : "no");
     LockServer server = QuorumServer.start(placement);
     ReplicaAdapter remote = hasRemoteClient() ? connect(placement) : null;
+    List<ZooKeeper> own = new ArrayList<>();
     return new ReplicaAdapter() {
       @Override
       public boolean leads() {
@@ -58,7 +61,10 @@ public class ZookeeperWrites implements ReplicatedSystem {
           return remote.driver(workload);
         }
         byte[] payload = workload.payload();
-        ZooKeeper client = open(placement);
+        if (own.isEmpty()) {
+          own.add(open(placement)); // It serves all later loads too.
+        }
+        ZooKeeper client = own.get(0);
         return Driver.ofWrites(workload, () -> write(client, payload));
       }
 

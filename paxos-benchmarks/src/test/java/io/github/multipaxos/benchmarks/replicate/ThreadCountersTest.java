@@ -38,6 +38,7 @@ class ThreadCountersTest {
     thread(2, "C1 CompilerThre", 50);
 
     assertThat(counters.compilerSeconds()).isEqualTo(3);
+    assertThat(counters.optimizerSeconds()).isEqualTo(2);
     assertThat(counters.wakeUps()).isEqualTo(30);
   }
 }

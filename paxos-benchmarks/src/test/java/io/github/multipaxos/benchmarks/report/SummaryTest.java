@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SummaryTest {
 
   @Test
-  void spreadsTheRatiosOfAllRepeats() {
+  void dividesTheMediansAndSpreadsTheRatiosOfAllRepeats() {
     List<BenchmarkRun> runs =
         List.of(
             run("limit", SMALL, 1, 100, 1),
@@ -25,7 +25,7 @@ class SummaryTest {
 
     assertThat(summaries).extracting(Summary::system).containsExactly("limit", "paxos");
     assertThat(summaries.get(0).ratio()).hasValue(new Spread(1, 1, 1));
-    assertThat(summaries.get(1).ratio()).hasValue(new Spread(0.6, 0.5, 0.8));
+    assertThat(summaries.get(1).ratio()).hasValue(new Spread(0.8, 0.5, 0.8));
     assertThat(summaries.get(1).spread(BenchmarkRun.Figures::operationsPerSecond))
         .isEqualTo(new Spread(80, 6, 500));
   }
@@ -54,7 +54,7 @@ class SummaryTest {
 
     List<Summary> summaries = Summary.of(runs);
 
-    assertThat(summaries.get(0).ratio()).hasValue(new Spread(0.5, 0.5, 0.5));
+    assertThat(summaries.get(0).ratio()).hasValue(new Spread(0.3, 0.5, 0.5));
   }
 
   @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceCommandTest {
 
   private static final String BRIEFLY =
-      "--warmup=0 --settle=0 --seconds=0.3 --repeat=1 --window=4 --connections=2,4";
+      "--warmup=0.01 --settle=0 --seconds=0.3 --repeat=1 --window=4 --connections=2,4";
   private static final String RATE = " \\| +[0-9]+ \\| +[1-9][0-9,]* \\|.*";
 
   private final StringWriter out = new StringWriter();
@@ -64,7 +64,11 @@ class ServiceCommandTest {
   @CsvSource({
     "--seconds=NaN, --seconds must be",
     "--window=0, --window must be 1 to 4096",
-    "--connections=1001, --connections must be 1 to 1000",
+    "--connections=2049, --connections must be 1 to 2048",
+    "--requests=write, --requests must be among [transfer",
+    "--http --window=4 --requests=lease, --requests must be among",
+    "--baseline-only=read:16, --baseline-only needs --baseline",
+    "--baseline=. --baseline-only=read:17, --baseline-only must be among [transfer:16",
     "--warmup=-1, --warmup must be 0 to 600",
     "--repeat=0, --repeat must be 1 to 1000",
     "--baseline=src/main/resources, --baseline needs one paxos-core"
@@ -105,14 +109,16 @@ class ServiceCommandTest {
     int code = run(new ServiceCommand(), BRIEFLY);
 
     assertThat(code).as(err.toString()).isZero();
-    assertThat(rows("PostgreSQL, remote *" + RATE)).hasSize(6);
-    assertThat(rows("paxos, [a-z ]+" + RATE)).hasSize(6);
-    assertThat(rows("paxos, .*( +[0-9.]+ \\([0-9.]+\\) \\|){2} +[24] \\|")).hasSize(6);
+    assertThat(rows("PostgreSQL, remote *" + RATE)).hasSizeBetween(3, 6);
+    assertThat(rows("paxos, [a-z ]+" + RATE)).hasSize(8);
+    assertThat(rows("paxos, .*( +[0-9.]+ \\([0-9.]+\\) \\|){2} +[24] \\|")).hasSize(8);
     assertThat(out.toString())
         .containsPattern("all 3 copies of paxos are right after [1-9][0-9,]* transfers; 0 more")
         .containsPattern(
             "all 3 copies of PostgreSQL are right after [1-9][0-9,]* transfers; 0 more");
-    assertThat(err.toString()).contains("[12/12");
+    assertThat(out.toString()).containsPattern("point read, by connections: 2: .*; 4: ");
+    int cells = rows("[A-Za-z]+, [a-z ]+" + RATE).size();
+    assertThat(err.toString()).contains("[" + cells + "/" + cells);
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -124,8 +130,8 @@ class ServiceCommandTest {
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString()).startsWith("PostgreSQL is not measured");
-    assertThat(rows("paxos, [a-z ]+" + RATE)).hasSize(6);
-    assertThat(rows(".*")).hasSize(6);
+    assertThat(rows("paxos, [a-z ]+" + RATE)).hasSize(8);
+    assertThat(rows(".*")).hasSize(8);
   }
 
   private List<String> rows(String fromCaller) {

@@ -15,13 +15,13 @@ class ServiceReportTest {
   private void add(String side, int window, double... rates) {
     results.put(
         new Cell(Operation.TRANSFER, side, false, window),
-        DoubleStream.of(rates).mapToObj(it -> new Turns.Result(it, 1, 0)).toList());
+        DoubleStream.of(rates).mapToObj(it -> new Turns.Result(it, 1, 7, 0)).toList());
   }
 
   @Test
-  void comparesWithinEachTurnAndWithTheBestMedianOfPostgres() {
+  void dividesThePrintedRatesAndShowsTheRangeOfSingleTurns() {
     add(PaxosSide.NAME, 16, 100, 400, 200);
-    add(PaxosSide.BASELINE, 16, 100, 200, 50);
+    add(PaxosSide.BASELINE, 16, 80, 200, 50);
     add(PostgresSide.NAME, 16, 10, 20, 10);
     add(PostgresSide.NAME, 64, 50, 40, 40);
     add(PostgresSide.NAME, 256, 900, 30, 30);
@@ -31,8 +31,21 @@ class ServiceReportTest {
     assertThat(lines).hasSize(3);
     assertThat(lines.get(2).replaceAll(" +", " "))
         .isEqualTo(
-            "| transfer | paxos, remote | 16 | 2.00 (1.00..4.00) | 20.00 (10.00..20.00)"
+            "| transfer | paxos, remote | 16 | 2.50 (1.25..4.00) | 20.00 (10.00..20.00)"
                 + " | 5.00 (2.00..10.00) | 64 |");
+  }
+
+  @Test
+  void comparesAReadWithALeaseWithTheReadOfPostgres() {
+    results.put(
+        new Cell(Operation.LEASE_READ, PaxosSide.NAME, false, 16),
+        List.of(new Turns.Result(300, 1, 7, 0)));
+    results.put(
+        new Cell(Operation.READ, PostgresSide.NAME, false, 16),
+        List.of(new Turns.Result(200, 1, 7, 0)));
+
+    assertThat(new ServiceReport(results).ratios().get(2).replaceAll(" +", " "))
+        .endsWith("| 16 | 1.50 (1.50..1.50) | 1.50 (1.50..1.50) | 16 |");
   }
 
   @Test

@@ -41,14 +41,14 @@ class TablesCommandTest {
   }
 
   @Test
-  void reportsTheMedianOfTheRatiosOfTheTurns() {
+  void reportsTheRatioOfTheMediansAndTheRangeOfTheTurns() {
     Report report = new Report();
     report.add("time", 10, "map", 10);
     report.add("time", 20, "map", 5);
     report.add("time", 60, "map", 20);
 
     assertThat(String.join("\n", report.lines()).replaceAll(" +", " "))
-        .contains("| time | map | 20.0 | 10.0 | 3.00 (1.00 to 4.00) |");
+        .contains("| time | map | 20.0 | 10.0 | 2.00 (1.00 to 4.00) |");
   }
 
   @Test
@@ -125,6 +125,30 @@ class TablesCommandTest {
             "until it votes",
             "member 4: peak memory",
             "none of them lost");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Tag("full")
+  @Test
+  void comparesTwoBuilds(@TempDir Path directory) {
+    int code =
+        run(
+            "tables",
+            "--parts=stores,transfers",
+            "--rows=100",
+            "--large-rows=1000",
+            "--operations=100",
+            "--seconds=0.1",
+            "--warmup=0",
+            "--repeat=1",
+            "--jvm=" + String.join(" ", Jvm.smallOptions(256)),
+            "--directory=" + directory);
+
+    assertThat(code).as(err.toString()).isZero();
+    assertThat(out.toString())
+        .containsPattern("scans, 1000 rows: transaction, CPU ns +\\| baseline \\| +[1-9]")
+        .containsPattern("inserts, 1000 rows: bytes of a row +\\| baseline \\| +[1-9]")
+        .containsPattern("1000 rows: transfer, CPU ns of the member +\\| baseline \\| +[1-9]");
     assertThat(directory).isEmptyDirectory();
   }
 

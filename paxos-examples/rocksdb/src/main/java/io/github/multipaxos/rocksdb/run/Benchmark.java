@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "benchmark",
     description =
         "Measures snapshots, starts and the joining of a member, with heaps of 256 MiB. Needs three"
-            + " times the largest size on disk. docs/benchmarks.md has the method.")
+            + " times the largest size on disk.")
 final class Benchmark implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it
   @Spec
