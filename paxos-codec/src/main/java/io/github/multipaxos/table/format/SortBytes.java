@@ -31,6 +31,8 @@ final class SortBytes {
   static int guessLength(Object key) {
     if (key instanceof String text) {
       return text.length() + 1;
+    } else if (key instanceof UUID id) {
+      return 2 + digitsOf(id.getMostSignificantBits()) + digitsOf(id.getLeastSignificantBits());
     }
     return key instanceof Long number ? 1 + digitsOf(number) : 24;
   }

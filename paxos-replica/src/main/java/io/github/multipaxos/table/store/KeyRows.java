@@ -114,11 +114,9 @@ public final class KeyRows {
 
   /** Returns null if a key is unknown, or has expired and only waits for its removal. */
   public @Nullable Use find(UUID key, long nowMillis) {
-    return store.<@Nullable Use>read(
-        () -> {
-          byte[] row = used.bytesOf(key);
-          return row == null || deadlineOf(row) <= nowMillis ? null : useIn(row);
-        });
+    // Nearly all keys are new, so only a known one is worth a transaction.
+    byte[] row = ((Slot) used).live().bytesOf(key);
+    return row == null || deadlineOf(row) <= nowMillis ? null : store.read(() -> useIn(row));
   }
 
   private Use useIn(byte[] row) {

@@ -96,6 +96,19 @@ class HeapTreeTest {
     assertShape(tree.root(), tree.root().isLeaf() ? 0 : 2, width);
   }
 
+  @Test
+  void ascendingKeysFillThreeQuartersOfEachLeaf() {
+    HeapTree tree = new HeapTree(new Keys(Long.class));
+    for (long key = 0; key < 500; key++) {
+      tree.set(tree.find(key), new byte[0]);
+    }
+
+    assertShape(tree.root(), 2, 32);
+    for (int leaf = 0; leaf < tree.root().width() - 1; leaf++) {
+      assertThat(tree.root().child(leaf).width()).isEqualTo(25);
+    }
+  }
+
   private void transact(Tree tree, Random random, boolean grows, Consumer<Kept> keep) {
     Deque<Tree.Position> changed = new ArrayDeque<>();
     for (int step = random.nextInt(12); step > 0; step--) {
