@@ -117,7 +117,7 @@ final class IndexFunction {
     try {
       Object row = decoded == null ? table.decode(bytes) : decoded;
       Object value = rule.function().apply(row);
-      if (sources != null) {
+      if (sources != null && row != null) {
         sources.note(row, value);
       }
       return value == null ? null : values.checked(value);
