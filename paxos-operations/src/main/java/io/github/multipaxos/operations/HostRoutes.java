@@ -228,7 +228,8 @@ final class HostRoutes implements Routes {
         .orElseThrow(
             () ->
                 new CallRoutes.Refusal(
-                    Problem.refused(404, "NO_GROUP", withoutMain("/requests").getMessage())))
+                    Problem.refused(
+                        404, "NO_GROUP", String.valueOf(withoutMain("/requests").getMessage()))))
         .calls();
   }
 
