@@ -98,6 +98,8 @@ use_and_stop
 # A static archive takes the classes of several processes, and does not need the archive of the JDK. Each list numbers
 # its classes differently. The small heap selects compressed pointers, and only G1 archives the JDK's first objects too.
 awk '/ source: / { next } { sub(/ id: [0-9]+$/, "") } !seen[$0]++' "$work"/*.classes > "$work/list"
-java -Xshare:dump -Xmx256m -XX:+UseG1GC -XX:+PerfDisableSharedMem -XX:SharedClassListFile="$work/list" \
-  -XX:SharedArchiveFile="$archive" -cp "$jar" > "$work/dump.log" 2>&1 || fail 'java cannot write the archive'
+# An agent or another collector in the environment would keep this JVM from starting.
+env -i "$(command -v java)" -Xshare:dump -Xmx256m -XX:+UseG1GC -XX:+PerfDisableSharedMem \
+  -XX:SharedClassListFile="$work/list" -XX:SharedArchiveFile="$archive" -cp "$jar" > "$work/dump.log" 2>&1 \
+  || fail 'java cannot write the archive'
 chmod 444 "$archive"

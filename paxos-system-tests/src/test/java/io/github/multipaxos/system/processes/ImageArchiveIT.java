@@ -53,6 +53,7 @@ class ImageArchiveIT {
     builder.environment().merge("PATH", "" + PROGRAMS, (old, first) -> first + ":" + old);
     builder.environment().put("TMPDIR", temporary.toString());
     builder.environment().put("KV_BOOTSTRAP", "false"); // It must not reach the members.
+    builder.environment().put("JDK_JAVA_OPTIONS", "-XX:+UseSerialGC"); // No JVM may get it.
     try (Site site = Site.in(opt)) {
       Child training = site.launch("training", builder);
       assertThat(training.process().waitFor(9, TimeUnit.MINUTES)).isTrue();

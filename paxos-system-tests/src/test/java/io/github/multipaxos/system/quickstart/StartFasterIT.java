@@ -42,7 +42,7 @@ class StartFasterIT {
       site.launch("training", shell(commandsWith("ArchiveClassesAtExit"), "")).awaitSuccess();
       assertThat(temporary).isEmptyDirectory();
       assertThat(bank.toFile().list())
-          .containsExactlyInAnyOrder("lib", "server.properties", "bank.jsa");
+          .containsExactlyInAnyOrder("lib", "server.properties", "classpath", "bank.jsa");
 
       String command = "exec " + commandsWith("SharedArchiveFile");
       Child server = site.launch("server", shell(command, "-Xshare:on -Xlog:class+load"));
