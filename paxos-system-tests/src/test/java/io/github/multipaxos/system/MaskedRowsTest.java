@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No path that shows rows reveals a {@link Masked} component (rule SV13). */
+@SuppressWarnings("SameNameButDifferent") // Two releases have the same record.
 class MaskedRowsTest {
   private static final String SECRET = "hunter2";
   private static final Map<String, Object> DEVELOPMENT = Map.of("development", true);

@@ -100,7 +100,8 @@ class ReadPasswordTest {
           assertThat(get(group + path, "neither-of-the-two")).as(path).isEqualTo(401);
         }
         for (String path :
-            "/backup /snapshot /erase /transfer /members /requests/Add /requests/Size".split(" ")) {
+            "/backup /snapshot /erase /transfer /members /requests/Add /requests/Size"
+                .split(" ", -1)) {
           HttpResponse<String> refusal = post(group + path, READ);
           assertThat(refusal.statusCode()).as(path).isEqualTo(403);
           assertThat(refusal.body()).contains("the read password only shows");

@@ -51,6 +51,7 @@ class ReportsTest {
 
   record Address(String city, Optional<Address> earlier) {}
 
+  @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
   record Account(
       @StoredName("money") BigDecimal credit,
       long large,

@@ -39,7 +39,7 @@ class RowPathsTest {
   @Test
   void anOlderMemberPrintsNoOtherFormat() throws Exception {
     String refusal = "a parameter is unknown; this path takes key\n";
-    try (ServerSocket older = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket older = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       FutureTask<Void> answer =
           new FutureTask<>(
               () -> {
