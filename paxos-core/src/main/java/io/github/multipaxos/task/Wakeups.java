@@ -3,6 +3,7 @@ package io.github.multipaxos.task;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -41,6 +42,15 @@ public final class Wakeups {
     if (all != null) {
       deferred.set(null);
       wakeAll(all);
+    }
+  }
+
+  /** Ends a run as {@link #release} does, but leaves waking the consumers to an executor. */
+  public void releaseOn(Executor later, boolean isOutermost) {
+    List<Runnable> all = isOutermost ? deferred.get() : null;
+    if (all != null) {
+      deferred.set(null);
+      later.execute(() -> wakeAll(all));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.wrapper;
 
 import io.github.multipaxos.task.Daemons;
+import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -26,7 +27,11 @@ public final class QueryPool {
   private final int threads;
   private final Executor executor;
   private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final Runnable startWorkers = this::startWorkers;
   private int working;
+
+  /** The queries of a run that has not woken the pool yet. */
+  private int newQueries;
 
   public QueryPool(int threads) {
     this(threads, newThreads(threads));
@@ -52,20 +57,34 @@ public final class QueryPool {
   }
 
   /** Queues a query that does not throw, and returns false if too many wait. */
-  public synchronized boolean offer(Runnable query, boolean isUrgent) {
+  public boolean offer(Runnable query, boolean isUrgent) {
+    boolean isQueued = add(query, isUrgent);
+    if (isQueued) {
+      Wakeups.FOR_REPLIES.wake(startWorkers);
+    }
+    return isQueued;
+  }
+
+  private synchronized boolean add(Runnable query, boolean isUrgent) {
     if (waiting.size() >= MAX_WAITING + (isUrgent ? URGENT_PLACES : 0)) {
       return false;
     }
-    if (working < threads) {
-      executor.execute(this::work);
-      working++;
-    }
+    newQueries++;
     if (isUrgent) {
       waiting.addFirst(query);
     } else {
       waiting.addLast(query);
     }
     return true;
+  }
+
+  /** Starts a free thread for each new query, because any of them may be slow. */
+  private synchronized void startWorkers() {
+    for (; newQueries > 0 && working < threads; newQueries--) {
+      executor.execute(this::work);
+      working++;
+    }
+    newQueries = 0;
   }
 
   /** Frees the place of a query that nobody awaits any more, and the version that it keeps. */

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Table;
+import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.timing.StatisticsAccess;
 import io.github.multipaxos.wrapper.QueryPool;
 import java.io.IOException;
@@ -168,6 +169,24 @@ class TypedQueriesTest {
 
     awaitRunning(0);
     assertThat(Desk.codeOf(answer)).isNotEqualTo("OK");
+  }
+
+  @Test
+  void aRunOfQueriesStartsAThreadForEachAtItsEnd() {
+    List<Runnable> started = new ArrayList<>();
+    QueryPool pool = new QueryPool(3, started::add);
+
+    boolean isOutermost = Wakeups.FOR_REPLIES.hold();
+    pool.offer(() -> {}, false);
+    pool.offer(() -> {}, false);
+    int startedWithin = started.size();
+    Wakeups.FOR_REPLIES.release(isOutermost);
+
+    assertThat(startedWithin).isZero();
+    assertThat(started).hasSize(2);
+    pool.offer(() -> {}, false);
+    pool.offer(() -> {}, false);
+    assertThat(started).hasSize(3);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.envelope.Keyed;
 import io.github.multipaxos.request.Command;
 import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.watch.Update;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -117,10 +118,17 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   private CompletableFuture<Answer<R>> ask(
       Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
-    return Futures.map(
-        state.query(level, query, timeout, trace),
-        callbacks,
-        it -> TypedReply.open(it, query, /* isQuery= */ true));
+    // The callbacks that wait may well ask too, and all these queries then share one round.
+    boolean isHeld =
+        callbacks instanceof Callbacks own && own.hasWaiting() && Wakeups.FOR_REQUESTS.hold();
+    try {
+      return Futures.map(
+          state.query(level, query, timeout, trace),
+          callbacks,
+          it -> TypedReply.open(it, query, /* isQuery= */ true));
+    } finally {
+      Wakeups.FOR_REQUESTS.releaseOn(callbacks, isHeld);
+    }
   }
 
   @Override

@@ -7,15 +7,24 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The clock of this machine, with one timer thread for all clients, which ends when it is idle. */
 public final class SystemClock implements ClientClock {
+
+  private static final long PACE_NANOS = 100_000_000;
 
   public static final ClientClock INSTANCE = new SystemClock();
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Daemons.named("paxos-client-timer"));
   private final Leaps leaps = new Leaps(this);
+
+  /**
+   * Whether an empty task is due soon. A task that is due before all others wakes the thread, and
+   * without this one that would be the timeout of every query that finds no other in flight.
+   */
+  private final AtomicBoolean isPaced = new AtomicBoolean();
 
   private SystemClock() {
     timer.setRemoveOnCancelPolicy(true);
@@ -30,6 +39,9 @@ public final class SystemClock implements ClientClock {
 
   @Override
   public Registration after(long nanos, Runnable task) {
+    if (nanos > PACE_NANOS && !isPaced.get() && isPaced.compareAndSet(false, true)) {
+      var unused = timer.schedule(() -> isPaced.set(false), PACE_NANOS, TimeUnit.NANOSECONDS);
+    }
     ScheduledFuture<?> scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
     return () -> scheduled.cancel(false);
   }

@@ -22,6 +22,7 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.wrapper.Parts;
+import io.github.multipaxos.wrapper.QuickRead;
 import io.github.multipaxos.wrapper.Wrapper;
 import java.io.IOException;
 import java.time.Duration;
@@ -252,22 +253,26 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     if (query instanceof Query<?, ?> typed && source != null) {
       PooledQuery<T> pooled =
           new PooledQuery<>(source, source.timerOf(typed), timeout, isAbandoned);
-      Function<Moment, Supplier<T>> prepare =
+      QuickRead<Answer<Supplier<T>>> prepare =
           at -> {
             Supplier<R> work = (Supplier<R>) pooled.prepare(typed, at);
-            return () ->
-                Daemons.callWith(
-                    query.getClass().getClassLoader(), () -> runner.apply(() -> run(work)));
+            return new Answer<>(
+                () ->
+                    Daemons.callWith(
+                        query.getClass().getClassLoader(), () -> runner.apply(() -> run(work))),
+                at.slot());
           };
       return pooled.after(read(level, prepare, timeout, isUrgent), isUrgent);
     }
     return read(
-        level, at -> runner.apply(() -> run(() -> machine.query(query, at))), timeout, isUrgent);
+        level,
+        at -> new Answer<>(runner.apply(() -> run(() -> machine.query(query, at))), at.slot()),
+        timeout,
+        isUrgent);
   }
 
   private <T> CompletableFuture<Answer<T>> read(
-      Consistency level, Function<Moment, T> query, Duration timeout, boolean isUrgent) {
-    Function<Moment, Answer<T>> read = at -> new Answer<>(query.apply(at), at.slot());
+      Consistency level, Function<Moment, Answer<T>> read, Duration timeout, boolean isUrgent) {
     return isUrgent
         ? passing(urgentQueries, it -> it.read(level, read, timeout))
         : node.read(level, read, timeout);

@@ -3,11 +3,13 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.task.Wakeups;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** A thread is a task that the test runs. A callback blocks by doing the test's next steps. */
@@ -188,5 +191,52 @@ class CallbacksTest {
     assertThat(seen).containsExactly(1, 0, 0, 0);
     assertThat(link.pending(SessionCommand.Exec.class)).hasSize(3);
     assertThat(threads).isEmpty();
+  }
+
+  /** Has a client ask in so many callbacks, and notes the queries that each wake-up finds. */
+  private void askInCallbacks(int count, Runnable afterAsking) {
+    FakeLink link = new FakeLink(clock);
+    Runnable wake = () -> seen.add(link.queries.size());
+    link.onQuery = () -> Wakeups.FOR_REQUESTS.wake(wake);
+    PaxosClient<String, String, String> client =
+        LinkedClient.start(link, ClientOptions.defaults(), clock, () -> 1);
+    for (int i = 0; i < count; i++) {
+      callbacks.execute(
+          () -> {
+            var unused = client.query(Consistency.LINEARIZABLE, "next", Duration.ofMinutes(1));
+            afterAsking.run();
+          });
+    }
+    threads.remove().run();
+  }
+
+  @Test
+  void wakesTheLinkAfterTheQueriesOfOneRoundOfCallbacks() {
+    askInCallbacks(3, () -> {});
+
+    assertThat(seen).containsOnly(3);
+  }
+
+  @Test
+  void wakesTheLinkAtOnceForALoneQuery() {
+    askInCallbacks(1, () -> seen.add(0));
+
+    assertThat(seen).containsExactly(1, 0);
+  }
+
+  @Test
+  void wakesTheLinkAlthoughTheCallbackThatHasAskedBlocks() {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    askInCallbacks(
+        2,
+        () -> {
+          if (isFirst.getAndSet(false)) {
+            clock.advance(20);
+            threads.remove().run();
+            seen.add(0);
+          }
+        });
+
+    assertThat(seen).startsWith(2).endsWith(0);
   }
 }

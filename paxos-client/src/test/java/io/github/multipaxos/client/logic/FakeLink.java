@@ -72,6 +72,7 @@ final class FakeLink implements Link<String, String, String> {
 
   final List<Proposal> proposals = new ArrayList<>();
   final List<Query> queries = new ArrayList<>();
+  Runnable onQuery = () -> {};
   final List<@Nullable TraceHeaders> traces = new ArrayList<>();
   final List<Stream> streams = new ArrayList<>();
   Runnable onOtherCluster = () -> {};
@@ -143,6 +144,7 @@ final class FakeLink implements Link<String, String, String> {
   public CompletableFuture<Answer<String>> query(
       Consistency level, String query, Duration timeout) {
     queries.add(new Query(level, within(timeout)));
+    onQuery.run();
     return lastQuery().result;
   }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * on the apply thread otherwise. Applying inline reduces latency, because waking another thread
  * takes longer than applying a few commands. A lock ensures that only one of the two threads runs
  * the applier at a time, and that it sees the changes made by the other. If the time of the
- * protocol thread runs out in the middle of a slot, the apply thread continues there. Reads always
- * run on the apply thread.
+ * protocol thread runs out in the middle of a slot, the apply thread continues there. Reads run on
+ * the apply thread, unless they only take a version for the pool of queries.
  */
 public final class InlineApply {
 

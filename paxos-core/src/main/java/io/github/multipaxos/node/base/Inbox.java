@@ -3,6 +3,7 @@ package io.github.multipaxos.node.base;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.task.Wakeups;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,7 +54,7 @@ public final class Inbox {
    *
    * @param maxPeerBytes the limit for messages from peers, in bytes
    * @param resumePeers called by the consumer thread when the transport may resume reading
-   * @param wakeup called after each added event, on the thread that adds it
+   * @param wakeup called after each added event or run of reads, on the thread that adds it
    */
   public Inbox(long maxPeerBytes, Runnable resumePeers, Runnable wakeup) {
     this.maxPeerBytes = maxPeerBytes;
@@ -64,6 +65,12 @@ public final class Inbox {
   public void put(Event event) {
     putWithoutWaking(new Ready(event));
     wake();
+  }
+
+  /** Adds a read, and wakes the consumer after the caller's run, whose reads then share a round. */
+  public void putRead(Event.ClientRead read) {
+    putWithoutWaking(new Ready(read));
+    Wakeups.FOR_REQUESTS.wake(wakeup);
   }
 
   /**

@@ -281,7 +281,7 @@ public final class ClientOperations<C, R> {
       }
       local.accept(number);
     } else {
-      inbox.put(readEvent(consistency, number, deadlineTick));
+      inbox.putRead(readEvent(consistency, number, deadlineTick));
     }
   }
 

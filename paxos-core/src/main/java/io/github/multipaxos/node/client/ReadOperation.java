@@ -3,6 +3,7 @@ package io.github.multipaxos.node.client;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.wrapper.QuickRead;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,10 @@ public final class ReadOperation<T> extends PendingOperation<T> {
     super(0, beganNanos, timeout, userCode, listener);
     this.query = query;
     this.userCode = userCode;
+  }
+
+  public boolean isQuick() {
+    return query instanceof QuickRead;
   }
 
   /**

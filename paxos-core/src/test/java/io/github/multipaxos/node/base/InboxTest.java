@@ -6,6 +6,7 @@ import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,19 @@ class InboxTest {
     assertThat(happened).containsExactly("wake");
     assertThat(take()).containsExactly(new Event.Admitted());
     assertThat(inbox.isEmpty()).isTrue();
+  }
+
+  @Test
+  void wakesTheTakerOnceForARunOfReads() {
+    wakeup = () -> happened.add("wake for " + take().size());
+
+    boolean isOutermost = Wakeups.FOR_REQUESTS.hold();
+    inbox.putRead(new Event.ReadRequested(1, 10));
+    inbox.putRead(new Event.ReadRequested(2, 10));
+    Wakeups.FOR_REQUESTS.release(isOutermost);
+    inbox.putRead(new Event.ReadRequested(3, 10));
+
+    assertThat(happened).containsExactly("wake for 2", "wake for 1");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.BuilderAccess;
+import io.github.multipaxos.task.Wakeups;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
@@ -16,7 +17,10 @@ import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.watch.FeedReader;
 import io.github.multipaxos.watch.Update;
+import io.github.multipaxos.wrapper.QuickRead;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
@@ -114,6 +118,27 @@ class InlineApplyNodeTest {
           assertThat(node.read(level, () -> Thread.currentThread().getName()).join())
               .endsWith("-apply");
         }
+      }
+    }
+  }
+
+  @Test
+  void runsQuickReadsOnTheProtocolThreadButNoQueryThatFollowsThem() throws IOException {
+    QuickRead<String> quick = at -> Thread.currentThread().getName();
+    try (PaxosNode<String, String> node = start(false)) {
+      for (Consistency level : List.of(Consistency.LINEARIZABLE, Consistency.LEASE)) {
+        List<String> threads = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+          propose(node, "quick", 1);
+          boolean isOutermost = Wakeups.FOR_REQUESTS.hold();
+          var first = node.read(level, quick, Duration.ofMinutes(1));
+          var second = node.read(level, () -> Thread.currentThread().getName());
+          Wakeups.FOR_REQUESTS.release(isOutermost);
+
+          threads.add(first.join());
+          assertThat(second.join()).endsWith("-apply");
+        }
+        assertThat(threads).anyMatch(it -> it.endsWith("-protocol"));
       }
     }
   }
