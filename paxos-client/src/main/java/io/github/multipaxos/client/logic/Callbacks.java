@@ -3,6 +3,8 @@ package io.github.multipaxos.client.logic;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.task.Wakeups;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -42,6 +44,8 @@ final class Callbacks implements Executor {
   // The rest is guarded by this.
   private final Queue<Runnable> tasks = new ArrayDeque<>();
 
+  private List<Runnable> wakeups = new ArrayList<>();
+
   /** The worker that is relied on. The earlier ones help it when their callbacks have returned. */
   private @Nullable Worker latest;
 
@@ -75,6 +79,33 @@ final class Callbacks implements Executor {
     }
   }
 
+  /**
+   * Wakes a thread after the callbacks that wait now. They may be slow, so it does that at the next
+   * check at the latest.
+   */
+  void wakeAfterWaiting(Runnable wakeup) {
+    boolean isFirst;
+    synchronized (this) {
+      isFirst = wakeups.isEmpty();
+      wakeups.add(wakeup);
+    }
+    if (isFirst) {
+      execute(this::runWakeups);
+    }
+  }
+
+  private void runWakeups() {
+    List<Runnable> due;
+    synchronized (this) {
+      if (wakeups.isEmpty()) {
+        return;
+      }
+      due = wakeups;
+      wakeups = new ArrayList<>();
+    }
+    due.forEach(Runnable::run);
+  }
+
   private synchronized void ensureWatched() {
     if (!isWatched) {
       watch();
@@ -94,6 +125,7 @@ final class Callbacks implements Executor {
   }
 
   private void check() {
+    runWakeups();
     int count;
     synchronized (this) {
       slowChecks = begunSinceCheck < Math.min(waitedAtCheck, QUICK_TASKS) ? slowChecks + 1 : 0;

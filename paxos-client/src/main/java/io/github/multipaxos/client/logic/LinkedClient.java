@@ -119,15 +119,17 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   private CompletableFuture<Answer<R>> ask(
       Consistency level, C query, Duration timeout, @Nullable TraceHeaders trace) {
     // The callbacks that wait may well ask too, and all these queries then share one round.
-    boolean isHeld =
-        callbacks instanceof Callbacks own && own.hasWaiting() && Wakeups.FOR_REQUESTS.hold();
+    Callbacks busy = callbacks instanceof Callbacks own && own.hasWaiting() ? own : null;
+    boolean isHeld = busy != null && Wakeups.FOR_REQUESTS.hold();
     try {
       return Futures.map(
           state.query(level, query, timeout, trace),
           callbacks,
           it -> TypedReply.open(it, query, /* isQuery= */ true));
     } finally {
-      Wakeups.FOR_REQUESTS.releaseOn(callbacks, isHeld);
+      if (busy != null) {
+        Wakeups.FOR_REQUESTS.releaseOn(busy::wakeAfterWaiting, isHeld);
+      }
     }
   }
 

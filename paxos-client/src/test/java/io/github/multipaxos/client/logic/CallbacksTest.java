@@ -237,6 +237,18 @@ class CallbacksTest {
           }
         });
 
-    assertThat(seen).startsWith(2).endsWith(0);
+    assertThat(seen).startsWith(1).endsWith(0);
+  }
+
+  @Test
+  void slowCallbacksHoldBackAQueryOnlyUntilTheNextCheck() {
+    askInCallbacks(
+        3,
+        () -> {
+          clock.advance(1);
+          seen.add(0);
+        });
+
+    assertThat(seen).startsWith(1, 0, 2, 0);
   }
 }

@@ -311,12 +311,15 @@ public final class HeapTree implements Tree {
 
     /**
      * Returns the parent of a node, or of its two parts if it is too wide. If keys ascend, the left
-     * part gets no further rows, so it keeps as many as it can.
+     * part gets no further rows, so it keeps most. The right one can still lose a row without a
+     * merge.
      */
     private Node parentOf(Node node) {
       Node[] parts = {node};
       if (node.width() > maxWidth) {
-        int[] cuts = {0, isAppended ? node.width() - minWidth() : node.width() / 2, node.width()};
+        int[] cuts = {
+          0, isAppended ? node.width() - minWidth() - 1 : node.width() / 2, node.width()
+        };
         parts = new Node[2];
         for (int i = 0; i < parts.length; i++) {
           parts[i] = tightened(node.slice(own, cuts[i], cuts[i + 1]));

@@ -32,7 +32,10 @@ sealed class SortedKeys permits Node {
   private final long[] heads;
   private final Object[] keys;
 
-  /** Only the writer uses them. They begin with the first update, so inserts copy none. */
+  /**
+   * Readers may see them torn, and ignore them. They begin with the first update, so inserts copy
+   * none.
+   */
   private long @Nullable [] hashes;
 
   private SortedKeys(byte[] prefix, long[] heads, Object[] keys) {

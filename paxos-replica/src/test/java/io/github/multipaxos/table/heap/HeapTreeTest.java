@@ -105,7 +105,7 @@ class HeapTreeTest {
 
     assertShape(tree.root(), 2, 32);
     for (int leaf = 0; leaf < tree.root().width() - 1; leaf++) {
-      assertThat(tree.root().child(leaf).width()).isEqualTo(25);
+      assertThat(tree.root().child(leaf).width()).isEqualTo(24);
     }
   }
 
