@@ -25,8 +25,11 @@ public final class Warmup {
   /** The compilers are idle if they take less than this share of a core while the loads run. */
   private static final double IDLE_CORES = 0.1;
 
-  /** They must be idle for this much load, and for every load at least once. */
-  private static final double IDLE_SECONDS = 4;
+  /**
+   * They must be idle for this much load, and for every load at least once. Less would miss rare
+   * work, such as a snapshot, which sends the compilers back to methods that they had finished.
+   */
+  private static final double IDLE_SECONDS = 16;
 
   /** Applies one load for a time, and waits for its requests in flight. */
   @FunctionalInterface

@@ -74,7 +74,7 @@ class WarmupTest {
 
     assertThat(result.isIdle()).isTrue();
     assertThat(result.optimizerSeconds()).isCloseTo(100, within(0.01));
-    assertThat(result.seconds()).isBetween(50.0, 75.0);
+    assertThat(result.seconds()).isBetween(75.0, 90.0);
     assertThat(machine.bursts).startsWith("a", "b", "a");
     assertThat(result.text()).contains("warm after", "100.0 s of CPU time");
   }
