@@ -24,7 +24,7 @@ nav:
   - Build your service:
       - use/replica.md
       - use/requests.md
-      - use/timers-and-watches.md
+      - use/timers.md
       - use/outbox.md
       - use/tables-on-disk.md
       - use/records.md
@@ -32,6 +32,7 @@ nav:
       - use/errors.md
       - use/clients.md
       - use/http.md
+      - use/watches.md
       - use/embedding.md
       - use/testing-your-application.md
       - use/replay.md
@@ -60,7 +61,7 @@ nav:
       - use/record-machine.md
       - use/plain.md
       - use/state-on-disk.md
-      - operate/migrating.md
+      - operate/old-formats.md
   - Reference:
       - reference/settings.md
       - reference/codes.md
@@ -103,11 +104,13 @@ nav:
   - Playground: playground/index.html
 
 # The decisions have an index of their own, and source files are reached by links.
-# Only the message of an earlier release leads to reference/spring.md.
+# The others have moved, and remain for the links and messages of earlier releases.
 not_in_nav: |
   /adr/0*.md
   /source/
+  /operate/migrating.md
   /reference/spring.md
+  /use/timers-and-watches.md
 
 validation:
   nav:

@@ -87,7 +87,7 @@ public final class SnapshotPreamble {
               + " to "
               + WITH_ERASURES
               + (version < VERSION
-                  ? "; see docs/operate/migrating.md: 'paxos migrate' converts the directories of a FileLog"
+                  ? "; see docs/operate/old-formats.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
     }
     int length = in.readInt();

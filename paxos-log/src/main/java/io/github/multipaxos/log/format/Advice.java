@@ -20,7 +20,7 @@ public final class Advice {
   /** Tells the operator what to do with a data directory that commit 21edcbc wrote. */
   public static final String MIGRATE =
       "stop all members, and convert their data directories with 'paxos migrate DIR... --to NEW"
-          + " --cluster NAME' (docs/operate/migrating.md)";
+          + " --cluster NAME' (docs/operate/old-formats.md)";
 
   private Advice() {}
 }

@@ -43,7 +43,7 @@ public final class Transactions<S> {
 
   private static final String WORK_IS_LOST =
       ". Its work is lost, because it is not called again. Let it only schedule a timer, whose"
-          + " handler can ask for a retry (docs/use/timers-and-watches.md#clean-up-after-a-session)";
+          + " handler can ask for a retry (docs/use/watches.md#clean-up-after-a-session)";
 
   /** What the constructor of a machine has passed to {@code onDue}. */
   public record OnDue<S>(

@@ -9,7 +9,7 @@ import io.github.multipaxos.request.Query;
 import io.github.multipaxos.table.Deadlines;
 import io.github.multipaxos.table.Table;
 
-/** The tutorial's bank with the additions of docs/use/timers-and-watches.md. */
+/** The tutorial's bank with the additions of docs/use/timers.md and docs/use/watches.md. */
 class Bank extends TableMachine<Bank.State, Bank.Request, Object> {
 
   sealed interface Request {}

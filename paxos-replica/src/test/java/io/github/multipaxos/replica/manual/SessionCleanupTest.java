@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the recipe of docs/use/timers-and-watches.md for the end of a session. */
+/** Runs the recipe of docs/use/watches.md for the end of a session. */
 class SessionCleanupTest {
 
   /** A client's command reserves money, and a member's command empties the outbox of one row. */

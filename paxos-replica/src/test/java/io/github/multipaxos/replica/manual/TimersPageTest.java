@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of docs/use/timers-and-watches.md. */
+/** Runs the snippets of docs/use/timers.md and docs/use/watches.md. */
 class TimersPageTest {
 
   private final BlockingQueue<Long> seen = new LinkedBlockingQueue<>();

@@ -222,7 +222,7 @@ class MigrationTest {
   @Test
   void theCommandsOfTheManualChangeNothingTheSecondTime() throws IOException {
     List<String> commands =
-        Files.readAllLines(Path.of("..", "docs", "operate", "migrating.md")).stream()
+        Files.readAllLines(Path.of("..", "docs", "operate", "old-formats.md")).stream()
             .filter(it -> it.startsWith("    paxos "))
             .map(it -> it.substring("    paxos ".length()))
             .toList();
