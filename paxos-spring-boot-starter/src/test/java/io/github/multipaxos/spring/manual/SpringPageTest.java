@@ -66,7 +66,7 @@ class SpringPageTest {
             });
   }
 
-  record Teller(PaxosClient<Bank.Request, Object, String> bank) {
+  record Teller(PaxosClient<Bank.Request, Object, Object> bank) {
     long deposit(String account, int amount) {
       return bank.call(new Bank.Deposit(account, amount)).join();
     }
