@@ -75,8 +75,8 @@ public final class ErrorCodes {
   public static final String APPLY_FAILED = "APPLY_FAILED";
 
   /**
-   * The operation needs a feature level that the cluster has not reached. It is rejected with the
-   * reason {@code STORAGE}. Try again when all members are upgraded.
+   * The operation is impossible until the cluster is upgraded (the message gives the level). It is
+   * rejected with the reason {@code STORAGE}. Try again when all members are upgraded.
    *
    * @since 0.1.0
    */

@@ -316,7 +316,7 @@ public final class NodeDetails {
   /**
    * Returns the {@link NodeStatus#snapshotSlot} of this node, and that which each other member has
    * reported in the last seconds. A member is left out if it is down, has no direct link with this
-   * node, or runs a release below level 12.
+   * node, or has an earlier library (below level 12).
    *
    * @since 0.1.0
    */

@@ -349,9 +349,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Closing the grant does not give up the leadership. Closing the registration waits up to five
    * seconds for the task.
    *
-   * <p>A change of the level or of the command version also ends the term, and so does a disputed
-   * state. The only voter of a cluster keeps its term even if its process is paused for a long
-   * time.
+   * <p>An upgrade of the cluster (a new level or command version) also ends the term, and so does a
+   * disputed state. The only voter of a cluster keeps its term even if its process is paused for a
+   * long time.
    */
   public Registration whileLeading(LeaderTask task) {
     return node.whileLeading(required(task, "a task"));

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * After a backup is restored, tokens continue at least 17 years above that clock, and still rise
  * with it. So they stay above those that the old cluster drew after the backup, even if a clock was
  * or is wrong. These cases still need right clocks, and fewer than a million tokens a second: a
- * backup from below level 12, every restore after the first, and a recovery. Tokens fall if a
- * backup from below level 12 is restored after one of a later level.
+ * backup from before the cluster was upgraded (level 12), every restore after the first, and a
+ * recovery. Tokens fall if a backup from before that upgrade is restored after one from after it.
  *
  * <p>Until the year 2130 tokens stay below 2<sup>53</sup>, so that JSON carries them exactly. A
  * source can be a component of a record that {@code CborSnapshots} stores. Not thread-safe.

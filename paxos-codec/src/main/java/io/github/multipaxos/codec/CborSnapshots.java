@@ -99,8 +99,8 @@ public final class CborSnapshots<T> {
    * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
    *
    * @throws IllegalArgumentException if the state contains a sorted collection with a comparator,
-   *     or null while the cluster of the calling node is below level 7. Below level 9, writing the
-   *     snapshot throws it for a text with half of a surrogate pair
+   *     or null until the cluster of the calling node is upgraded (level 7). Until a later upgrade
+   *     (level 9), writing the snapshot throws it for a text with half of a surrogate pair
    */
   public Snapshot capture(T state) {
     return capture(state, ValuePath.Order.CANONICAL, /* isReadBack= */ false);
@@ -118,7 +118,10 @@ public final class CborSnapshots<T> {
     ValuePath path = path("write a snapshot of").inOrder(order).sharing(isSharing);
     Object captured = stored.capture(state, path);
     if (context != null && path.firstNull() != null && !context.hasNulls()) {
-      throw path.error(path.firstNull() + " has a null, which needs level 7" + UPGRADE);
+      throw path.error(
+          path.firstNull()
+              + " has a null, which cannot be stored until the cluster is upgraded (level 7)"
+              + UPGRADE);
     }
     boolean hasAnyText = context == null || context.hasAnyText();
     return out -> {

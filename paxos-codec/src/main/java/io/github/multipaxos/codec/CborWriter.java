@@ -178,7 +178,8 @@ final class CborWriter {
       throw path.error(
           "the text contains half of a surrogate pair, which "
               + (path.isState()
-                  ? "needs level 9" + CborSnapshots.UPGRADE
+                  ? "cannot be stored until the cluster is upgraded (level 9)"
+                      + CborSnapshots.UPGRADE
                   : "UTF-8 cannot represent"));
     }
     writeEncoded(Wtf8.TAG);

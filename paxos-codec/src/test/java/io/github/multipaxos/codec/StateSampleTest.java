@@ -129,7 +129,7 @@ class StateSampleTest {
         .isEqualTo(new WithoutTexts());
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TEXTS.sample(half).readBack(false))
-        .withMessageContaining("needs level 9");
+        .withMessageContaining("until the cluster is upgraded (level 9)");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CborCodec.of(Texts.class).decode(ByteBuffer.wrap(bytes)));
     bytes[bytes.length - 1] = 'x';

@@ -125,7 +125,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns the random number that tells this cluster from all others, also from those with the
-   * same name; 0 until the cluster has been upgraded to feature level 3. It never changes.
+   * same name; 0 until the cluster is upgraded (level 3). It never changes.
    *
    * @since 0.1.0
    */

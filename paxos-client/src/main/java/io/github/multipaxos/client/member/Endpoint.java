@@ -173,7 +173,8 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     } else if (request.isWide() && !offer.hasLevel(node)) { // the client comes from another member
       return CompletableFuture.failedFuture(
           Load.overload(
-              "this member takes no wide commands until it has reached level 8; retry after a pause"));
+              "this member cannot take so many commands of one client until it learns that the"
+                  + " cluster is upgraded (level 8); retry after a pause"));
     }
     request.encoded().ifPresent(offer::onEncoded);
     CompletableFuture<SessionResponse<R>> result =

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Rejects the commands that a member with another codec cannot read. */
 public final class ReadableCheck implements ProposalScreen.Check {
 
+  private static final String EARLIER_LIBRARY =
+      "an earlier library, to which a member may return until the cluster is upgraded (level 7),";
+
   private final List<Release> others = new ArrayList<>();
 
   /** The members that have the same names. */
@@ -40,7 +43,7 @@ public final class ReadableCheck implements ProposalScreen.Check {
 
   private static String text(List<NodeId> nodes) {
     return nodes.stream()
-        .map(it -> it.equals(NodeId.NOBODY) ? "a cluster below level 7" : "member " + it)
+        .map(it -> it.equals(NodeId.NOBODY) ? EARLIER_LIBRARY : "member " + it)
         .collect(Collectors.joining(" and "));
   }
 

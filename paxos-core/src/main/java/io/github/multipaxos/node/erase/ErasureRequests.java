@@ -134,8 +134,9 @@ public final class ErasureRequests {
     List<NodeId> older = now.members().keySet().stream().filter(members::isOlder).toList();
     return new RejectedException(
             RejectionReason.STORAGE,
-            "nothing is erased: that needs level 7, and the cluster has level "
+            "nothing is erased: that is impossible until the cluster is upgraded (to level 7, from "
                 + now.versions().level()
+                + ")"
                 + (older.isEmpty() ? "" : ". The members " + older + " run an older release")
                 + ". Once all members run this release, wait for upgrade-delay or run 'paxos"
                 + " members upgrade'")

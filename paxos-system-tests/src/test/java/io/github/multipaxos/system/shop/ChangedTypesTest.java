@@ -435,7 +435,7 @@ class ChangedTypesTest {
     found(Noted.class, STATE);
     propose(1, new Noted("fragile"));
     assertThatThrownBy(() -> propose(1, new Noted(null)))
-        .hasMessageContaining("a cluster below level 7 cannot read");
+        .hasMessageContaining("until the cluster is upgraded (level 7), cannot read");
 
     cluster.node(1).changeMembers(to -> to.upgrade()).join();
     cluster.advance(SETTLING);
@@ -450,7 +450,8 @@ class ChangedTypesTest {
     found(Command.class, new Shape<>(State.class, it -> new State(it, null), State::count));
     propose(1, new Cancel());
     assertThatThrownBy(() -> cluster.node(1).snapshot().join())
-        .hasMessageContaining("State.note has a null, which needs level 7");
+        .hasMessageContaining(
+            "State.note has a null, which cannot be stored until the cluster is upgraded (level 7)");
 
     cluster.node(1).changeMembers(to -> to.upgrade()).join();
     cluster.advance(SETTLING);

@@ -145,7 +145,7 @@ final class StateRows {
         source,
         "its state machine writes snapshots in a format of its own"
             + OWN_CLASSES
-            + ". If it uses CborSnapshots, and the cluster is below level 7, add --codec cbor");
+            + ". If it uses CborSnapshots, and the cluster had not been upgraded yet (level 7), add --codec cbor");
   }
 
   private static Failure refusal(String source, String why) {
