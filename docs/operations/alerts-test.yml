@@ -694,6 +694,22 @@ tests:
               runbook: docs/operate/runbook.md#paxosunsafestate
       - {alertname: PaxosUnsafeState, eval_time: 11m, exp_alerts: []}
 
+  - name: a unique index has old duplicates for a while, which is no unsafe state
+    interval: 1m
+    input_series:
+      - {series: 'paxos_warning{cluster="a.x",node="2",group="x",host_cluster="a",code="OLD_DUPLICATES"}', values: '1x7 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosOldDuplicates, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosOldDuplicates
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has duplicates from before an index was unique"
+              runbook: docs/operate/runbook.md#paxosoldduplicates
+      - {alertname: PaxosUnsafeState, eval_time: 6m, exp_alerts: []}
+      - {alertname: PaxosOldDuplicates, eval_time: 11m, exp_alerts: []}
+
   - name: two groups have the warning SILENT_PEER for a while
     interval: 1m
     input_series:

@@ -341,6 +341,17 @@ groups:
           summary: "Cluster {{ $labels.cluster }} has a state that may differ after a restart or between replicas"
           runbook: docs/operate/runbook.md#paxosunsafestate
 
+      - alert: PaxosOldDuplicates
+        expr: >-
+          max by (cluster) (
+            label_replace(paxos_warning{code="OLD_DUPLICATES"}, "cluster", "$1", "host_cluster", "(.+)")) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has duplicates from before an index was unique"
+          runbook: docs/operate/runbook.md#paxosoldduplicates
+
       - alert: PaxosSilentPeer
         expr: >-
           max by (cluster) (

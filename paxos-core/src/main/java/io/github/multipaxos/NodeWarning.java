@@ -91,7 +91,7 @@ public final class NodeWarning {
    *   <li>A part of the state would be different after a restart.
    *   <li>A table has stored something else than the program has put.
    *   <li>An index lacks rows for which its function throws or gives two results, or a unique one
-   *       has earlier duplicates or needs a command version that the state machine lacks.
+   *       needs a command version that the state machine lacks.
    *   <li>Another thread has read the tables during a call.
    *   <li>The maps or sets in the state iterate in a different order than on other replicas, or
    *       than before a restart.
@@ -103,6 +103,15 @@ public final class NodeWarning {
    * @since 0.1.0
    */
   public static final String UNSAFE_STATE = "UNSAFE_STATE";
+
+  /**
+   * Rows from before an index was unique have the same value in it. They stay until a command
+   * changes or removes them, and new duplicates are refused. The replicas agree, and restarts are
+   * safe.
+   *
+   * @since 0.1.0
+   */
+  public static final String OLD_DUPLICATES = "OLD_DUPLICATES";
 
   /**
    * The host of the node has yet to found or join a group, or has found two histories of it, so the

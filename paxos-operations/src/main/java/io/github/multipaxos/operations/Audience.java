@@ -29,6 +29,7 @@ enum Audience {
           NodeWarning.LARGE_STATE,
           NodeWarning.NOT_COMPARED,
           NodeWarning.NOT_JOINED,
+          NodeWarning.OLD_DUPLICATES,
           NodeWarning.OPTIONS,
           NodeWarning.OVERLOADED,
           NodeWarning.SILENT_PEER,

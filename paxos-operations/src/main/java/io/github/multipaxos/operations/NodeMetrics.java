@@ -62,6 +62,7 @@ public final class NodeMetrics implements AutoCloseable {
           NodeWarning.NOT_COMPARED,
           NodeWarning.NOT_ERASED,
           NodeWarning.NOT_JOINED,
+          NodeWarning.OLD_DUPLICATES,
           NodeWarning.OPTIONS,
           NodeWarning.OVERLOADED,
           NodeWarning.TWO_HISTORIES,

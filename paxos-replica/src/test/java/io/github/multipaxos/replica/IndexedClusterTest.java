@@ -115,6 +115,24 @@ class IndexedClusterTest {
   }
 
   @Test
+  void oldDuplicatesHaveAWarningOfTheirOwnUntilACommandChangesThem() {
+    try (var cluster = new ScriptedCluster(1, IndexedClusterTest::put)) {
+      List.of("a=1", "b=1").forEach(it -> cluster.propose(it).join());
+      cluster.node(1).snapshot().join();
+
+      cluster.start(1, Map.of(), with(VALUE.unique()));
+      cluster.rest(5);
+
+      assertThat(cluster.warnings(1))
+          .contains(NodeWarning.OLD_DUPLICATES)
+          .doesNotContain(NodeWarning.UNSAFE_STATE);
+      cluster.propose("b=2").join();
+      cluster.rest(5);
+      assertThat(cluster.warnings(1)).doesNotContain(NodeWarning.OLD_DUPLICATES);
+    }
+  }
+
+  @Test
   void commandsAndTimersAreCheckedByTheirOwnVersion() {
     Scripted machine =
         new Scripted(

@@ -96,7 +96,7 @@ public final class Index<V, I> {
    * the put too. Earlier duplicates stay, and can be updated.
    *
    * <p>Each put is checked at once, so to swap the values of two rows, remove one of the rows
-   * first. The warning {@code UNSAFE_STATE} counts the earlier duplicates. If a unit test calls
+   * first. The warning {@code OLD_DUPLICATES} counts the earlier duplicates. If a unit test calls
    * {@code apply} without a cluster, the newest command version counts.
    *
    * <p>Ending the uniqueness needs a command version too, as in {@code version -> version == 2}.

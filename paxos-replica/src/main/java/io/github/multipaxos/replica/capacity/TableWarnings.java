@@ -130,10 +130,14 @@ public final class TableWarnings {
     }
   }
 
-  /** Returns the warning for a finding. The node does not log this code, so the first call does. */
+  /**
+   * Returns the warning for a finding. The node does not log UNSAFE_STATE, so the first call does.
+   */
   public synchronized NodeWarning of(Finding finding) {
-    NodeWarning warning = NodeWarning.of(NodeWarning.UNSAFE_STATE, finding.message());
-    if (isRunning && loggedFindings.add(finding.kind())) {
+    NodeWarning warning = NodeWarning.of(finding.code(), finding.message());
+    if (isRunning
+        && finding.code().equals(NodeWarning.UNSAFE_STATE)
+        && loggedFindings.add(finding.kind())) {
       AsyncLogger.of(Replica.class).warn("{}", warning, finding.cause());
     }
     return warning;

@@ -192,7 +192,10 @@ final class ReplayReport {
     data.damage().forEach(it -> add("note", it));
     log.warnings().forEach(it -> add("warning", it));
     machine.runner().warnings().stream()
-        .filter(it -> it.code().equals(NodeWarning.UNSAFE_STATE))
+        .filter(
+            it ->
+                it.code().equals(NodeWarning.UNSAFE_STATE)
+                    || it.code().equals(NodeWarning.OLD_DUPLICATES))
         .forEach(it -> add("warning", it.message()));
     if (data.isInUse()) {
       add("note", "a node is running on this directory, so its log may go further by now");

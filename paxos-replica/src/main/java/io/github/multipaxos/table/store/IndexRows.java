@@ -1,6 +1,7 @@
 package io.github.multipaxos.table.store;
 
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.format.Keys;
@@ -307,6 +308,7 @@ record IndexRows(IndexFunction function, CountedTree entries, CountedTree uninde
     } else if (entries.sum() > 0 && function.isUniqueNow()) {
       all.add(
           new Finding(
+              NodeWarning.OLD_DUPLICATES,
               "duplicates in " + function,
               "rows that repeat the value of another row in "
                   + function

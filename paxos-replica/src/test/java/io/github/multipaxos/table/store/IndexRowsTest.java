@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.table.Table;
 import io.github.multipaxos.table.format.KeyRange;
 import io.github.multipaxos.table.index.Index;
@@ -158,6 +159,9 @@ class IndexRowsTest {
     assertThat(store.digest()).isEqualTo(digest);
     assertThat(users.by(GROUP, 9)).isEmpty();
     assertThat(store.findings()).hasSize(2).allMatch(it -> it.message().contains(": 1. "));
+    assertThat(store.findings())
+        .extracting(Finding::code)
+        .containsExactlyInAnyOrder(NodeWarning.UNSAFE_STATE, NodeWarning.OLD_DUPLICATES);
     version = 1;
     assertThat(store.findings().toString())
         .contains("newestCommandVersion()")
