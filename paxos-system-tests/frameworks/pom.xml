@@ -17,6 +17,9 @@
     <module>spring-boot-3</module>
     <module>spring-boot-4</module>
     <module>starter-boot-4</module>
+    <module>devtools</module>
+    <module>devtools-boot-3</module>
+    <module>devtools-boot-4</module>
     <module>transactions</module>
     <module>transactions-boot-3</module>
     <module>transactions-boot-4</module>

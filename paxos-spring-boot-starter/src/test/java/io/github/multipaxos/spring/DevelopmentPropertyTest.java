@@ -52,7 +52,7 @@ class DevelopmentPropertyTest {
     return ((Replica<?, String, Long>) context.getBean(Replica.class)).propose("ann").join();
   }
 
-  /** DevTools restarts in the same way: it closes the context, and starts another in the JVM. */
+  /** {@code DevToolsIT} does the same with DevTools, which also loads the classes again. */
   @ParameterizedTest
   @ValueSource(strings = {"paxos.coordination=false", "paxos.coordination=true"})
   void keepsTheDataThroughARestartWithEditedCode(String locks) {

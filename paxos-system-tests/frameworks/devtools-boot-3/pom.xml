@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.github.multipaxos.frameworks</groupId>
+    <artifactId>paxos-devtools</artifactId>
+    <version>1</version>
+    <relativePath>../devtools</relativePath>
+  </parent>
+
+  <artifactId>devtools-under-spring-boot-3</artifactId>
+
+  <properties>
+    <boot.version>3.5.16</boot.version>
+  </properties>
+</project>
