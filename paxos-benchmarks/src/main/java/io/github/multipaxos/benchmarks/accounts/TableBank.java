@@ -5,7 +5,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
 
-/** The bank as the README teaches it. */
+/** The bank as a {@code TableMachine}. */
 public final class TableBank extends TableMachine<TableBank.State, Payment, Payment.Balance> {
 
   record State(Table<String, Long> balances) {}

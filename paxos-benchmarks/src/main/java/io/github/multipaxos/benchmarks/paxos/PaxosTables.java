@@ -7,7 +7,7 @@ import io.github.multipaxos.host.PaxosHost;
 import io.github.multipaxos.replica.Replica;
 import java.io.IOException;
 
-/** This library as the README teaches it: a {@code TableMachine} and {@code Replica.propose}. */
+/** This library with a {@code TableMachine} and {@code Replica.propose}. */
 public final class PaxosTables extends PaxosPath {
 
   @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the snippets of docs/use/replica.md. */
 class ReplicaPageTest {
 
-  /** The bank of the quick start. */
+  /** A bank with one command. */
   static class Bank extends TableMachine<Bank.State, Bank.Deposit, Long> {
     record State(Table<String, Long> balances) {}
 

@@ -6,6 +6,7 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.replica.RecordMachine;
 import io.github.multipaxos.replica.Replica;
+import io.github.multipaxos.system.quickstart.QuickStart.Program;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.channel.epoll.Epoll;
 import io.netty.util.Version;
@@ -52,14 +53,14 @@ class FrameworkIT {
     String classPath = jars + File.pathSeparator + ".";
     String modules = "io.github.multipaxos.replica";
 
-    try (QuickStart nodes = new QuickStart(directory)) {
+    try (QuickStart nodes = new QuickStart(Program.BANK, directory)) {
       nodes.makePatient();
       nodes.compile();
       nodes.start(LOG_SOCKETS, "-cp", classPath, "Bank");
       nodes.start(LOG_SOCKETS, "-Dio.netty.transport.noNative=true", "-cp", classPath, "Bank");
       nodes.start("--module-path", jars, "--add-modules", modules, "-cp", ".", "Bank");
 
-      nodes.awaitSums();
+      nodes.awaitTotal(15);
       nodes.awaitOutput(1, Epoll.isAvailable() ? "uses native epoll" : "uses NIO");
       nodes.awaitOutput(2, "uses NIO");
       nodes.awaitOutput(3, "listening node=3");
@@ -67,8 +68,23 @@ class FrameworkIT {
   }
 
   @Test
+  void theCounterNeedsOnlyTheDependencyInTheReadme() throws IOException {
+    String classPath = dependenciesInTheReadme() + File.pathSeparator + ".";
+
+    try (QuickStart nodes = new QuickStart(Program.COUNTER, directory)) {
+      nodes.makePatient();
+      nodes.compile();
+      for (int id = 1; id <= 3; id++) {
+        nodes.start("-cp", classPath, "Counter");
+      }
+
+      nodes.awaitTotal(15);
+    }
+  }
+
+  @Test
   void servesMetricsWithTheMicrometerOfTheFramework() throws Exception {
-    try (QuickStart source = new QuickStart(directory);
+    try (QuickStart source = new QuickStart(Program.BANK, directory);
         URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
       source.compile();
       Constructor<?> bank = loader.loadClass("Bank").getDeclaredConstructor();

@@ -19,22 +19,59 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** The class that the README shows, with free ports in place of its own, and its processes. */
+/** A program of the README, with free ports in place of its own, and its processes. */
 final class QuickStart implements AutoCloseable {
 
-  private static final String MEMBERS = "1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003";
+  /** The programs, in the order of the README. */
+  enum Program {
+    COUNTER("Counter", "added 5, now "),
+    BANK("Bank", "ann has ");
 
+    private final String className;
+    private final String beforeTotal;
+
+    Program(String className, String beforeTotal) {
+      this.className = className;
+      this.beforeTotal = beforeTotal;
+    }
+
+    String className() {
+      return className;
+    }
+
+    String file() {
+      return className + ".java";
+    }
+
+    String source() throws IOException {
+      return blocks("README.md", "java").stream()
+          .filter(it -> it.contains("class " + className + " "))
+          .findFirst()
+          .orElseThrow();
+    }
+
+    /** Returns the line with which a node reports this total. */
+    String line(int total) {
+      return beforeTotal + total;
+    }
+  }
+
+  private static final Pattern MEMBERS = Pattern.compile("(,?[123]=127\\.0\\.0\\.1:\\d+){3}");
+
+  private final Program program;
   private final Path directory;
   private final Site site;
   private final List<Child> processes = new ArrayList<>();
 
-  /** Saves the class as {@code Bank.java} in the directory where the processes will run. */
-  QuickStart(Path directory) throws IOException {
+  /** Saves the program in the directory where the processes will run. */
+  QuickStart(Program program, Path directory) throws IOException {
+    this.program = program;
     this.directory = directory;
-    String source = block("java");
-    assertThat(source).contains(MEMBERS);
+    String source = program.source();
+    assertThat(source).containsPattern(MEMBERS);
     Files.writeString(
-        directory.resolve("Bank.java"), source.replace(MEMBERS, Loopback.members(3).toString()));
+        directory.resolve(program.file()),
+        MEMBERS.matcher(source).replaceFirst(Loopback.members(3).toString()));
     site = Site.in(directory);
   }
 
@@ -67,21 +104,23 @@ final class QuickStart implements AutoCloseable {
 
   /** Lengthens the timeout of operations, so that the speed of the machine does not matter. */
   void makePatient() throws IOException {
-    Path file = directory.resolve("Bank.java");
-    String minute = ", java.time.Duration.ofMinutes(1))";
-    Files.writeString(
-        file,
-        Files.readString(file)
-            .replace(", 5))", ", 5)" + minute)
-            .replace("MAX_VALUE))", "MAX_VALUE)" + minute)
-            .replace(
-                "read(State::balances)",
-                "read(io.github.multipaxos.Consistency.LINEARIZABLE, State::balances" + minute));
+    Path file = directory.resolve(program.file());
+    String minute = "java.time.Duration.ofMinutes(1)";
+    String options =
+        "io.github.multipaxos.client.ClientOptions.defaults().withTimeout(%s).withTtl(%s)"
+            .formatted(minute, minute);
+    String source = Files.readString(file);
+    String patient =
+        source
+            .replace("propose(5L)", "propose(5L, " + minute + ")")
+            .replace(".client()", ".endpoint().client(" + options + ")");
+    assertThat(patient).isNotEqualTo(source);
+    Files.writeString(file, patient);
   }
 
   /** Compiles the class into its directory, with the class path of the test. */
   void compile() {
-    compile(directory, "Bank.java");
+    compile(directory, program.file());
   }
 
   static void compile(Path directory, String... files) {
@@ -111,16 +150,24 @@ final class QuickStart implements AutoCloseable {
     processes.get(id - 1).awaitOutput(text);
   }
 
-  /** Waits until each of the three nodes has added to the same total. */
-  void awaitSums() throws IOException {
+  /** Waits until each of the three nodes has reported a total, and checks the highest one. */
+  void awaitTotal(int expected) {
+    Pattern line = Pattern.compile(program.beforeTotal + "(\\d+)\\R");
     await()
         .until(
             () ->
-                outputs().split("balances: ", -1).length > 3
+                line.matcher(outputs()).results().count() == 3
                     || !processes.stream().allMatch(Child::isAlive));
-    assertThat(outputs()).contains("deposited 5, now 5", "now 10");
-    assertThat(outputs()).contains(block("text").lines().toList());
     assertThat(processes).allMatch(Child::isAlive);
+    assertThat(
+            line.matcher(outputs()).results().mapToInt(it -> Integer.parseInt(it.group(1))).max())
+        .hasValue(expected);
+  }
+
+  /** Kills the nodes, so that the next start is that of node 1 again. */
+  void killAll() {
+    processes.forEach(Child::kill);
+    processes.clear();
   }
 
   private String outputs() {
