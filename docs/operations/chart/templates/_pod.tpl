@@ -101,14 +101,7 @@ spec:
       {{- with .Values.args }}
       args: {{ toJson . }}
       {{- end }}
-      {{- $mayAwaitPort := and (eq $program "application") (ne (toString .Values.awaitPort) "false") }}
-      {{- $listen := get (.Values.env | default dict) "PAXOS_SERVE_LISTEN" | toString }}
-      {{- $isPortOfMember := hasSuffix (printf ":%s" (include "multipaxos.port" .)) $listen }}
-      {{- if and $mayAwaitPort $isPortOfMember (not .Values.awaitPort) }}
-      startupProbe: # once the port answers, the liveness probe ends a restore that hangs
-        httpGet: {path: /live, port: status, scheme: HTTPS}
-        failureThreshold: 43200 # a day, for work before the member starts, or an earlier release, which opens the port last
-      {{- else if $mayAwaitPort }}
+      {{- if and (eq $program "application") (ne (toString .Values.awaitPort) "false") }}
       startupProbe: # a web server opens its port after the status page
         tcpSocket:
           port: clients
