@@ -106,7 +106,7 @@ public final class ServiceCommand implements Callable<Integer> {
       names = "--warmup",
       paramLabel = "TIME",
       description =
-          "The most seconds of warm-up for each build, and at most 20 for PostgreSQL. On Linux, it"
+          "The most seconds of warm-up for each build, and at most 40 for PostgreSQL. On Linux, it"
               + " ends as soon as the compilers are idle. Default: ${DEFAULT-VALUE}.")
   private double warmupSeconds = 300;
 
