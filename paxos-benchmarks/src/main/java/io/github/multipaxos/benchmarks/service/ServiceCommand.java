@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 public final class ServiceCommand implements Callable<Integer> {
 
   /** Only the driver of PostgreSQL needs compilers, and its code is small. */
-  private static final double POSTGRES_WARMUP_SECONDS = 20;
+  private static final double POSTGRES_WARMUP_SECONDS = 40;
 
   private static final double SEARCH_SECONDS = 3;
 
