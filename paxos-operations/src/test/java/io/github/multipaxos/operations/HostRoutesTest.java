@@ -139,7 +139,7 @@ class HostRoutesTest {
     host.start("c", 10_001, "10001=memory:1,10002=memory:2,10003=memory:3");
 
     assertThat(get("/metrics").lines().filter(it -> it.contains("group=\"c\"")))
-        .hasSize(56)
+        .hasSize(57)
         .allMatch(it -> it.contains("node=\"1\""))
         .anyMatch(it -> it.contains("peer=\"3\""));
 
