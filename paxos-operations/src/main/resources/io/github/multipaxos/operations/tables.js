@@ -219,7 +219,8 @@ async function choose() {
   document.title = `${title} – Tables`;
   byId('types').textContent = [source.key, table.kind === 'timers' ? 'deadline' : table.value].filter(Boolean).join(' → ');
   byId('form').textContent = `${index ? 'A value of this index' : 'A key'} is ${source.keyForm}.`
-    + (source.keyForm?.startsWith('JSON') ? ' A prefix is a JSON array of its first components.' : ' The prefix ["ann"] finds only ann, and ann finds anna too.');
+    + (source.keyForm?.startsWith('JSON') ? ' A prefix is a JSON array of its first components.' : '')
+    + (source.key === 'String' ? ' The prefix ["ann"] finds only ann, and ann finds anna too.' : '');
   byId('search').hidden = !source.key;
   byId('search').reset();
   showRows([]);
