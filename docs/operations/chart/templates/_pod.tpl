@@ -101,7 +101,15 @@ spec:
       {{- with .Values.args }}
       args: {{ toJson . }}
       {{- end }}
-      {{- if and (eq $program "application") (ne (toString .Values.awaitPort) "false") }}
+      {{- $mayAwaitPort := and (eq $program "application") (ne (toString .Values.awaitPort) "false") }}
+      {{- $listen := get (.Values.env | default dict) "PAXOS_SERVE_LISTEN" | toString }}
+      {{- $isPortOfMember := hasSuffix (printf ":%s" (include "multipaxos.port" .)) $listen }}
+      {{- $readinessAwaitsPort := and $mayAwaitPort $isPortOfMember (not .Values.awaitPort) }}
+      {{- if $readinessAwaitsPort }}
+      startupProbe: # once the port answers, the liveness probe ends a restore that hangs
+        httpGet: {path: /live, port: status, scheme: HTTPS}
+        failureThreshold: 43200 # a day, for work before the member starts, or an earlier release, which opens the port last
+      {{- else if $mayAwaitPort }}
       startupProbe: # a web server opens its port after the status page
         tcpSocket:
           port: clients
@@ -119,7 +127,7 @@ spec:
         timeoutSeconds: 5
         failureThreshold: 3
       readinessProbe:
-        httpGet: {path: /ready, port: status, scheme: HTTPS}
+        httpGet: {path: {{ ternary "\"/ready?serving\"" "/ready" $readinessAwaitsPort }}, port: status, scheme: HTTPS}
         periodSeconds: 2
         timeoutSeconds: 5
         failureThreshold: 2

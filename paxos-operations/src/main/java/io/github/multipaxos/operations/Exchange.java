@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
@@ -83,6 +84,13 @@ final class Exchange {
     return connection.channel().remoteAddress() instanceof InetSocketAddress address
         ? address.getHostString()
         : "unknown";
+  }
+
+  /** Returns the address of this machine at which the request has arrived. */
+  InetAddress localAddress() {
+    return connection.channel().localAddress() instanceof InetSocketAddress address
+        ? address.getAddress()
+        : InetAddress.getLoopbackAddress();
   }
 
   /** Returns whether the connection has closed. Called by any thread. */

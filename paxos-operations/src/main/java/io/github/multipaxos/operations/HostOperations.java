@@ -56,6 +56,7 @@ public final class HostOperations {
         () -> {
           OperationsServer server = start(host, options);
           server.allowReaders(settings);
+          server.clientPort().await(settings);
           if (showsRows) {
             server.showRows();
           }

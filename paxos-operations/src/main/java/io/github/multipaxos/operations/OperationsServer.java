@@ -56,6 +56,7 @@ public final class OperationsServer implements AutoCloseable {
   private final RowRoutes rows;
   private final CallRoutes calls;
   private final AccessControl access;
+  private final ClientPortProbe clientPort;
 
   private OperationsServer(
       SwitchablePort port,
@@ -64,7 +65,9 @@ public final class OperationsServer implements AutoCloseable {
       StatusTables tables,
       RowRoutes rows,
       CallRoutes calls,
-      AccessControl access) {
+      AccessControl access,
+      ClientPortProbe clientPort) {
+    this.clientPort = clientPort;
     this.access = access;
     this.rows = rows;
     this.calls = calls;
@@ -146,6 +149,7 @@ public final class OperationsServer implements AutoCloseable {
     if (earlier.isPresent() && earlier.get().calls.isOn()) {
       calls.switchOn();
     }
+    ClientPortProbe clientPort = earlier.map(it -> it.clientPort).orElseGet(ClientPortProbe::new);
     try {
       List<Runnable> timers = new ArrayList<>();
       Consumer<Runnable> eachSecond = task -> timers.add(port.eachSecond(task));
@@ -156,7 +160,7 @@ public final class OperationsServer implements AutoCloseable {
       OperatorRequests requests = new OperatorRequests(options, access, port.backups());
       port.serve(
           options,
-          new RequestHandler(routes, metrics, access, requests, rows, calls)::handle,
+          new RequestHandler(routes, metrics, access, requests, rows, calls, clientPort)::handle,
           () -> {
             timers.forEach(Runnable::run);
             tables.close();
@@ -164,7 +168,7 @@ public final class OperationsServer implements AutoCloseable {
             metrics.close();
           });
       String scheme = options.tls().isPresent() ? "https" : "http";
-      return new OperationsServer(port, scheme, metrics, tables, rows, calls, access);
+      return new OperationsServer(port, scheme, metrics, tables, rows, calls, access, clientPort);
     } catch (RuntimeException | Error e) {
       port.close();
       throw e;
@@ -246,6 +250,10 @@ public final class OperationsServer implements AutoCloseable {
    */
   public void allowReaders(Settings settings) {
     access.setReadPassword(OperationsSettings.readPassword(settings));
+  }
+
+  ClientPortProbe clientPort() {
+    return clientPort;
   }
 
   StatusTables tables() {

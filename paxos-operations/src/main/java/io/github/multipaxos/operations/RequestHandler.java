@@ -23,6 +23,7 @@ final class RequestHandler {
   private final OperatorRequests requests;
   private final RowRoutes rows;
   private final CallRoutes calls;
+  private final ClientPortProbe clientPort;
   private final Map<String, HttpAnswer> files;
 
   RequestHandler(
@@ -31,7 +32,9 @@ final class RequestHandler {
       AccessControl access,
       OperatorRequests requests,
       RowRoutes rows,
-      CallRoutes calls) {
+      CallRoutes calls,
+      ClientPortProbe clientPort) {
+    this.clientPort = clientPort;
     this.calls = calls;
     this.rows = rows;
     this.root = root;
@@ -98,7 +101,12 @@ final class RequestHandler {
     boolean isAllowed = access.mayRead(exchange);
     Audience audience = access.audienceOf(exchange);
     if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
-      return probe(routes.get(), path.substring(1), isAllowed, audience);
+      HttpAnswer health = probe(routes.get(), path.substring(1), isAllowed, audience);
+      if (path.equals("/ready") && health.code() == 200 && clientPort.holdsBack(exchange)) {
+        String reason = "the application has not opened the port of serve.listen yet\n";
+        return new HttpAnswer(503, TEXT, "not ready\n" + (isAllowed ? reason : ""));
+      }
+      return health;
     }
     if (!isAllowed) {
       exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.operations.HostOperations;
 import io.github.multipaxos.operations.NodeMetrics;
+import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.replica.Replica;
 import io.github.multipaxos.replica.TableMachine;
 import io.github.multipaxos.table.Table;
@@ -21,9 +23,11 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +38,8 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the ports that a replica or a witness opens for its settings. */
 @Tag("full")
@@ -145,6 +151,42 @@ class ReplicaPortsTest {
           .hasMessageContaining("startWithoutServing");
     }
     assertThat(isOpen(clients)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theProbeOfTheChartWaitsForTheClientPort(boolean hasOwnServers) throws Exception {
+    Settings settings = ports().or(member(1, Loopback.members(1)));
+    try (var replica = Replica.startWithoutServing(new Sum(), settings);
+        var unusedStatus =
+            hasOwnServers
+                ? HostOperations.start(replica.host(), OperationsOptions.onPort(status))
+                : null) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> codeOf("/ready") == 200);
+      assertThat(codeOf("/ready?serving")).isEqualTo(503);
+      assertThat(codeOf("/live?serving")).isEqualTo(200);
+
+      if (!hasOwnServers) {
+        replica.serve(port -> {});
+      }
+
+      try (var unusedPort =
+          hasOwnServers
+              ? ClientServer.builder(replica.endpoint()).settings(settings).start()
+              : null) {
+        assertThat(codeOf("/ready?serving")).isEqualTo(200);
+      }
+    }
+  }
+
+  private int codeOf(String path) throws IOException {
+    URL url = URI.create("http://127.0.0.1:" + status + path).toURL();
+    HttpURLConnection connection = (HttpURLConnection) url.openConnection();
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 
   /** Returns the settings of a certificate for 9.5 days, whose authority lasts 5.5 days. */

@@ -164,7 +164,14 @@ class ChartIT {
     "program=kv-server, httpGet.path, /live, 600",
     "'program=application,awaitPort=false', httpGet.path, /live, 600",
     "program=application, tcpSocket.port, clients, 43200",
-    "'program=application,awaitPort=null', tcpSocket.port, clients, 43200"
+    "'program=application,awaitPort=null', tcpSocket.port, clients, 43200",
+    "'program=application,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', httpGet.path, /live, 43200",
+    "'program=application,port=7101,env.PAXOS_SERVE_LISTEN=0.0.0.0:7101', httpGet.path, /live, 43200",
+    "'program=application,env.PAXOS_SERVE_LISTEN=0.0.0.0:18080', tcpSocket.port, clients, 43200",
+    "'program=application,env.PAXOS_SERVE_LISTEN.secretKeyRef.key=a', tcpSocket.port, clients, 43200",
+    "'program=application,env=null', tcpSocket.port, clients, 43200",
+    "'program=application,awaitPort=true,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', tcpSocket.port, clients, 43200",
+    "'program=application,awaitPort=false,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', httpGet.path, /live, 600"
   })
   void leavesARestoreToTheLivenessProbeUnlessItAwaitsAPort(
       String values, String field, String target, String failures) {
