@@ -557,7 +557,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Sets the members of the cluster, as {@code 1=host:port,2=host:port,…}. Required. All initial
-     * members must use the same list; a node that {@link #joins} later need not.
+     * members must use the same list; a node that {@link #joins} later need not. After the first
+     * start, the list only gives addresses: {@link PaxosNode#changeMembers} adds and removes
+     * members.
      */
     public Builder<C, R> members(String members) {
       return members(Members.parse(required(members, "members(…)")));

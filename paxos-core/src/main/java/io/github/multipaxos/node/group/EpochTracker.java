@@ -259,7 +259,7 @@ public final class EpochTracker {
     } catch (IllegalArgumentException e) {
       LOG.warn(
           "cannot connect to member={} address=\"{}\"; restart this node with the address of that"
-              + " member in its own list",
+              + " member in its own list; a shorter list removes no member",
           node,
           member.address());
       return Optional.empty();
