@@ -54,7 +54,6 @@ class CrashIT {
   }
 
   @Test
-  @Tag("search")
   @Tag("full")
   void survivesCrashesOfAllNodesAtOnce() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
