@@ -15,6 +15,7 @@
   <description>Keeps the tables of a replica in RocksDB, for a state that is larger than the heap.</description>
 
   <properties>
+    <tests.full.compiler>-XX:+TieredCompilation</tests.full.compiler>
     <!-- Only -Pfull repeats the tests of whole replicas. -->
     <repeated.tests>none</repeated.tests>
     <!-- Only -Pfull repeats these slow tests of a store. The first pattern is Surefire's default. -->
@@ -76,7 +77,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|Full|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
+        <repeated.tests>%regex[.*replica.(Bounded|Deep|Disputed|Erased|FullState|Idempotency|Indexed|Large|Migration|Outbox|Replay|Table|Timed|Timer|Transactions|Typed)\w*Test.java]</repeated.tests>
         <surefire.excludes>**/*$*</surefire.excludes>
       </properties>
     </profile>
