@@ -6,6 +6,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -15,6 +16,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ChartKvIT extends Procedures {
 
   private static final Path MANIFEST = Programs.OPERATIONS.resolve("kubernetes.yml");
+
+  ChartKvIT() {
+    super(Duration.ofSeconds(30)); // The chart allows for this time by default.
+  }
 
   @Test
   void isInstalledUpgradedAndDrainedAndReplacesAClaim() throws Exception {
@@ -64,10 +69,10 @@ class ChartKvIT extends Procedures {
     try (Load load = new Load(release, client)) {
       load.check(3);
     }
-    follow("Back up on Kubernetes", "/data/kv", values, "kv");
+    follow("Back up on Kubernetes", "/data/kv", "kv", values);
     Waits.until("a later write", () -> client.call(release.pod(1), "SET later 1").equals("+OK"));
 
-    follow("Restore a fleet", "/data/kv", values + ",bootstrap=false", "kv-second");
+    follow("Restore a fleet", "/data/kv", "kv-second", values + ",bootstrap=false");
 
     try (Load load = new Load(release, client)) {
       load.check(3);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.system.kubernetes.Programs.Result;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -14,9 +15,18 @@ class ChartLocksIT extends Procedures {
 
   private static final String SEATS = "--values=" + Programs.CHART.resolve("examples/seats.yaml");
 
+  /** Every pod that starts or stops waits this long. {@link ChartKvIT} tests the default. */
+  private static final Duration NAME_CACHE = Duration.ofSeconds(10);
+
+  private static final String NAMES = "--set=nameCacheSeconds=" + NAME_CACHE.toSeconds();
+
+  ChartLocksIT() {
+    super(NAME_CACHE);
+  }
+
   @Test
   void keepsItsSeatsAndLocksWhileItChanges() {
-    install(SEATS);
+    install(SEATS, NAMES);
 
     change(new SeatsClient(), "image=seats:disk,env.PAXOS_TABLES_STORE=disk");
 
@@ -25,9 +35,9 @@ class ChartLocksIT extends Procedures {
 
   @Test
   void keepsItsSeatsAndLocksWhileVolumesAreLost() throws Exception {
-    install(SEATS);
+    install(SEATS, NAMES);
 
-    loseVolumes(new SeatsClient(), "/data/paxos", SEATS);
+    loseVolumes(new SeatsClient(), "/data/paxos", SEATS, NAMES);
   }
 
   @Test

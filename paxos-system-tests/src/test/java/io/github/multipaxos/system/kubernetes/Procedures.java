@@ -8,11 +8,17 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The procedures of deploying.md, backup.md and recover.md, with real servers under load. */
 abstract class Procedures extends OnControlPlane {
 
-  private static final Duration NAME_CACHE = Duration.ofSeconds(30);
+  private final Duration nameCache;
+
+  /** Takes how long the name server lags. The values of the release must allow for that time. */
+  Procedures(Duration nameCache) {
+    this.nameCache = nameCache;
+  }
 
   final void install(Object... options) {
     release.addMachines(5);
@@ -21,24 +27,24 @@ abstract class Procedures extends OnControlPlane {
 
   final void change(Load.Client client, String nextImage) {
     // The worst case: kv-0 stops last, and the others are ready before it has found them.
-    release.kubelet().delayNames(viewer -> viewer.equals("kv-0") ? NAME_CACHE : Duration.ZERO);
+    release.kubelet().delayNames(viewer -> viewer.equals("kv-0") ? nameCache : Duration.ZERO);
     try (Load load = new Load(release, client)) {
       load.check(3);
       upgrade(load, nextImage);
       drain(load);
       assertThat(release.kubelet().earlyStops()).isEmpty();
 
-      release.kubelet().delayNames(viewer -> NAME_CACHE);
+      release.kubelet().delayNames(viewer -> nameCache);
       scale(load, 5);
       scale(load, 3);
       scale(load, 5);
     }
   }
 
-  final void loseVolumes(Load.Client client, String data, String values) throws IOException {
+  final void loseVolumes(Load.Client client, String data, String... values) throws IOException {
     try (Load load = new Load(release, client)) {
       load.check(3);
-      release.kubelet().delayNames(viewer -> NAME_CACHE);
+      release.kubelet().delayNames(viewer -> nameCache);
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         replaceClaim(load, ordinal);
       }
@@ -58,20 +64,20 @@ abstract class Procedures extends OnControlPlane {
       }
       assertThat(load.acknowledged()).isZero();
 
-      follow("Recover a fleet", data, values, "kv-second");
+      follow("Recover a fleet", data, "kv-second", values);
       load.check(3);
     }
 
     // A second recovery must keep what was written since the first.
     Waits.until("a last command", () -> client.write(release.pod(2)));
-    follow("Recover a fleet", data, values, "kv-third");
+    follow("Recover a fleet", data, "kv-third", values);
     try (Load load = new Load(release, client)) {
       load.check(3);
     }
   }
 
   /** Runs the commands of a section, for the release kv with its directory and a new name. */
-  final void follow(String section, String data, String values, String name) throws IOException {
+  final void follow(String section, String data, String name, String... values) throws IOException {
     String recipe =
         (Files.readString(Programs.OPERATIONS.resolve("../operate/backup.md"))
                 + Files.readString(Programs.OPERATIONS.resolve("../operate/recover.md")))
@@ -84,7 +90,8 @@ abstract class Procedures extends OnControlPlane {
       if (line.equals("helm uninstall kv")) {
         release.uninstall();
       } else if (line.startsWith("helm install kv docs/operations/chart --set ")) {
-        release.install(values, "--set", line.replaceFirst(".* --set ", "")).orFail();
+        String added = "--set=" + line.replaceFirst(".* --set ", "");
+        release.install(Stream.concat(Stream.of(values), Stream.of(added)).toArray()).orFail();
         release.awaitPods(3);
       } else if (line.startsWith("kubectl exec ")) {
         System.out.println(podIn(line).exec(line.replaceFirst(".*? -- ", "")).orFail());
