@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +83,7 @@ class ServiceSimulationTest {
     Coverage all = new Coverage();
     Coverage early = new Coverage();
     List<String> failures = new ArrayList<>();
+    AtomicInteger finished = new AtomicInteger();
     LongStream.range(FIRST, FIRST + SEEDS)
         .parallel()
         .mapToObj(seed -> ServiceSimulation.run(seed, line -> {}))
@@ -89,6 +91,11 @@ class ServiceSimulationTest {
             it -> {
               synchronized (failures) {
                 it.failure().ifPresent(failures::add);
+                it.failure().ifPresent(System.out::println);
+                if (finished.incrementAndGet() % 100 == 0) {
+                  System.out.printf(
+                      "%s of %d seeds, %d failed%n", finished, SEEDS, failures.size());
+                }
                 all.add(it.report().coverage());
                 early.add(
                     it.report().seed() < FIRST + ENOUGH_SEEDS
