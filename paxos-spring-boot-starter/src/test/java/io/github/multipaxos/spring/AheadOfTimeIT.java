@@ -28,6 +28,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -269,8 +270,15 @@ class AheadOfTimeIT {
 
   @Test
   void theCommandsOfTheManualBuildAndUseAnArchive() throws Exception {
+    // A deeper module runs this test again, with another version of Spring Boot.
+    Path page =
+        Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+            .map(it -> it.resolve("docs/operate/deploying.md"))
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow();
     List<String> commands =
-        Files.readAllLines(Path.of("../docs/operate/deploying.md")).stream()
+        Files.readAllLines(page).stream()
             .filter(it -> it.startsWith("java ") && it.endsWith(" -jar app/app.jar"))
             .map(it -> it.substring("java ".length()))
             .toList();

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,12 @@ class GeneratedClientTest {
               run(new ProcessBuilder(PYTHON, script, "" + client, "http://" + address, PASSWORD)))
           .contains("the seat is booked");
     }
+  }
+
+  /** The next Tomcat of this JVM would create the deleted directory of this one again. */
+  @AfterAll
+  static void forgetTheDirectoryOfTomcat() {
+    System.clearProperty("catalina.home");
   }
 
   private ConfigurableApplicationContext start(String address) {

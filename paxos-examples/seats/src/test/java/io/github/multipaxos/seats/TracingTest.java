@@ -137,6 +137,12 @@ class TracingTest {
     Stream.of(kiosk, member).filter(it -> it != null).forEach(it -> it.close());
   }
 
+  /** The next Tomcat of this JVM would create the deleted directory of this one again. */
+  @AfterAll
+  static void forgetTheDirectoryOfTomcat() {
+    System.clearProperty("catalina.home");
+  }
+
   private static String originOf(ConfigurableApplicationContext application) {
     return "http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port");
   }

@@ -83,7 +83,8 @@ final class Waits {
                         + " leads, but is still replaying its log, so the outbox and the migrations wait although the others keep up"));
       }
       if (joining.contains(node.nodeId())) {
-        long behind = leader.status().appliedSlot() - its.status().appliedSlot();
+        // A leader that replays its log may have applied far less than the joiner has to reach.
+        long behind = leader.status().chosenSlot() - its.status().appliedSlot();
         // A joiner that has caught up gets its vote together with the others.
         boolean waitsForOther =
             behind < 100
