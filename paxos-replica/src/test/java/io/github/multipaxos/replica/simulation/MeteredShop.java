@@ -89,7 +89,9 @@ final class MeteredShop implements Meter {
   /** Checks a command of the library, or the trial of one. */
   private void checkStep(Object step) {
     cluster.rates.onStep(member, callNanos);
-    if (callNanos > LONGEST_NANOS || heap.isExhaustedBy(undoBytes)) {
+    // If the tables alone exhaust the heap, that is not the fault of this step.
+    boolean undoesTooMuch = heap.isExhaustedBy(undoBytes) && !heap.isExhaustedBy(0);
+    if (callNanos > LONGEST_NANOS || undoesTooMuch) {
       cluster.story.violate(
           "V4",
           "%s takes %d ms, and %d KiB to undo"

@@ -22,6 +22,8 @@ final class Waits {
   /** A leader that lags has handed over by then. */
   private static final long LEADER_PATIENCE = 15 * Cluster.SECOND;
 
+  private static final int CAUGHT_UP_SLOTS = 100;
+
   /** The best value of something that should rise, and since when it has been silent. */
   private record Mark(long best, long sinceNanos) {}
 
@@ -83,13 +85,14 @@ final class Waits {
                         + " leads, but is still replaying its log, so the outbox and the migrations wait although the others keep up"));
       }
       if (joining.contains(node.nodeId())) {
-        // A leader that replays its log may have applied far less than the joiner has to reach.
-        long behind = leader.status().chosenSlot() - its.status().appliedSlot();
-        // A joiner that has caught up gets its vote together with the others.
+        // A joiner that has caught up gets its vote together with the others, which are watched
+        // too.
+        long behind = behind(node, leader);
         boolean waitsForOther =
-            behind < 100
+            behind < CAUGHT_UP_SLOTS
                 && cluster.nodes().stream()
-                    .anyMatch(it -> joining.contains(it.nodeId()) && isNamed(it));
+                    .filter(it -> joining.contains(it.nodeId()))
+                    .anyMatch(it -> isNamed(it) || behind(it, leader) >= CAUGHT_UP_SLOTS);
         watch("the joining " + node, -behind, isNamed(node) || waitsForOther, violate);
       }
       if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
@@ -102,6 +105,17 @@ final class Waits {
         watch("the erasure of " + node, its.status().snapshotSlot(), isExplained, violate);
       }
     }
+  }
+
+  /**
+   * Returns how many chosen slots a member has yet to apply, or 0 if it is down. What the leader
+   * has applied is no measure for that, because the leader may be replaying its log too.
+   */
+  private long behind(Node node, NodeDetails leader) {
+    return cluster
+        .detailsOf(node)
+        .map(it -> leader.status().chosenSlot() - it.status().appliedSlot())
+        .orElse(0L);
   }
 
   /** Returns whether a healthy majority has had a member that could lead in place of this one. */
