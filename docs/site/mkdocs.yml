@@ -21,6 +21,9 @@ nav:
       - use/choosing.md
       - use/guarantees.md
       - use/comparison.md
+  - Replicate any state:
+      - use/plain.md
+      - use/state-on-disk.md
   - Build your service:
       - use/replica.md
       - use/requests.md
@@ -57,10 +60,8 @@ nav:
   - Example servers:
       - source/paxos-examples/README.md
       - operate/coordination-server.md
-  - Older and lower interfaces:
+  - Older interfaces and formats:
       - use/record-machine.md
-      - use/plain.md
-      - use/state-on-disk.md
       - operate/old-formats.md
   - Reference:
       - reference/settings.md
