@@ -155,6 +155,7 @@ class ReplicaPortsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @SuppressWarnings("try") // The servers are reached through their ports.
   void theProbeOfTheChartWaitsForTheClientPort(boolean hasOwnServers) throws Exception {
     Settings settings = ports().or(member(1, Loopback.members(1)));
     try (var replica = Replica.startWithoutServing(new Sum(), settings);
