@@ -7,6 +7,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,18 @@ final class Waits {
 
   private static final int CAUGHT_UP_SLOTS = 100;
 
+  /** A process that has run this long is no part of a loop of restarts. */
+  private static final long STEADY_PROCESS = 30 * Cluster.SECOND;
+
   /** The best value of something that should rise, and since when it has been silent. */
   private record Mark(long best, long sinceNanos) {}
 
   private final Cluster cluster;
   private Map<String, Mark> marks = new HashMap<>();
   private Map<String, Mark> earlier = Map.of();
+
+  /** The best progress of each process of a joiner, and when that process was first seen. */
+  private final Map<NodeProcess, Mark> ofProcesses = new IdentityHashMap<>();
 
   Waits(Cluster cluster) {
     this.cluster = cluster;
@@ -93,7 +100,8 @@ final class Waits {
                 && cluster.nodes().stream()
                     .filter(it -> joining.contains(it.nodeId()))
                     .anyMatch(it -> isNamed(it) || behind(it, leader) >= CAUGHT_UP_SLOTS);
-        watch("the joining " + node, -behind, isNamed(node) || waitsForOther, violate);
+        boolean isExcused = gainsSinceItsStart(node, -behind) || isNamed(node) || waitsForOther;
+        watch("the joining " + node, -behind, isExcused, violate);
       }
       if (leader.pacingMember().equals(Optional.of(node.nodeId()))) {
         cluster.story.count("seconds of pacing");
@@ -116,6 +124,17 @@ final class Waits {
         .detailsOf(node)
         .map(it -> leader.status().chosenSlot() - it.status().appliedSlot())
         .orElse(0L);
+  }
+
+  /**
+   * Returns whether a steady process has come closer than ever. After a restart it replays its log,
+   * and may need more than a minute to get as far as the process before it.
+   */
+  private boolean gainsSinceItsStart(Node node, long progress) {
+    Mark mark =
+        ofProcesses.computeIfAbsent(node.process, any -> new Mark(progress, cluster.nanos()));
+    ofProcesses.put(node.process, new Mark(Math.max(progress, mark.best), mark.sinceNanos));
+    return progress > mark.best && cluster.nanos() - mark.sinceNanos >= STEADY_PROCESS;
   }
 
   /** Returns whether a healthy majority has had a member that could lead in place of this one. */
