@@ -7,7 +7,6 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ final class Waits {
   private Map<String, Mark> earlier = Map.of();
 
   /** The best progress of each process of a joiner, and when that process was first seen. */
-  private final Map<NodeProcess, Mark> ofProcesses = new IdentityHashMap<>();
+  private final Map<NodeProcess, Mark> ofProcesses = new HashMap<>();
 
   Waits(Cluster cluster) {
     this.cluster = cluster;
