@@ -69,4 +69,24 @@ class LoggedWarningsTest {
           .contains("declareOutbox()");
     }
   }
+
+  @Test
+  void anIdThatIsAppendedToTheMemberListIsReported() throws IOException {
+    String first = Loopback.members(1).toString();
+    try (CapturedLog log = CapturedLog.begin()) {
+      try (var post = Replica.start(new Post(), 1, first, data)) {
+        post.whenReady().join();
+        post.propose(1L).join();
+      }
+      assertThat(log.take()).noneMatch(it -> it.contains("the member list"));
+
+      Replica.start(new Post(), 1, first + ",2=127.0.0.1:1", data).close();
+
+      assertThat(log.take())
+          .filteredOn(it -> it.contains("the member list"))
+          .singleElement()
+          .asString()
+          .contains("ids=[2]", "paxos members");
+    }
+  }
 }

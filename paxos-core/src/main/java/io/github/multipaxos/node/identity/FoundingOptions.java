@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.identity;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
@@ -10,9 +11,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import org.slf4j.Logger;
 
 /** Enforces the option that never founds a cluster, and warns where it is missing (rule N14). */
 public final class FoundingOptions {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private static final String REMEDY =
       ", but this node was told to use an existing data directory. Check the path, and that the"
@@ -77,6 +82,25 @@ public final class FoundingOptions {
     boolean isEmpty = identity.opened().equals(LogPosition.NONE);
     if (settings.isExisting() && isEmpty && (isFirstMember || identity.boot() == 1)) {
       throw new IOException("the log of node " + settings.self() + " is empty" + REMEDY);
+    }
+    if (isFirstMember) {
+      logLaterIds(settings.firstVoters(), first.voters());
+    }
+  }
+
+  /**
+   * Tells an operator who has appended an id to the member list that this adds no member. It is no
+   * warning, because the id may belong to a member that was added in the right way.
+   */
+  private static void logLaterIds(SortedSet<NodeId> listed, SortedSet<NodeId> firstVoters) {
+    SortedSet<NodeId> later = new TreeSet<>(listed);
+    later.removeAll(firstVoters);
+    if (!later.isEmpty()) {
+      LOG.info(
+          "the member list supplies only the addresses of ids={}, which are not among the first"
+              + " members; if they are not members yet, add them with 'paxos members' or"
+              + " changeMembers",
+          later);
     }
   }
 
