@@ -21,9 +21,9 @@ port: null
 
 # true: the pod of an application has started when that port is open, and gets a day for that. false: it gets as long
 # as its restore makes progress, like a server. Choose false if /ready waits for the port, as with the Spring Boot starter.
-# null: true, unless PAXOS_SERVE_LISTEN in env names that port. The pod then gets a day to open its status port, from there
+# auto: true, unless PAXOS_SERVE_LISTEN in env names that port. The pod then gets a day to open its status port, from there
 # as long as its restore makes progress, and is not ready before the port for clients is open.
-awaitPort: null
+awaitPort: auto
 
 # More arguments and variables. A variable is a text, or a valueFrom such as {secretKeyRef: {name: a, key: b}}.
 # If an application sets JDK_JAVA_OPTIONS, the chart no longer turns off the JVM's name cache, so the pods find a restarted

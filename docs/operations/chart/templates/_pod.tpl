@@ -104,7 +104,7 @@ spec:
       {{- $mayAwaitPort := and (eq $program "application") (ne (toString .Values.awaitPort) "false") }}
       {{- $listen := get (.Values.env | default dict) "PAXOS_SERVE_LISTEN" | toString }}
       {{- $isPortOfMember := hasSuffix (printf ":%s" (include "multipaxos.port" .)) $listen }}
-      {{- $readinessAwaitsPort := and $mayAwaitPort $isPortOfMember (not .Values.awaitPort) }}
+      {{- $readinessAwaitsPort := and $mayAwaitPort $isPortOfMember (eq (toString .Values.awaitPort) "auto") }}
       {{- if $readinessAwaitsPort }}
       startupProbe: # once the port answers, the liveness probe ends a restore that hangs
         httpGet: {path: /live, port: status, scheme: HTTPS}

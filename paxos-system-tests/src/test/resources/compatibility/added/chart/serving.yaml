@@ -2,6 +2,6 @@
 program: application
 image: registry.example.com/bank:1.0
 port: 7101
-awaitPort: null
+awaitPort: auto
 env:
   PAXOS_SERVE_LISTEN: 0.0.0.0:7101

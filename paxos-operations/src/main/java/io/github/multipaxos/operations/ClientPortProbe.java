@@ -3,9 +3,11 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.util.Map;
 
 /**
  * Finds out for {@code /ready?serving} whether the port of {@code serve.listen} has been opened.
@@ -22,6 +24,17 @@ final class ClientPortProbe {
 
   private volatile int awaitedPort = NONE;
 
+  /**
+   * Awaits the port of {@code PAXOS_SERVE_LISTEN} until settings name another. The chart chooses
+   * its probes by that variable, also for a program that starts this server without settings.
+   */
+  ClientPortProbe(Map<String, String> environment) {
+    String listen = environment.get("PAXOS_SERVE_LISTEN");
+    if (listen != null) {
+      await(Settings.of(Map.of("serve.listen", listen)));
+    }
+  }
+
   /** Awaits the port of {@code serve.listen}, if the settings name one. */
   void await(Settings settings) {
     try {
@@ -33,13 +46,13 @@ final class ClientPortProbe {
   }
 
   /** Returns whether the request asks for the port, and the port has never been found open. */
-  boolean holdsBack(Exchange exchange) {
+  boolean holdsBack(String query, InetAddress local) {
     int port = awaitedPort;
-    if (port == NONE || !exchange.rawQuery().equalsIgnoreCase("serving")) {
+    if (port == NONE || !query.equalsIgnoreCase("serving")) {
       return false;
     }
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(exchange.localAddress(), port), CONNECT_MILLIS);
+      socket.connect(new InetSocketAddress(local, port), CONNECT_MILLIS);
       awaitedPort = NONE;
       return false;
     } catch (IOException e) {

@@ -149,7 +149,8 @@ public final class OperationsServer implements AutoCloseable {
     if (earlier.isPresent() && earlier.get().calls.isOn()) {
       calls.switchOn();
     }
-    ClientPortProbe clientPort = earlier.map(it -> it.clientPort).orElseGet(ClientPortProbe::new);
+    ClientPortProbe clientPort =
+        earlier.map(it -> it.clientPort).orElseGet(() -> new ClientPortProbe(System.getenv()));
     try {
       List<Runnable> timers = new ArrayList<>();
       Consumer<Runnable> eachSecond = task -> timers.add(port.eachSecond(task));

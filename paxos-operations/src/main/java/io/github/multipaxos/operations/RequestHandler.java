@@ -102,7 +102,9 @@ final class RequestHandler {
     Audience audience = access.audienceOf(exchange);
     if (routes.isPresent() && (path.equals("/live") || path.equals("/ready"))) {
       HttpAnswer health = probe(routes.get(), path.substring(1), isAllowed, audience);
-      if (path.equals("/ready") && health.code() == 200 && clientPort.holdsBack(exchange)) {
+      if (path.equals("/ready")
+          && health.code() == 200
+          && clientPort.holdsBack(exchange.rawQuery(), exchange.localAddress())) {
         String reason = "the application has not opened the port of serve.listen yet\n";
         return new HttpAnswer(503, TEXT, "not ready\n" + (isAllowed ? reason : ""));
       }

@@ -170,6 +170,7 @@ class ChartIT {
     "'program=application,env.PAXOS_SERVE_LISTEN=0.0.0.0:18080', tcpSocket.port, clients, 43200",
     "'program=application,env.PAXOS_SERVE_LISTEN.secretKeyRef.key=a', tcpSocket.port, clients, 43200",
     "'program=application,env=null', tcpSocket.port, clients, 43200",
+    "'program=application,awaitPort=null,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', tcpSocket.port, clients, 43200",
     "'program=application,awaitPort=true,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', tcpSocket.port, clients, 43200",
     "'program=application,awaitPort=false,env.PAXOS_SERVE_LISTEN=0.0.0.0:8080', httpGet.path, /live, 600"
   })
